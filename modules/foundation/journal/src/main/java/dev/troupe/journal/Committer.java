@@ -10,14 +10,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.AbstractActorWithTimers;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.event.Logging;
 import org.apache.pekko.event.LoggingAdapter;
 import scala.concurrent.Promise;
+import scala.jdk.javaapi.FutureConverters;
 import scala.util.Try;
 
 /**
@@ -119,6 +125,14 @@ final class Committer extends AbstractActorWithTimers {
     return Props.create(Committer.class, () -> new Committer(plugin, opener, fsync, onFailure));
   }
 
+  /** Sends a command to a committer, or to its journal, and returns the outcome. */
+  static <T> CompletionStage<T> request(
+      ActorRef to, ActorRef from, Function<Promise<T>, Command> command) {
+    Promise<T> result = Futures.promise();
+    to.tell(command.apply(result), from);
+    return FutureConverters.asJava(result.future());
+  }
+
   @Override
   public void preStart() {
     try {
@@ -166,15 +180,15 @@ final class Committer extends AbstractActorWithTimers {
   /** Returns whether the writes fit on the disk, and logs each change of that answer. */
   private boolean admits(List<JournalRecord.Write> writes) {
     try {
-      boolean hasRoom = failure != null || store.admits(writes);
-      if (hasRoom == isFull) {
-        metrics.status(!hasRoom, failure != null);
+      boolean hasSpace = failure != null || store.admits(writes);
+      if (hasSpace == isFull) {
+        metrics.status(!hasSpace, failure != null);
         log.warning(
-            hasRoom
+            hasSpace
                 ? "The disk has free space again; events are accepted"
                 : "The disk is full. Events are refused until space is freed; recoveries and deletions continue");
       }
-      isFull = !hasRoom;
+      isFull = !hasSpace;
     } catch (IOException unknown) {
       isFull = false; // the write will report the error
     }

@@ -1,10 +1,12 @@
 package dev.troupe.journal;
 
+import static dev.troupe.journal.store.StoredEvent.VERSION;
+
 import dev.troupe.journal.store.ByteSink;
+import dev.troupe.journal.store.StoredEvent;
+import dev.troupe.journal.store.StoredEvent.Content;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.PersistentRepr;
@@ -15,22 +17,11 @@ import org.apache.pekko.serialization.Serializer;
 import org.apache.pekko.serialization.Serializers;
 import org.apiguardian.api.API;
 import scala.jdk.javaapi.CollectionConverters;
+import scala.jdk.javaapi.OptionConverters;
 
-/**
- * Encodes events and snapshots with the ActorSystem's serializers.
- *
- * <p>Event format, version 1 (big-endian): version (1 byte), event adapter manifest (text), writer
- * id (text), timestamp (8), payload (object), metadata flag (1), metadata (object); and, only if
- * the event has tags, their count (4) and the sorted tags (text each). An object is a serializer id
- * (4), a manifest (text) and bytes. Texts and bytes are preceded by their length (4). The enclosing
- * record holds the persistence id and the sequence number.
- *
- * <p>Tags come last, so that a build without tag support can still read the event.
- */
+/** Encodes events and snapshots with the ActorSystem's serializers; see {@link StoredEvent}. */
 @API(status = API.Status.INTERNAL)
 public final class EventCodec {
-
-  private static final int VERSION = 1;
 
   /**
    * Takes the place of a payload that this build cannot deserialize.
@@ -53,35 +44,35 @@ public final class EventCodec {
    * @throws IllegalArgumentException if a tag is not valid Unicode
    */
   public byte[] encode(PersistentRepr event) {
-    ByteSink sink = new ByteSink().putByte(VERSION);
-    sink.putText(event.manifest()).putText(event.writerUuid()).putLong(event.timestamp());
     Object payload = event.payload();
-    putObject(sink, payload instanceof Tagged tagged ? tagged.payload() : payload);
-    sink.putByte(event.metadata().isDefined() ? 1 : 0);
-    if (event.metadata().isDefined()) {
-      putObject(sink, event.metadata().get());
+    List<String> tags = List.of();
+    if (payload instanceof Tagged tagged) {
+      payload = tagged.payload();
+      tags = CollectionConverters.asJava(tagged.tags().toList());
     }
-    if (payload instanceof Tagged tagged && !tagged.tags().isEmpty()) {
-      var tags = new TreeSet<>(CollectionConverters.asJava(tagged.tags()));
-      sink.putInt(tags.size());
-      tags.forEach(tag -> ByteSink.requireWellFormed("tag", tag));
-      tags.forEach(sink::putText);
-    }
-    return toArray(sink);
+    var metadata = OptionConverters.toJava(event.metadata());
+    tags.forEach(tag -> ByteSink.requireWellFormed("tag", tag));
+    return new StoredEvent(
+            event.manifest(),
+            event.writerUuid(),
+            event.timestamp(),
+            serialize(payload),
+            metadata.map(this::serialize),
+            tags)
+        .encode();
   }
 
   /** Decodes an event, without its tags. */
   public PersistentRepr decode(String persistenceId, long sequenceNr, byte[] bytes) {
-    ByteBuffer source = known(persistenceId, sequenceNr, bytes);
-    String manifest = ByteSink.text(source);
-    String writer = ByteSink.text(source);
-    long timestamp = source.getLong();
-    Object payload = object(source);
-    PersistentRepr event =
-        PersistentRepr.apply(
-                payload, sequenceNr, persistenceId, manifest, false, ActorRef.noSender(), writer)
-            .withTimestamp(timestamp);
-    return source.get() == 0 ? event : event.withMetadata(object(source));
+    var stored = StoredEvent.read(known(persistenceId, sequenceNr, bytes));
+    var event = event(persistenceId, sequenceNr, stored, deserialize(stored.payload()));
+    return stored.metadata().map(it -> event.withMetadata(deserialize(it))).orElse(event);
+  }
+
+  private static PersistentRepr event(String id, long sequenceNr, StoredEvent it, Object payload) {
+    return PersistentRepr.apply(
+            payload, sequenceNr, id, it.manifest(), false, ActorRef.noSender(), it.writer())
+        .withTimestamp(it.timestamp());
   }
 
   /** Returns the sorted tags of an encoded event, without deserializing its payload. */
@@ -102,11 +93,7 @@ public final class EventCodec {
     if (source.get() == 1) {
       skipObject(source);
     }
-    List<String> tags = new ArrayList<>();
-    for (int left = source.hasRemaining() ? source.getInt() : 0; left > 0; left--) {
-      tags.add(ByteSink.text(source));
-    }
-    return tags;
+    return StoredEvent.readTags(source);
   }
 
   /** Like {@link #decode}, but the payload is {@link Unreadable} if deserializing it fails. */
@@ -114,13 +101,8 @@ public final class EventCodec {
     try {
       return decode(persistenceId, sequenceNr, bytes);
     } catch (Exception e) { // serializers throw checked exceptions without declaring them
-      ByteBuffer source = known(persistenceId, sequenceNr, bytes);
-      String manifest = ByteSink.text(source);
-      String writer = ByteSink.text(source);
-      var payload = new Unreadable(bytes, e);
-      return PersistentRepr.apply(
-              payload, sequenceNr, persistenceId, manifest, false, ActorRef.noSender(), writer)
-          .withTimestamp(source.getLong());
+      var stored = StoredEvent.read(known(persistenceId, sequenceNr, bytes));
+      return event(persistenceId, sequenceNr, stored, new Unreadable(bytes, e));
     }
   }
 
@@ -149,25 +131,23 @@ public final class EventCodec {
 
   /** Writes an object with its serializer id and manifest. */
   public void putObject(ByteSink sink, Object object) {
+    serialize(object).put(sink);
+  }
+
+  private Content serialize(Object object) {
     // `serialize` and `deserialize` set the system's address around the call, so that references to
     // its actors become complete.
     byte[] bytes = serialization.serialize(object).get();
     Serializer serializer = serialization.findSerializerFor(object);
-    sink.putInt(serializer.identifier());
-    sink.putText(Serializers.manifestFor(serializer, object)).putBytes(bytes);
+    return new Content(serializer.identifier(), Serializers.manifestFor(serializer, object), bytes);
   }
 
   /** Reads what {@link #putObject} wrote. */
   public Object object(ByteBuffer source) {
-    int serializerId = source.getInt();
-    String manifest = ByteSink.text(source);
-    return serialization.deserialize(ByteSink.bytes(source), serializerId, manifest).get();
+    return deserialize(Content.read(source));
   }
 
-  private static byte[] toArray(ByteSink sink) {
-    ByteBuffer bytes = sink.bytes();
-    byte[] array = new byte[bytes.remaining()];
-    bytes.get(array);
-    return array;
+  private Object deserialize(Content it) {
+    return serialization.deserialize(it.bytes(), it.serializerId(), it.manifest()).get();
   }
 }

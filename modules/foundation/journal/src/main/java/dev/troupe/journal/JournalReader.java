@@ -1,5 +1,7 @@
 package dev.troupe.journal;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import dev.troupe.journal.Committer.Command;
 import dev.troupe.journal.LiveQueries.Awaited;
 import dev.troupe.journal.pekko.PluginClient;
@@ -136,9 +138,7 @@ public final class JournalReader {
   }
 
   private <T> CompletionStage<T> ask(Function<Promise<T>, Command> request) {
-    Promise<T> answer = Futures.promise();
-    journal.tell(request.apply(answer), ActorRef.noSender());
-    return FutureConverters.asJava(answer.future());
+    return Committer.request(journal, ActorRef.noSender(), request);
   }
 
   private <T> CompletionStage<T> query(Committer.Query<T> query) {
@@ -249,7 +249,7 @@ public final class JournalReader {
       for (Page.Place place : found.page().places()) {
         var soFar = found.upTo(place.position() - 1, events);
         if (bytes > PAGE_BYTES) {
-          return done(soFar);
+          return completedStage(soFar);
         }
         try {
           ByteBuffer record = reader.read(place.address());
@@ -259,7 +259,7 @@ public final class JournalReader {
           }
         } catch (UnknownOffsetException moved) {
           if (!events.isEmpty()) {
-            return done(soFar);
+            return completedStage(soFar);
           }
           if (place.address() == lost) {
             throw moved;
@@ -270,11 +270,7 @@ public final class JournalReader {
     } catch (IOException | RuntimeException failure) {
       return CompletableFuture.failedStage(failure);
     }
-    return done(found.upTo(found.page().seenTo(), events));
-  }
-
-  private static CompletionStage<Events> done(Events events) {
-    return CompletableFuture.completedStage(events);
+    return completedStage(found.upTo(found.page().seenTo(), events));
   }
 
   private void take(

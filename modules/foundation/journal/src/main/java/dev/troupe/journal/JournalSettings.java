@@ -57,24 +57,19 @@ public record JournalSettings(
     Section section =
         new Section(all.getConfig(path).withFallback(all.getConfig("troupe.journal")), path);
     FsyncPolicy fsync = section.read("fsync", () -> fsync(section));
-    long segmentBytes =
-        section.read("segment-size", () -> section.config().getBytes("segment-size"));
+    long segmentBytes = section.bytes("segment-size");
     LogSettings log =
         section.read("segment-size", () -> new LogSettings(segmentBytes, Optional.empty(), fsync));
-    long checkpointBytes =
-        section.read("checkpoint-interval", () -> section.config().getBytes("checkpoint-interval"));
-    StoreSettings spaced =
-        section.read("checkpoint-interval", () -> new StoreSettings(log, checkpointBytes, 0));
-    StoreSettings store =
-        section.read(
-            "cleaner-threshold",
-            () ->
-                new StoreSettings(
-                    log,
-                    spaced.checkpointBytes(),
-                    section.config().getDouble("cleaner-threshold")));
-    long reserve = section.read("reserve", () -> section.config().getBytes("reserve"));
-    long lag = section.read("consumer-lag", () -> section.config().getBytes("consumer-lag"));
+    long checkpointBytes = section.bytes("checkpoint-interval");
+    // Checked alone first, so that the error names its key.
+    section.read("checkpoint-interval", () -> new StoreSettings(log, checkpointBytes, 0));
+    Supplier<StoreSettings> cleaning =
+        () ->
+            new StoreSettings(
+                log, checkpointBytes, section.config().getDouble("cleaner-threshold"));
+    StoreSettings store = section.read("cleaner-threshold", cleaning);
+    long reserve = section.bytes("reserve");
+    long lag = section.bytes("consumer-lag");
     failsWhenDiskIsFull(all); // An invalid value is rejected with the other settings.
     return new JournalSettings(
         section.text("folder"),
@@ -147,16 +142,17 @@ public record JournalSettings(
       }
     }
 
+    long bytes(String key) {
+      return read(key, () -> config.getBytes(key));
+    }
+
     String text(String key) {
-      return read(
-          key,
-          () -> {
-            String value = config.getString(key);
-            if (value.isBlank()) {
-              throw new IllegalArgumentException("it is empty");
-            }
-            return value;
-          });
+      String value = read(key, () -> config.getString(key));
+      if (value.isBlank()) {
+        throw new ImpossibleValueException(
+            path + "." + key, new IllegalArgumentException("it is empty"));
+      }
+      return value;
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.troupe.journal;
 
 import com.typesafe.config.Config;
+import dev.troupe.journal.Committer.Command;
 import dev.troupe.journal.pekko.JournalPlugin;
 import dev.troupe.journal.pekko.MovingActors;
 import dev.troupe.journal.store.JournalRecord;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -22,12 +24,11 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.dispatch.Futures;
+import org.apache.pekko.actor.Props;
 import org.apache.pekko.event.Logging;
 import org.apache.pekko.event.LoggingAdapter;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
-import scala.concurrent.Promise;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.FutureConverters;
 
@@ -51,15 +52,7 @@ public final class LogJournal extends JournalPlugin {
     JournalSettings settings = readSettings(system, config, path, "journal-plugin-fallback");
     failsWhenDiskIsFull = JournalSettings.failsWhenDiskIsFull(system.settings().config());
     committer =
-        context()
-            .actorOf(
-                Committer.props(
-                        path,
-                        () -> open(system, settings.folder(), settings.store(), path, log::warning),
-                        settings.store().log().fsync(),
-                        JournalFailureSetup.of(system))
-                    .withDispatcher(settings.commitDispatcher()),
-                "committer");
+        context().actorOf(committer(system, settings, settings.store(), path, log), "committer");
     replay = new Replay(committer, codec, system.dispatchers().lookup(settings.replayDispatcher()));
   }
 
@@ -83,7 +76,18 @@ public final class LogJournal extends JournalPlugin {
     }
   }
 
-  static JournalStore open(
+  static Props committer(
+      ActorSystem system,
+      JournalSettings all,
+      StoreSettings store,
+      String path,
+      LoggingAdapter log) {
+    Callable<JournalStore> opener = () -> open(system, all.folder(), store, path, log::warning);
+    return Committer.props(path, opener, store.log().fsync(), JournalFailureSetup.of(system))
+        .withDispatcher(all.commitDispatcher());
+  }
+
+  private static JournalStore open(
       ActorSystem system,
       String folder,
       StoreSettings settings,
@@ -118,10 +122,10 @@ public final class LogJournal extends JournalPlugin {
   /** Forwards the requests of the read journal. */
   @Override
   protected boolean intercepts(Object message, boolean isRecovery) {
-    if (message instanceof Committer.Command) {
+    if (message instanceof Command) {
       committer.forward(message, context());
     }
-    return message instanceof Committer.Command;
+    return message instanceof Command;
   }
 
   @Override
@@ -139,10 +143,9 @@ public final class LogJournal extends JournalPlugin {
         rejections.add(Optional.of(notSerializable));
       }
     }
-    Promise<Iterable<Optional<Exception>>> done = Futures.promise();
     Supplier<Iterable<Optional<Exception>>> refused = () -> diskFull(rejections.size());
-    committer.tell(new Committer.Command.Write<>(writes, rejections, refused, done), self());
-    return FutureConverters.asJava(done.future());
+    return Committer.request(
+        committer, self(), done -> new Command.Write<>(writes, rejections, refused, done));
   }
 
   private List<Optional<Exception>> diskFull(int writes) {
@@ -169,18 +172,14 @@ public final class LogJournal extends JournalPlugin {
   }
 
   @Override
-  protected CompletionStage<Void> delete(String persistenceId, long toSequenceNr) {
-    Promise<Void> done = Futures.promise();
-    committer.tell(new Committer.Command.Delete(persistenceId, toSequenceNr, done), self());
-    return FutureConverters.asJava(done.future());
+  protected CompletionStage<Void> delete(String id, long upTo) {
+    return Committer.request(committer, self(), done -> new Command.Delete(id, upTo, done));
   }
 
   @Override
   protected CompletionStage<Long> highest(String persistenceId) {
     moving.starts(persistenceId, sender());
-    Promise<Long> answer = Futures.promise();
-    committer.tell(new Committer.Command.Highest(persistenceId, answer), self());
-    return FutureConverters.asJava(answer.future());
+    return Committer.request(committer, self(), done -> new Command.Highest(persistenceId, done));
   }
 
   @Override

@@ -16,7 +16,7 @@ import scala.concurrent.Promise;
  * Reads the events of one id in pages. It gets the addresses from the committer, and reads on
  * another thread. If the cleaner has moved a record meanwhile, it asks again.
  */
-final class Replay {
+record Replay(ActorRef committer, EventCodec codec, ExecutionContext executor) {
 
   /**
    * At most {@code max} events, from sequence number {@code from} to {@code to}.
@@ -39,16 +39,6 @@ final class Replay {
   }
 
   private static final int PAGE_RECORDS = 1024;
-
-  private final ActorRef committer;
-  private final EventCodec codec;
-  private final ExecutionContext executor;
-
-  Replay(ActorRef committer, EventCodec codec, ExecutionContext executor) {
-    this.committer = committer;
-    this.codec = codec;
-    this.executor = executor;
-  }
 
   Future<Void> run(Range range, Consumer<PersistentRepr> visitor) {
     return range.isEmpty() ? Futures.successful(null) : page(range, -1, visitor);

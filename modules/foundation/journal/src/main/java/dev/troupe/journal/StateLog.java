@@ -43,14 +43,7 @@ public final class StateLog {
     var store = settings.store().forStates();
     this.codec = new EventCodec(system);
     this.committer =
-        system.systemActorOf(
-            Committer.props(
-                    path,
-                    () -> LogJournal.open(system, settings.folder(), store, path, log::warning),
-                    store.log().fsync(),
-                    JournalFailureSetup.of(system))
-                .withDispatcher(settings.commitDispatcher()),
-            path);
+        system.systemActorOf(LogJournal.committer(system, settings, store, path, log), path);
     this.reader =
         new JournalReader(system, committer, PluginClient.NO_ADAPTERS, settings.replayDispatcher());
   }

@@ -34,7 +34,7 @@ import scala.concurrent.duration.FiniteDuration;
 @Timeout(60)
 class CommitterTest {
 
-  private static final FiniteDuration PATIENCE = FiniteDuration.apply(30, TimeUnit.SECONDS);
+  private static final FiniteDuration TIMEOUT = FiniteDuration.apply(30, TimeUnit.SECONDS);
 
   private final FaultyStorage storage = new FaultyStorage();
   private final AtomicInteger failures = new AtomicInteger();
@@ -75,7 +75,7 @@ class CommitterTest {
     }
     opening.countDown();
     for (Future<String> write : writes) {
-      assertThat(Await.result(write, PATIENCE)).isEqualTo("written");
+      assertThat(Await.result(write, TIMEOUT)).isEqualTo("written");
     }
     // One fsync for the new segment, and one for all writes.
     assertThat(storage.forces()).isEqualTo(2);
@@ -87,21 +87,21 @@ class CommitterTest {
     Promise<Long> highest = Futures.promise();
     committer.tell(new Committer.Command.Highest("a", highest), ActorRef.noSender());
     opening.countDown();
-    assertThat(Await.result(highest.future(), PATIENCE)).isEqualTo(1);
+    assertThat(Await.result(highest.future(), TIMEOUT)).isEqualTo(1);
     assertThat(write.isCompleted()).isTrue();
   }
 
   @Test
   void queryDoesNotSeeWritesThatAreNotDurable() throws Exception {
     opening.countDown();
-    assertThat(Await.result(write("a", 1), PATIENCE)).isEqualTo("written");
+    assertThat(Await.result(write("a", 1), TIMEOUT)).isEqualTo("written");
     CountDownLatch held = holdTheCommitter();
     storage.failForces();
     Promise<Long> highest = Futures.promise();
     write("a", 2);
     committer.tell(new Committer.Command.Highest("a", highest), ActorRef.noSender());
     held.countDown(); // both are in its mailbox, so no commit comes between them by itself
-    assertThatThrownBy(() -> Await.result(highest.future(), PATIENCE))
+    assertThatThrownBy(() -> Await.result(highest.future(), TIMEOUT))
         .isInstanceOf(PoisonedLogException.class);
   }
 
@@ -129,27 +129,27 @@ class CommitterTest {
     Future<String> first = write("a", 1);
     Future<String> stale = write("a", 1);
     Future<String> other = write("b", 1);
-    assertThat(Await.result(first, PATIENCE)).isEqualTo("written");
-    assertThat(Await.result(other, PATIENCE)).isEqualTo("written");
-    assertThatThrownBy(() -> Await.result(stale, PATIENCE)).isInstanceOf(StaleWriteException.class);
+    assertThat(Await.result(first, TIMEOUT)).isEqualTo("written");
+    assertThat(Await.result(other, TIMEOUT)).isEqualTo("written");
+    assertThatThrownBy(() -> Await.result(stale, TIMEOUT)).isInstanceOf(StaleWriteException.class);
     assertThat(failures).hasValue(0);
   }
 
   @Test
   void failedFsyncFailsInFlightAndLaterWrites() throws Exception {
     opening.countDown();
-    assertThat(Await.result(write("a", 1), PATIENCE)).isEqualTo("written");
+    assertThat(Await.result(write("a", 1), TIMEOUT)).isEqualTo("written");
     storage.failForces();
     List<Future<String>> lost = List.of(write("a", 2), write("b", 1), write("c", 1));
     for (Future<String> write : lost) {
-      assertThatThrownBy(() -> Await.result(write, PATIENCE))
+      assertThatThrownBy(() -> Await.result(write, TIMEOUT))
           .isInstanceOf(PoisonedLogException.class);
     }
-    assertThatThrownBy(() -> Await.result(write("d", 1), PATIENCE))
+    assertThatThrownBy(() -> Await.result(write("d", 1), TIMEOUT))
         .isInstanceOf(PoisonedLogException.class);
     Promise<Long> highest = Futures.promise();
     committer.tell(new Committer.Command.Highest("a", highest), ActorRef.noSender());
-    assertThatThrownBy(() -> Await.result(highest.future(), PATIENCE))
+    assertThatThrownBy(() -> Await.result(highest.future(), TIMEOUT))
         .isInstanceOf(PoisonedLogException.class);
     assertThat(failures).hasValue(1);
   }
@@ -158,10 +158,10 @@ class CommitterTest {
   void checkpointThatFilledTheDiskIsNotRetriedOnClose() throws Exception {
     checkpointBytes = 150;
     opening.countDown();
-    assertThat(Await.result(write("a", 1), PATIENCE)).isEqualTo("written");
+    assertThat(Await.result(write("a", 1), TIMEOUT)).isEqualTo("written");
     storage.limitRoom(80);
-    assertThat(Await.result(write("a", 2), PATIENCE)).isEqualTo("written");
-    assertThatThrownBy(() -> Await.result(write("a", 3), PATIENCE))
+    assertThat(Await.result(write("a", 2), TIMEOUT)).isEqualTo("written");
+    assertThatThrownBy(() -> Await.result(write("a", 3), TIMEOUT))
         .hasMessageContaining("No space left");
     long operations = storage.operations();
     TestKit.shutdownActorSystem(system);
@@ -187,7 +187,7 @@ class CommitterTest {
     lazy.tell(
         new Committer.Command.Write<>(writes("a", 1), "written", () -> "refused", done),
         ActorRef.noSender());
-    assertThat(Await.result(done.future(), PATIENCE)).isEqualTo("written");
+    assertThat(Await.result(done.future(), TIMEOUT)).isEqualTo("written");
     new TestKit(system)
         .awaitAssert(
             Duration.ofSeconds(30),

@@ -21,6 +21,7 @@ import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.UpdatedDurableState;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.state.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class DurableStateTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** Putting nothing into a basket only reads its content. */
   private record Put(String item, ActorRef<String> replyTo) {}
@@ -107,7 +108,7 @@ class DurableStateTest {
   private String put(ActorRef<Put> basket, String item) {
     TestProbe<String> reply = kit.createTestProbe();
     basket.tell(new Put(item, reply.ref()));
-    return reply.receiveMessage(PATIENCE);
+    return reply.receiveMessage(TIMEOUT);
   }
 
   @Test

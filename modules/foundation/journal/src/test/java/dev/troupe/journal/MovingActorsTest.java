@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(180)
 class MovingActorsTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final EntityTypeKey<Recorder.Command> KEY =
       EntityTypeKey.create(Recorder.Command.class, "recorder");
 
@@ -54,10 +54,10 @@ class MovingActorsTest {
       for (RecipientRef<Recorder.Command> recorder : start.apply(kit)) {
         TestProbe<Done> done = kit.createTestProbe();
         recorder.tell(new Recorder.Add(List.of("text"), done.ref()));
-        done.receiveMessage(PATIENCE);
+        done.receiveMessage(TIMEOUT);
       }
       events.publish(new Logging.Warning("test", MovingActorsTest.class, "end"));
-      return Stream.generate(() -> told.receiveMessage(PATIENCE).message().toString())
+      return Stream.generate(() -> told.receiveMessage(TIMEOUT).message().toString())
           .takeWhile(text -> !text.equals("end"))
           .filter(text -> text.contains("troupe.journal"))
           .toList();

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class PekkoFeaturesTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir Path folder;
 
@@ -50,7 +50,7 @@ class PekkoFeaturesTest {
           TestProbe<Done> done = kit.createTestProbe();
           for (List<String> texts : writes) {
             actor.tell(new Recorder.Add(texts, done.ref()));
-            done.receiveMessage(PATIENCE);
+            done.receiveMessage(TIMEOUT);
           }
         });
     List<String> texts = new ArrayList<>();
@@ -59,7 +59,7 @@ class PekkoFeaturesTest {
         kit -> {
           TestProbe<List<String>> all = kit.createTestProbe();
           kit.<Recorder.Command>spawn(recorder.get()).tell(new Recorder.Get(all.ref()));
-          texts.addAll(all.receiveMessage(PATIENCE));
+          texts.addAll(all.receiveMessage(TIMEOUT));
         });
     return texts;
   }

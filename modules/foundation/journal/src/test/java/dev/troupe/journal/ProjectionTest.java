@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class ProjectionTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** A connection and its transaction. */
   private record Session(Connection connection) implements JdbcSession {
@@ -180,7 +180,7 @@ class ProjectionTest {
         recorder.tell(new Recorder.Add(List.of(text), done.ref()));
       }
       done.awaitAssert(
-          PATIENCE,
+          TIMEOUT,
           () -> {
             assertThat(rows()).isEqualTo(expected);
             return null;

@@ -43,7 +43,7 @@ import scala.jdk.javaapi.FutureConverters;
 @Timeout(120)
 class QueriesTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** Its events have the tag {@code fruit}, unless they specify otherwise. */
   private static final class Tagging extends Recorder {
@@ -114,7 +114,7 @@ class QueriesTest {
   private void add(ActorRef<Recorder.Command> recorder, String... texts) {
     TestProbe<Done> done = kit.createTestProbe();
     recorder.tell(new Recorder.Add(List.of(texts), done.ref()));
-    done.receiveMessage(PATIENCE);
+    done.receiveMessage(TIMEOUT);
   }
 
   private static <T> T now(CompletionStage<T> stage) {
@@ -350,8 +350,8 @@ class QueriesTest {
         .isEqualTo("opened");
     assertThat(all(journal.currentPersistenceIds())).containsExactly("one");
     add(recorder("two"), "order 2");
-    assertThat(told.receiveMessage(PATIENCE).event()).isEqualTo("order 1");
-    assertThat(told.receiveMessage(PATIENCE).event()).isEqualTo("order 2");
+    assertThat(told.receiveMessage(TIMEOUT).event()).isEqualTo("order 1");
+    assertThat(told.receiveMessage(TIMEOUT).event()).isEqualTo("order 2");
   }
 
   @Test

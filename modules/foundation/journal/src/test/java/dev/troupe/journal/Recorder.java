@@ -11,6 +11,7 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
@@ -27,7 +28,7 @@ class Recorder extends EventSourcedBehavior<Recorder.Command, String, String> {
 
   record Get(ActorRef<List<String>> replyTo) implements Command {}
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   Recorder(String id) {
     super(PersistenceId.ofUniqueId(id));
@@ -53,18 +54,18 @@ class Recorder extends EventSourcedBehavior<Recorder.Command, String, String> {
     return AskPattern.ask(
         system,
         replyTo -> new ToRecorder(id, new Add(List.of(texts), replyTo)),
-        PATIENCE,
+        TIMEOUT,
         system.scheduler());
   }
 
   static List<String> get(ActorSystem<ToRecorder> system, String id) {
-    return get(system, id, PATIENCE);
+    return get(system, id, TIMEOUT);
   }
 
-  static List<String> get(ActorSystem<ToRecorder> system, String id, Duration patience) {
+  static List<String> get(ActorSystem<ToRecorder> system, String id, Duration timeout) {
     CompletionStage<List<String>> answer =
         AskPattern.ask(
-            system, replyTo -> new ToRecorder(id, new Get(replyTo)), patience, system.scheduler());
+            system, replyTo -> new ToRecorder(id, new Get(replyTo)), timeout, system.scheduler());
     return answer.toCompletableFuture().join();
   }
 

@@ -1,6 +1,9 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.clusterjournal.client.ChunkReader.Owner;
+import static java.util.concurrent.CompletableFuture.completedStage;
+import static java.util.concurrent.CompletableFuture.failedStage;
+
+import dev.troupe.clusterjournal.protocol.ChunkedValue.Owner;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Kind;
 import dev.troupe.clusterjournal.protocol.Journal.Ordered;
@@ -18,7 +21,6 @@ import dev.troupe.journal.state.States;
 import dev.troupe.journal.store.ByteSink;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +67,7 @@ public final class ClusterDurableStateStore<A> extends AbstractStateStore<A> imp
   private CompletionStage<GetObjectResult<A>> load(String id, State found) {
     long revision = found.revision();
     if (revision == 0) {
-      return CompletableFuture.completedStage(new GetObjectResult<>(Optional.empty(), 0));
+      return completedStage(new GetObjectResult<>(Optional.empty(), 0));
     }
     return chunks
         .resolve(Owner.state(id, revision), found.bytes())
@@ -92,8 +94,7 @@ public final class ClusterDurableStateStore<A> extends AbstractStateStore<A> imp
   private byte[] encode(Written<A> state) {
     var sink = new ByteSink().putLong(state.at()).putByte(state.value().isPresent() ? 1 : 0);
     state.value().ifPresent(value -> codec.putObject(sink, value));
-    ByteBuffer bytes = sink.bytes();
-    return Arrays.copyOf(bytes.array(), bytes.limit());
+    return sink.toArray();
   }
 
   @SuppressWarnings("unchecked") // the caller knows the type that it wrote
@@ -109,7 +110,7 @@ public final class ClusterDurableStateStore<A> extends AbstractStateStore<A> imp
       ByteSink.requireWellFormed("tag", tag);
       bytes = encode(new Written<>(groups.now(), value));
     } catch (Exception invalid) { // serializers throw checked exceptions too
-      return CompletableFuture.failedStage(invalid);
+      return failedStage(invalid);
     }
     var tags = tag.isEmpty() ? List.<String>of() : List.of(tag);
     long write = groups.uniqueNumber();

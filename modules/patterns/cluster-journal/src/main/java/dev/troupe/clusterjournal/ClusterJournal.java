@@ -1,20 +1,20 @@
 package dev.troupe.clusterjournal;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.clusterjournal.client.ChunkReader.Owner;
 import dev.troupe.clusterjournal.protocol.ChunkedValue;
+import dev.troupe.clusterjournal.protocol.ChunkedValue.Owner;
 import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Append;
 import dev.troupe.clusterjournal.protocol.Journal.DeleteEvents;
 import dev.troupe.clusterjournal.protocol.Journal.Event;
-import dev.troupe.clusterjournal.protocol.Journal.Highest;
 import dev.troupe.clusterjournal.protocol.Journal.Page;
 import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
-import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
+import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.runtime.ChunkClient;
-import dev.troupe.clusterjournal.runtime.ChunkClient.Upload;
 import dev.troupe.clusterjournal.runtime.EncodedWrite;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.journal.EventCodec;
@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -91,11 +90,8 @@ public final class ClusterJournal extends JournalPlugin {
         results.add(Optional.of(rejected));
       }
     }
-    CompletionStage<Object> done = CompletableFuture.completedStage(null);
-    for (var ofId : accepted.entrySet()) {
-      done = done.thenCombine(write(ofId.getKey(), ofId.getValue(), results), (one, next) -> next);
-    }
-    return done.thenApply(all -> results);
+    return Stages.all(accepted.keySet(), id -> write(id, accepted.get(id), results))
+        .thenApply(all -> results);
   }
 
   /** Throws if the write has to be rejected. */
@@ -121,12 +117,12 @@ public final class ClusterJournal extends JournalPlugin {
         .formatted(id.length(), MAX_ID_LENGTH);
   }
 
-  private CompletionStage<Object> write(
+  private CompletionStage<Void> write(
       String id, List<Accepted> writes, List<Optional<Exception>> results) {
     long last = writes.getLast().write().events().getLast().number();
-    LongFunction<CompletionStage<Object>> send =
+    LongFunction<CompletionStage<Void>> send =
         writer ->
-            upload(writer, writes, results)
+            Stages.inTurn(writes, write -> upload(writer, write, results))
                 .thenCompose(done -> append(id, writer, pack(writes, results)));
     return groups
         .claims()
@@ -135,29 +131,20 @@ public final class ClusterJournal extends JournalPlugin {
         .orElseGet(() -> send.apply(Journal.NO_WRITER));
   }
 
-  /** Sends the chunks of large events. Rejects their writes if the group cannot store chunks. */
-  private CompletionStage<Object> upload(
-      long writer, List<Accepted> writes, List<Optional<Exception>> results) {
-    CompletionStage<Object> done = CompletableFuture.completedStage(null);
-    for (Accepted accepted : writes) {
-      for (Upload upload : accepted.write().uploads()) {
-        done =
-            done.thenCompose(
-                before ->
-                    chunks
-                        .write(upload, writer)
-                        .exceptionally(failure -> reject(accepted, failure, results)));
-      }
-    }
-    return done;
+  /** Sends the chunks of large events. Rejects their write if the group cannot store chunks. */
+  private CompletionStage<Void> upload(
+      long writer, Accepted write, List<Optional<Exception>> results) {
+    return Stages.inTurn(
+        write.write().uploads(),
+        it -> chunks.write(it, writer).exceptionally(failure -> reject(write, failure, results)));
   }
 
-  private static Object reject(
-      Accepted write, Throwable failure, List<Optional<Exception>> results) {
+  private static Void reject(Accepted write, Throwable failure, List<Optional<Exception>> results) {
     if (!Failures.isOlderBuild(failure)) {
       throw new CompletionException(Failures.cause(failure));
     }
-    return results.set(write.index(), Optional.of((Exception) Failures.cause(failure)));
+    results.set(write.index(), Optional.of((Exception) Failures.cause(failure)));
+    return null;
   }
 
   /** Packs the writes that were not rejected into as few commands as possible. */
@@ -180,12 +167,8 @@ public final class ClusterJournal extends JournalPlugin {
   }
 
   /** Sends the commands one after the other. */
-  private CompletionStage<Object> append(String id, long writer, List<List<Event>> commands) {
-    CompletionStage<Object> done = CompletableFuture.completedStage(null);
-    for (List<Event> events : commands) {
-      done = done.thenCompose(before -> groups.write(id, new Append(id, writer, events)));
-    }
-    return done;
+  private CompletionStage<Void> append(String id, long writer, List<List<Event>> commands) {
+    return Stages.inTurn(commands, events -> groups.write(id, new Append(id, writer, events)));
   }
 
   @Override
@@ -193,28 +176,26 @@ public final class ClusterJournal extends JournalPlugin {
     if (isReadOnly) {
       return ReadOnly.failure();
     }
-    CompletionStage<Object> deleted =
-        groups
-            .claims()
-            .find(id, requester)
-            .map(claim -> claim.deleteEvents(upTo, deletion -> groups.write(id, deletion)))
-            .orElseGet(() -> deleteUnclaimed(id, upTo));
-    return deleted.thenApply(done -> null);
+    return groups
+        .claims()
+        .find(id, requester)
+        .map(claim -> claim.deleteEvents(upTo, deletion -> groups.write(id, deletion)))
+        .orElseGet(() -> deleteUnclaimed(id, upTo))
+        .thenApply(done -> null);
   }
 
   /** Bounds the deletion as {@code ActorClaim.deleteEvents} does. */
   private CompletionStage<Object> deleteUnclaimed(String id, long upTo) {
     return groups
-        .read(id, new ReadHighest(id), Highest.class)
-        .thenApply(
-            highest -> new DeleteEvents(id, Journal.NO_WRITER, Math.min(upTo, highest.number())))
+        .highest(id)
+        .thenApply(highest -> new DeleteEvents(id, Journal.NO_WRITER, Math.min(upTo, highest)))
         .thenCompose(deletion -> groups.write(id, deletion));
   }
 
   @Override
   protected CompletionStage<Long> highest(String id) {
     return isReadOnly
-        ? groups.read(id, new ReadHighest(id), Highest.class).thenApply(Highest::number)
+        ? groups.highest(id)
         : groups.claims().beforeEvents(id, requester).thenApply(Journal.Claimed::highest);
   }
 
@@ -222,7 +203,7 @@ public final class ClusterJournal extends JournalPlugin {
   protected CompletionStage<Void> replay(
       String id, long from, long to, long max, Consumer<PersistentRepr> replay) {
     if (from > to || max <= 0) {
-      return CompletableFuture.completedStage(null);
+      return completedStage(null);
     }
     var query = new ReadEvents(id, from, to);
     return (isReadOnly
@@ -250,7 +231,7 @@ public final class ClusterJournal extends JournalPlugin {
       }
       replay.accept(codec.decode(id, event.number(), event.bytes()));
     }
-    return CompletableFuture.completedStage(null);
+    return completedStage(null);
   }
 
   private CompletionStage<PersistentRepr> load(String id, Event event) {

@@ -1,5 +1,8 @@
 package dev.troupe.clusterjournal;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+import static java.util.concurrent.CompletableFuture.failedStage;
+
 import dev.troupe.clusterjournal.protocol.Admin.Catalog;
 import dev.troupe.clusterjournal.protocol.Admin.Erase;
 import dev.troupe.clusterjournal.protocol.Admin.ErasureStep;
@@ -15,6 +18,7 @@ import dev.troupe.clusterjournal.protocol.Journal.Wanted;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.protocol.Split.ReadStanding;
 import dev.troupe.clusterjournal.protocol.Split.Standing;
+import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.replica.NodeAgent;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.clusterjournal.runtime.OrderedStreams;
@@ -25,7 +29,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.Done;
@@ -91,7 +94,7 @@ public final class ClusterJournalMaintenance {
    */
   public CompletionStage<Done> erase(String persistenceId) {
     if (persistenceId.isEmpty()) { // the keys of the empty id are the groups' metadata
-      return CompletableFuture.failedStage(
+      return failedStage(
           new IllegalArgumentException("the persistence id is empty: pass the id of an entity"));
     }
     long writer = groups.uniqueNumber();
@@ -112,14 +115,14 @@ public final class ClusterJournalMaintenance {
                     .thenCompose(
                         done ->
                             step.upTo() == Long.MAX_VALUE
-                                ? CompletableFuture.completedStage(Done.getInstance())
+                                ? completedStage(Done.getInstance())
                                 : erase(id, writer, step.upTo())));
   }
 
   /** Scans the lists of ids for an entry that predates their index. */
   private CompletionStage<List<OrderEntry>> search(String id, List<Journal.Kind> lists) {
     if (lists.isEmpty()) {
-      return CompletableFuture.completedStage(List.of());
+      return completedStage(List.of());
     }
     var streams = new OrderedStreams(system, POLL_INTERVAL);
     return Source.from(lists)
@@ -145,29 +148,23 @@ public final class ClusterJournalMaintenance {
     long request = groups.uniqueNumber();
     return groups
         .identity() // fails below feature level 2
-        .thenCompose(id -> JournalRuntime.each(groups.count(), this::requireNoSplit))
+        .thenCompose(id -> Stages.inTurn(groups.count(), this::requireNoSplit))
         .thenCompose(any -> Patterns.retry(this::replicas, MAX_FAILURES, POLL_INTERVAL, system))
-        .thenCompose(
-            replicas ->
-                CompletableFuture.allOf(
-                    replicas.entrySet().stream()
-                        .map(it -> compact(it.getKey(), request, it.getValue()))
-                        .toArray(CompletableFuture<?>[]::new)))
+        .thenCompose(all -> Stages.all(all.keySet(), node -> compact(node, request, all.get(node))))
         .thenApply(any -> Done.getInstance());
   }
 
   /** The old group keeps its copy of the moving entities until the split has ended. */
-  private CompletionStage<Object> requireNoSplit(int group) {
+  private CompletionStage<Void> requireNoSplit(int group) {
     return groups
         .read(group, new ReadStanding())
-        .thenApply(
+        .thenAccept(
             reply -> {
               if (((Standing) reply).giving().isPresent()) {
                 throw new IllegalStateException(
                     ClusterJournalSettings.group(group)
                         + " is being split: compact the journal when that has completed");
               }
-              return reply;
             });
   }
 
@@ -194,7 +191,7 @@ public final class ClusterJournalMaintenance {
             });
   }
 
-  private CompletableFuture<Done> compact(String node, long request, List<Integer> replicas) {
+  private CompletionStage<Done> compact(String node, long request, List<Integer> replicas) {
     var failures = new AtomicInteger();
     return Source.tick(Duration.ZERO, POLL_INTERVAL, request)
         .mapAsync(1, tick -> poll(node, request, replicas))
@@ -207,8 +204,7 @@ public final class ClusterJournalMaintenance {
                         .formatted(node, progress.failure().get()));
               }
             },
-            system)
-        .toCompletableFuture();
+            system);
   }
 
   private CompletionStage<NodeAgent.Progress> poll(
@@ -223,7 +219,7 @@ public final class ClusterJournalMaintenance {
                     .<NodeAgent.Message, NodeAgent.Progress>ask(
                         agent, to -> new NodeAgent.Compact(request, replicas, to), POLL_INTERVAL)
                     .exceptionally(timeout -> silent))
-        .orElse(CompletableFuture.completedStage(silent));
+        .orElse(completedStage(silent));
   }
 
   /**
@@ -231,15 +227,13 @@ public final class ClusterJournalMaintenance {
    * offset decides which deleted events stay on disk.
    */
   public CompletionStage<SortedMap<String, Offset>> consumers() {
-    return groups
-        .read(0, new ReadCatalog())
+    return registered()
         .thenApply(
-            catalog -> {
+            all -> {
               var offsets = new TreeMap<String, Offset>();
-              ((Catalog) catalog)
-                  .consumers().stream()
-                      .filter(it -> it.position() != ConsumerOffset.EVICTED)
-                      .forEach(it -> offsets.put(it.name(), Offset.sequence(it.position())));
+              all.stream()
+                  .filter(it -> it.position() != ConsumerOffset.EVICTED)
+                  .forEach(it -> offsets.put(it.name(), Offset.sequence(it.position())));
               return offsets;
             });
   }
@@ -251,9 +245,8 @@ public final class ClusterJournalMaintenance {
    * name.
    */
   public CompletionStage<Done> evict(String consumer) {
-    return groups
-        .read(0, new ReadCatalog())
-        .thenApply(it -> ((Catalog) it).consumers().stream().map(ConsumerOffset::name).toList())
+    return registered()
+        .thenApply(all -> all.stream().map(ConsumerOffset::name).toList())
         .thenCompose(
             known -> {
               if (!known.contains(consumer)) {
@@ -266,5 +259,9 @@ public final class ClusterJournalMaintenance {
                   slices -> new SetConsumer(consumer, Optional.of(ConsumerOffset.EVICTED), slices));
             })
         .thenApply(done -> Done.getInstance());
+  }
+
+  private CompletionStage<List<ConsumerOffset>> registered() {
+    return groups.read(0, new ReadCatalog()).thenApply(it -> ((Catalog) it).consumers());
   }
 }

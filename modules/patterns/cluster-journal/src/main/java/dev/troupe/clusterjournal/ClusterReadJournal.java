@@ -1,6 +1,10 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.clusterjournal.client.ChunkReader.Owner;
+import static java.util.concurrent.CompletableFuture.completedStage;
+import static java.util.concurrent.CompletableFuture.failedStage;
+
+import dev.troupe.clusterjournal.client.Routes.Answered;
+import dev.troupe.clusterjournal.protocol.ChunkedValue.Owner;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.Journal.Event;
@@ -27,12 +31,12 @@ import dev.troupe.journal.query.AbstractReadJournal;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.journal.query.JournalStreams;
 import dev.troupe.journal.query.Queries;
+import dev.troupe.journal.store.ByteSink;
 import dev.troupe.journal.store.ConsumerCutOffException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -109,12 +113,9 @@ public final class ClusterReadJournal extends AbstractReadJournal
 
   @Override
   protected Source<PersistentRepr, NotUsed> byId(String id, long from, long to, boolean live) {
-    if (live) {
-      return follow(id, from, to);
-    }
-    return Source.lazyCompletionStageSource(
-            () -> highest(id).thenApply(highest -> follow(id, from, Math.min(to, highest))))
-        .mapMaterializedValue(later -> NotUsed.getInstance());
+    return live
+        ? follow(id, from, to)
+        : JournalStreams.lazily(() -> highest(id), last -> follow(id, from, Math.min(to, last)));
   }
 
   @Override
@@ -130,37 +131,33 @@ public final class ClusterReadJournal extends AbstractReadJournal
 
   @Override
   protected CompletionStage<Long> highest(String id) {
-    return groups.read(id, new ReadHighest(id), Highest.class).thenApply(Highest::number);
+    return groups.highest(id);
   }
 
   /** Returns the events in this range, and waits for those that are not written yet. */
-  private Source<PersistentRepr, NotUsed> follow(String persistenceId, long from, long to) {
-    return Source.unfoldAsync(
+  private Source<PersistentRepr, NotUsed> follow(String id, long from, long to) {
+    return Source.<Long, List<Event>>unfoldAsync(
             from,
-            (Long next) ->
+            next ->
                 next > to
-                    ? CompletableFuture.completedStage(Optional.<Pair<Long, List<Event>>>empty())
+                    ? completedStage(Optional.empty())
                     : groups
-                        .ask(persistenceId, new ReadHighest(persistenceId))
-                        .thenCompose(
-                            it ->
-                                next(
-                                    persistenceId,
-                                    it.share().group(),
-                                    next,
-                                    Math.min(to, ((Highest) it.answer()).number())))
+                        .ask(id, new ReadHighest(id))
+                        .thenCompose(highest -> next(id, highest, next, to))
                         .thenApply(Optional::of))
         .mapConcat(found -> found)
-        .mapAsync(1, event -> read(persistenceId, event, event.number()))
+        .mapAsync(1, event -> read(id, event, event.number()))
         .mapConcat(found -> found)
         .map(JournalReader.Event::event);
   }
 
   /** Returns the next page, or waits for a new event and then returns an empty page. */
-  private CompletionStage<Pair<Long, List<Event>>> next(String id, int group, long from, long to) {
+  private CompletionStage<Pair<Long, List<Event>>> next(
+      String id, Answered highest, long from, long last) {
+    long to = Math.min(last, ((Highest) highest.answer()).number());
     return from > to
         ? streams
-            .await(List.of(Interest.inEvents(group, id, from - 1)))
+            .await(List.of(Interest.inEvents(highest.share().group(), id, from - 1)))
             .thenApply(ready -> Pair.create(from, List.of()))
         : groups
             .read(id, new ReadEvents(id, from, to), Page.class)
@@ -239,9 +236,9 @@ public final class ClusterReadJournal extends AbstractReadJournal
 
   private CompletionStage<Done> setConsumer(
       String name, Optional<Long> position, Optional<Slices> only) {
-    if (!StandardCharsets.UTF_8.newEncoder().canEncode(name)
+    if (!ByteSink.isWellFormed(name)
         || name.getBytes(StandardCharsets.UTF_8).length > Consumers.MAX_NAME_BYTES) {
-      return CompletableFuture.failedStage(
+      return failedStage(
           new IllegalArgumentException(
               "invalid consumer name '%.200s': use valid Unicode of at most %d bytes"
                   .formatted(name, Consumers.MAX_NAME_BYTES)));
@@ -275,7 +272,7 @@ public final class ClusterReadJournal extends AbstractReadJournal
         .thenCompose(
             page ->
                 page.events().isEmpty()
-                    ? CompletableFuture.completedStage(List.<JournalReader.Event>of())
+                    ? completedStage(List.<JournalReader.Event>of())
                     : read(id, page.events().getFirst(), page.position()))
         .thenApply(found -> found.stream().findFirst());
   }

@@ -1,5 +1,7 @@
 package dev.troupe.clusterjournal;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.clusterjournal.protocol.Journal;
@@ -11,13 +13,12 @@ import dev.troupe.clusterjournal.protocol.Journal.Range;
 import dev.troupe.clusterjournal.protocol.Journal.ReadPart;
 import dev.troupe.clusterjournal.protocol.Journal.SavePart;
 import dev.troupe.clusterjournal.protocol.Journal.Snapshot;
+import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.journal.pekko.SnapshotPlugin;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.persistence.SelectedSnapshot;
@@ -78,7 +79,7 @@ public final class ClusterSnapshotStore extends SnapshotPlugin {
     return newest.thenCompose(
         found ->
             found.parts() == 0
-                ? CompletableFuture.completedStage(Optional.empty())
+                ? completedStage(Optional.empty())
                 : load(id, found, 0, new ByteArrayOutputStream()).thenApply(Optional::of));
   }
 
@@ -86,7 +87,7 @@ public final class ClusterSnapshotStore extends SnapshotPlugin {
   private CompletionStage<Found> find(String id, Found newest, Range range) {
     boolean isIt = newest != null && (newest.parts() == 0 || range.has(newest.snapshot()));
     return isIt
-        ? CompletableFuture.completedStage(newest)
+        ? completedStage(newest)
         : groups.read(id, new FindSnapshot(id, range), Found.class);
   }
 
@@ -94,8 +95,7 @@ public final class ClusterSnapshotStore extends SnapshotPlugin {
       String id, Found found, int part, ByteArrayOutputStream bytes) {
     if (part == found.parts()) {
       Snapshot it = found.snapshot();
-      return CompletableFuture.completedStage(
-          decode(id, it.number(), it.at(), ByteBuffer.wrap(bytes.toByteArray())));
+      return completedStage(decode(id, it.number(), it.at(), ByteBuffer.wrap(bytes.toByteArray())));
     }
     var query = new ReadPart(id, found.snapshot(), part);
     return (isReadOnly
@@ -123,25 +123,16 @@ public final class ClusterSnapshotStore extends SnapshotPlugin {
     }
     String id = metadata.persistenceId();
     var snapshot = new Snapshot(metadata.sequenceNr(), metadata.timestamp());
-    CompletionStage<Object> saved =
-        groups
-            .claims()
-            .find(id, sender())
-            .map(claim -> claim.save(snapshot.number(), writer -> save(id, writer, snapshot, all)))
-            .orElseGet(() -> save(id, Journal.NO_WRITER, snapshot, all));
-    return saved.thenApply(done -> null);
+    return groups
+        .claims()
+        .find(id, sender())
+        .map(claim -> claim.save(snapshot.number(), writer -> save(id, writer, snapshot, all)))
+        .orElseGet(() -> save(id, Journal.NO_WRITER, snapshot, all));
   }
 
-  private CompletionStage<Object> save(String id, long writer, Snapshot snapshot, ByteBuffer all) {
-    int parts = Math.max(1, Math.ceilDiv(all.remaining(), partBytes));
-    CompletionStage<Object> saved = CompletableFuture.completedStage(null);
-    for (int i = 0; i < parts; i++) {
-      int from = i * partBytes;
-      byte[] bytes = Arrays.copyOfRange(all.array(), from, Math.min(all.limit(), from + partBytes));
-      var part = new SavePart(id, writer, snapshot, i, parts, bytes);
-      saved = saved.thenCompose(before -> groups.write(id, part));
-    }
-    return saved;
+  private CompletionStage<Void> save(String id, long writer, Snapshot snapshot, ByteBuffer all) {
+    var parts = SavePart.of(id, writer, snapshot, all, partBytes);
+    return Stages.inTurn(parts, part -> groups.write(id, part));
   }
 
   @Override
@@ -150,12 +141,11 @@ public final class ClusterSnapshotStore extends SnapshotPlugin {
     if (isReadOnly) {
       return ReadOnly.failure();
     }
-    CompletionStage<Object> deleted =
-        groups
-            .claims()
-            .find(id, sender())
-            .map(claim -> claim.deleteSnapshots(range, deletion -> groups.write(id, deletion)))
-            .orElseGet(() -> groups.write(id, new DeleteSnapshots(id, Journal.NO_WRITER, range)));
-    return deleted.thenApply(done -> null);
+    return groups
+        .claims()
+        .find(id, sender())
+        .map(claim -> claim.deleteSnapshots(range, deletion -> groups.write(id, deletion)))
+        .orElseGet(() -> groups.write(id, new DeleteSnapshots(id, Journal.NO_WRITER, range)))
+        .thenApply(done -> null);
   }
 }

@@ -11,6 +11,7 @@ import dev.troupe.log.storage.AppendFile;
 import dev.troupe.log.storage.CorruptFileException;
 import dev.troupe.log.storage.ReadFile;
 import dev.troupe.log.storage.Storage;
+import dev.troupe.log.storage.StorageFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -228,11 +229,7 @@ public final class FileExchange {
     if (open != null) {
       open.close();
     }
-    for (String file : storage.list()) {
-      if (file.endsWith(PART)) {
-        storage.delete(file);
-      }
-    }
+    StorageFiles.delete(storage, file -> file.endsWith(PART));
   }
 
   /** Gives the attempt up. The next one uses the next source. */

@@ -1,11 +1,13 @@
 package dev.troupe.clusterjournal;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import dev.troupe.clusterjournal.admin.Plans;
 import dev.troupe.clusterjournal.backup.BackupFile;
 import dev.troupe.clusterjournal.backup.BackupSettings;
 import dev.troupe.clusterjournal.backup.Blocking;
 import dev.troupe.clusterjournal.backup.Chain;
-import dev.troupe.clusterjournal.operations.ForcedExtensions;
+import dev.troupe.clusterjournal.operations.ForcedRecovery;
 import dev.troupe.clusterjournal.operations.GroupDeletion;
 import dev.troupe.clusterjournal.operations.StatusReport;
 import dev.troupe.clusterjournal.operations.WriteProbe;
@@ -22,7 +24,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.Done;
@@ -53,7 +54,11 @@ public final class JournalAdmin implements Extension {
    * @param ids the number of persistence ids
    * @param events the number of events, not counting states and snapshots
    */
-  public record Backup(String file, long bytes, long ids, long events) {}
+  public record Backup(String file, long bytes, long ids, long events) {
+    private static Backup of(Path path, long bytes, JournalBackup.Content content) {
+      return new Backup(path.toString(), bytes, content.ids(), content.events());
+    }
+  }
 
   /**
    * A verified backup, and the times that it can restore.
@@ -112,10 +117,7 @@ public final class JournalAdmin implements Extension {
 
   /** Returns the journal's status within about a second. It needs no quorum, and does not fail. */
   public CompletionStage<JournalStatus> status() {
-    return groups
-        .surveyor()
-        .survey(List.of())
-        .thenApply(it -> StatusReport.of(it, groups.placement()));
+    return groups.survey().thenApply(it -> StatusReport.of(it, groups.placement()));
   }
 
   /**
@@ -124,7 +126,7 @@ public final class JournalAdmin implements Extension {
    * problems} nor {@code toleratedFailures}. It needs no quorum, and does not fail.
    */
   public CompletionStage<List<String>> notices() {
-    return groups.surveyor().survey(List.of()).thenApply(StatusReport::notices);
+    return groups.survey().thenApply(StatusReport::notices);
   }
 
   /**
@@ -136,12 +138,12 @@ public final class JournalAdmin implements Extension {
   public CompletionStage<Health> readiness() {
     Health live = liveness();
     if (!live.healthy()) {
-      return CompletableFuture.completedStage(live);
+      return completedStage(live);
     }
     return groups
         .restore()
         .obstacle()
-        .map(reason -> CompletableFuture.completedStage(new Health(false, reason)))
+        .map(reason -> completedStage(new Health(false, reason)))
         .orElseGet(probe::check);
   }
 
@@ -211,7 +213,7 @@ public final class JournalAdmin implements Extension {
    * @param dryRun whether to report what would be done, and change nothing
    */
   public CompletionStage<Recovery> forceNewCluster(List<String> lostNodes, boolean dryRun) {
-    return new ForcedExtensions(system, groups).run(List.copyOf(lostNodes), dryRun);
+    return new ForcedRecovery(system, groups).run(List.copyOf(lostNodes), dryRun);
   }
 
   /**
@@ -284,25 +286,19 @@ public final class JournalAdmin implements Extension {
   }
 
   private CompletionStage<Backup> restore(Path path, Optional<Instant> until) {
-    var restored =
-        Blocking.call(system, () -> Chain.select(path, until))
-            .thenCompose(
-                chain ->
-                    new JournalRestore(system, path, chain)
-                        .runAndAwaitExtensions(progress -> {})
-                        .thenCompose(
-                            it ->
-                                Blocking.call(
-                                    system,
-                                    () ->
-                                        new Backup(
-                                            path.toString(),
-                                            chain.bytes(),
-                                            it.ids(),
-                                            it.events()))));
+    var restored = JournalRestore.of(system, path, until).thenCompose(this::run);
     return classified(
         restored,
         reason -> new OutcomeUnknownException("the restore is incomplete: repeat it. " + reason));
+  }
+
+  private CompletionStage<Backup> run(JournalRestore restore) {
+    return restore
+        .runAndAwaitExtensions(progress -> {})
+        .thenCompose(
+            it ->
+                Blocking.call(
+                    system, () -> Backup.of(restore.path(), restore.chain().bytes(), it)));
   }
 
   /** Returns the operations that erase entities and manage consumers. */
@@ -322,8 +318,7 @@ public final class JournalAdmin implements Extension {
                 ends ->
                     new Period(
                         ends.getFirst().time().toString(), ends.getLast().time().toString()));
-    return new Coverage(
-        new Backup(path.toString(), it.bytes(), it.ids(), it.events()), periods.toList());
+    return new Coverage(Backup.of(path, it.bytes(), it.content()), periods.toList());
   }
 
   private static <T> CompletionStage<T> classified(

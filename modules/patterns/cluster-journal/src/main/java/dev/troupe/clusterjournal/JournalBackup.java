@@ -1,24 +1,16 @@
 package dev.troupe.clusterjournal;
 
-import static java.util.concurrent.CompletableFuture.completedStage;
-
-import dev.troupe.clusterjournal.admin.Survey;
 import dev.troupe.clusterjournal.backup.BackupFile;
-import dev.troupe.clusterjournal.backup.Blocking;
-import dev.troupe.clusterjournal.backup.Chain;
 import dev.troupe.clusterjournal.backup.Cut;
 import dev.troupe.clusterjournal.backup.Tally;
 import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.runtime.JournalRestore;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
-import dev.troupe.clusterjournal.runtime.OrderedStreams;
 import dev.troupe.core.extension.UnavailableException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -26,10 +18,7 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.japi.function.Creator;
 import org.apache.pekko.pattern.Patterns;
-import org.apache.pekko.stream.javadsl.Flow;
-import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
-import org.apiguardian.api.API;
 
 /**
  * Backs up the cluster journal to a file while actors keep writing, and restores it into a new
@@ -79,22 +68,15 @@ public final class JournalBackup {
     Creator<CompletionStage<Source<Object, NotUsed>>> records =
         () ->
             groups
-                .surveyor()
-                .survey(List.of())
-                .thenCompose(
-                    survey ->
-                        alignPositions(system, survey)
-                            .thenCompose(
-                                aligned ->
-                                    Cut.take(
-                                        groups.exports(), groups.surveyor(), survey, any -> true)))
+                .surveyForBackup()
+                .thenCompose(survey -> Cut.take(groups.exports(), survey, any -> true))
                 .thenApply(cut -> cut.base(cut.point(0, new TreeMap<>())));
     return Patterns.retry(
         () -> {
           var tally = new Tally();
           return file.write(
-                  Source.lazyCompletionStageSource(records).via(counting(tally, progress)), reserve)
-              .thenApply(done -> content(tally));
+                  Source.lazyCompletionStageSource(records).via(tally.counting(progress)), reserve)
+              .thenApply(done -> tally.content());
         },
         (content, failure) ->
             Failures.cause(failure) instanceof UnavailableException
@@ -102,17 +84,6 @@ public final class JournalBackup {
         ATTEMPTS,
         PACE,
         system);
-  }
-
-  /**
-   * Makes all groups continue after the same position. The offset of a consumer that has seen a
-   * later event of any group is then beyond the whole backup.
-   */
-  @API(status = API.Status.INTERNAL)
-  public static CompletionStage<Long> alignPositions(ActorSystem<?> system, Survey survey) {
-    return survey.existingGroups().size() < 2
-        ? completedStage(0L)
-        : new OrderedStreams(system, PACE).newest().exceptionally(failure -> 0L);
   }
 
   /**
@@ -128,44 +99,7 @@ public final class JournalBackup {
   @Deprecated
   public static CompletionStage<Content> restore(
       ActorSystem<?> system, Path file, Consumer<Content> progress) {
-    return Blocking.call(system, () -> Chain.select(file, Optional.empty()))
-        .thenCompose(
-            chain -> new JournalRestore(system, file, chain).runAndAwaitExtensions(progress));
-  }
-
-  @API(status = API.Status.INTERNAL)
-  public static Content content(Tally tally) {
-    return new Content(tally.ids(), tally.events());
-  }
-
-  /** Counts the records, and reports progress at a limited rate. */
-  @API(status = API.Status.INTERNAL)
-  public static Flow<Object, Object, NotUsed> counting(Tally tally, Consumer<Content> progress) {
-    record Counted(Object record, Content all) {}
-    return Flow.create()
-        .map(
-            record -> {
-              tally.add(record);
-              return new Counted(record, content(tally));
-            })
-        .wireTap(
-            Flow.of(Counted.class)
-                .map(Counted::all)
-                .throttle(1, PACE)
-                .to(Sink.foreach(progress::accept)))
-        .map(Counted::record);
-  }
-
-  /** Retries an idempotent request, so that an outage does not undo hours of work. */
-  @API(status = API.Status.INTERNAL)
-  public static <R> CompletionStage<R> withRetries(
-      ActorSystem<?> system, Callable<CompletionStage<R>> request) {
-    return Patterns.retry(
-        request,
-        (reply, failure) ->
-            failure != null && !(Failures.cause(failure) instanceof IllegalArgumentException),
-        ATTEMPTS,
-        PACE,
-        system);
+    return JournalRestore.of(system, file, Optional.empty())
+        .thenCompose(it -> it.runAndAwaitExtensions(progress));
   }
 }

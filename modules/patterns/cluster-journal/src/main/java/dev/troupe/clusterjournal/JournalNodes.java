@@ -43,19 +43,17 @@ public final class JournalNodes {
     var obstacle = new AtomicReference<>(Optional.of(by + " has not answered yet"));
     return groups
         .resizer()
-        .poll(
+        .await(
             timeout,
             () ->
                 groups
                     .surveyor()
                     .survey(names)
                     .thenApply(
-                        it -> obstacle.updateAndGet(any -> obstacle(it, gone, by)).isEmpty()))
+                        it -> obstacle.updateAndGet(any -> obstacle(it, gone, by)).isEmpty()),
+            () -> new IllegalStateException(obstacle.get().orElse("the timeout is too short")))
         .thenCompose(
-            isReady -> {
-              if (!isReady) {
-                throw new IllegalStateException(obstacle.get().orElse("the timeout is too short"));
-              }
+            ready -> {
               Duration left = timeout.minusNanos(groups.node().monotonic().nanos() - start);
               return groups.resizer().run(names, plans -> plans.replacing(gone, by, true), left);
             })

@@ -32,7 +32,7 @@ class FileExchangeTest {
   private static byte[] table(Path folder) throws IOException {
     var value = new byte[2_050_000];
     new Random(1).nextBytes(value);
-    try (var tree = new LsmTree(FileStorage.open(folder), () -> (key, any) -> true)) {
+    try (var tree = new LsmTree(FileStorage.open(folder), () -> (key, any) -> true, key -> key)) {
       tree.put(new byte[1], value);
       return Files.readAllBytes(folder.resolve(tree.freeze(1).write().getFirst()));
     }

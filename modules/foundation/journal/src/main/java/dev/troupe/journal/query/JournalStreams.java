@@ -9,6 +9,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.persistence.Persistence;
@@ -21,19 +23,13 @@ import org.apiguardian.api.API;
 
 /** Current and live streams over a journal. */
 @API(status = API.Status.INTERNAL)
-public final class JournalStreams {
+public record JournalStreams(JournalReader journal) {
 
   /** A query's next state, and the elements found in this step. */
   private record Step<S, T>(S state, List<T> found, boolean isLast) {}
 
   /** The ids, or events of one id, that are read at a time. Events can be large. */
   private static final int PAGE = 100;
-
-  private final JournalReader journal;
-
-  public JournalStreams(JournalReader journal) {
-    this.journal = journal;
-  }
 
   /** Runs steps until the last one. Cancelling the stream ends its wait. */
   private static <S, T> Source<T, NotUsed> steps(
@@ -76,20 +72,17 @@ public final class JournalStreams {
         .mapConcat(page -> page);
   }
 
-  /** Returns all current ids. */
-  public Source<String, NotUsed> currentIds() {
-    return steps(0, (from, waiting) -> idsFrom(from));
-  }
-
-  /** Returns all current and future ids. */
-  public Source<String, NotUsed> ids() {
+  /** Returns all current ids; if live, also future ones. */
+  public Source<String, NotUsed> ids(boolean live) {
     return steps(
         0,
         (from, waiting) ->
-            journal
-                .awaitId(from, waiting)
-                .thenCompose(there -> idsFrom(from))
-                .thenApply(step -> new Step<>(step.state(), step.found(), false)));
+            live
+                ? journal
+                    .awaitId(from, waiting)
+                    .thenCompose(there -> idsFrom(from))
+                    .thenApply(step -> new Step<>(step.state(), step.found(), false))
+                : idsFrom(from));
   }
 
   private CompletionStage<Step<Integer, String>> idsFrom(int from) {
@@ -99,17 +92,16 @@ public final class JournalStreams {
   }
 
   /** Returns an id's current events in this range. */
-  public Source<PersistentRepr, NotUsed> currentOf(String persistenceId, long from, long to) {
-    return Source.lazyCompletionStageSource(
-            () ->
-                journal
-                    .highest(persistenceId)
-                    .thenApply(
-                        highest ->
-                            steps(
-                                from,
-                                (next, waiting) ->
-                                    eventsOf(persistenceId, next, Math.min(to, highest)))))
+  public Source<PersistentRepr, NotUsed> currentOf(String id, long from, long to) {
+    return lazily(
+        () -> journal.highest(id),
+        highest -> steps(from, (next, waiting) -> eventsOf(id, next, Math.min(to, highest))));
+  }
+
+  /** Returns a stream that depends on a request, which is sent on the first demand. */
+  public static <R, T> Source<T, NotUsed> lazily(
+      Supplier<CompletionStage<R>> request, Function<R, Source<T, NotUsed>> stream) {
+    return Source.lazyCompletionStageSource(() -> request.get().thenApply(stream))
         .mapMaterializedValue(later -> NotUsed.getInstance());
   }
 

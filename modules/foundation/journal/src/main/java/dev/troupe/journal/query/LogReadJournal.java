@@ -68,7 +68,7 @@ public final class LogReadJournal extends AbstractReadJournal
 
   @Override
   protected Source<String, NotUsed> ids(boolean live) {
-    return live ? streams.ids() : streams.currentIds();
+    return streams.ids(live);
   }
 
   @Override

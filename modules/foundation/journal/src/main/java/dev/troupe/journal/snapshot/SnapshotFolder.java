@@ -4,6 +4,7 @@ import dev.troupe.journal.store.ByteSink;
 import dev.troupe.log.storage.ChecksummedFile;
 import dev.troupe.log.storage.CorruptFileException;
 import dev.troupe.log.storage.Storage;
+import dev.troupe.log.storage.StorageFiles;
 import dev.troupe.log.storage.StorageLock;
 import java.io.Closeable;
 import java.io.IOException;
@@ -50,13 +51,8 @@ public final class SnapshotFolder implements Closeable {
     StorageLock lock = storage.lock();
     try {
       SnapshotFolder folder = new SnapshotFolder(storage, lock, warnings);
-      for (String file : storage.list()) {
-        if (file.endsWith(ChecksummedFile.TEMPORARY_SUFFIX)) {
-          storage.delete(file);
-        } else {
-          SnapshotName.parse(file).ifPresent(folder::add);
-        }
-      }
+      StorageFiles.delete(storage, file -> file.endsWith(ChecksummedFile.TEMPORARY_SUFFIX));
+      storage.list().forEach(file -> SnapshotName.parse(file).ifPresent(folder::add));
       return folder;
     } catch (IOException | RuntimeException failure) {
       lock.close();

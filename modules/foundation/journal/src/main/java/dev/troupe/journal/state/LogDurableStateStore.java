@@ -88,7 +88,7 @@ public final class LogDurableStateStore<A> extends AbstractStateStore<A>
 
   @Override
   protected Source<String, NotUsed> currentIds() {
-    return streams.currentIds();
+    return streams.ids(false);
   }
 
   @Override

@@ -1,7 +1,9 @@
 package dev.troupe.journal.store;
 
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
@@ -109,6 +111,11 @@ public final class ByteSink {
     return buffer.duplicate().flip();
   }
 
+  /** Returns a copy of {@link #bytes()}. */
+  public byte[] toArray() {
+    return Arrays.copyOf(buffer.array(), buffer.position());
+  }
+
   /** Reads what {@link #putVarLong} wrote. */
   public static long varLong(ByteBuffer source) {
     long value = 0;
@@ -123,7 +130,11 @@ public final class ByteSink {
 
   /** Reads what {@link #putBytes} wrote. */
   public static byte[] bytes(ByteBuffer source) {
-    byte[] bytes = new byte[source.getInt()];
+    int length = source.getInt();
+    if (length < 0 || length > source.remaining()) {
+      throw new BufferUnderflowException();
+    }
+    byte[] bytes = new byte[length];
     source.get(bytes);
     return bytes;
   }

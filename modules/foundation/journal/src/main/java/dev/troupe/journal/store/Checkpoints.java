@@ -3,17 +3,20 @@ package dev.troupe.journal.store;
 import dev.troupe.log.storage.ChecksummedFile;
 import dev.troupe.log.storage.CorruptFileException;
 import dev.troupe.log.storage.Storage;
+import dev.troupe.log.storage.StorageFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /**
  * Stores the index in files named by the log offset up to which they are complete. The newest two
  * are kept, so that there is one to fall back to.
  */
-final class Checkpoints {
+@API(status = API.Status.INTERNAL)
+public record Checkpoints(Storage storage, Consumer<String> warnings) {
 
   /** An index that knows every record below this offset of the log. */
   record Checkpoint(long offset, Index index, int bytes) {
@@ -38,17 +41,9 @@ final class Checkpoints {
   private static final int KEPT = 2;
   private static final Pattern NAME = Pattern.compile("index-(\\d{20})\\.checkpoint");
 
-  private final Storage storage;
-  private final Consumer<String> warnings;
-
-  Checkpoints(Storage storage, Consumer<String> warnings) {
-    this.storage = storage;
-    this.warnings = warnings;
-  }
-
   /** Returns the newest intact checkpoint, or an empty one. */
   Checkpoint load() throws IOException {
-    for (String name : names().reversed()) {
+    for (String name : names(storage).reversed()) {
       try {
         ChecksummedFile file = ChecksummedFile.read(storage, name, MAGIC);
         if (file.version() == VERSION || file.version() == VERSION_WITHOUT_TRAILER) {
@@ -70,8 +65,8 @@ final class Checkpoints {
    * Returns an offset below which the log was durable. The file names prove it, even if their
    * content is unreadable.
    */
-  long durable() throws IOException {
-    return names().stream().mapToLong(Checkpoints::offsetOf).max().orElse(0);
+  public static long durable(Storage storage) throws IOException {
+    return names(storage).stream().mapToLong(Checkpoints::offsetOf).max().orElse(0);
   }
 
   static Encoded encode(Index index) {
@@ -92,7 +87,7 @@ final class Checkpoints {
   }
 
   private void deleteAllBut(int newest) throws IOException {
-    List<String> names = names();
+    List<String> names = names(storage);
     for (String old : names.subList(0, Math.max(0, names.size() - newest))) {
       storage.delete(old);
     }
@@ -100,18 +95,15 @@ final class Checkpoints {
 
   /** Deletes files that a crash left incomplete. */
   void deleteTemporaries() throws IOException {
-    for (String name : storage.list()) {
-      if (name.endsWith(ChecksummedFile.TEMPORARY_SUFFIX)) {
-        storage.delete(name);
-      }
-    }
+    StorageFiles.delete(storage, file -> file.endsWith(ChecksummedFile.TEMPORARY_SUFFIX));
   }
 
-  private List<String> names() throws IOException {
+  /** Returns the names of the checkpoints, oldest first. */
+  public static List<String> names(Storage storage) throws IOException {
     return storage.list().stream().filter(name -> NAME.matcher(name).matches()).toList();
   }
 
-  private static long offsetOf(String name) {
+  public static long offsetOf(String name) {
     return Long.parseLong(name.substring("index-".length(), "index-".length() + 20));
   }
 }

@@ -100,7 +100,7 @@ final class IdIndex {
       deletionLength = bytes;
     }
     deletedTo = Math.max(deletedTo, to);
-    return garbage + forgetDead(mark);
+    return garbage + dropDead(mark);
   }
 
   /** Lets the latest write replace all earlier ones, and returns the bytes that became garbage. */
@@ -108,11 +108,11 @@ final class IdIndex {
     if (writes.size() > 0) {
       replacedTo = Math.max(replacedTo, writes.lastKey() - 1);
     }
-    return forgetDead(mark);
+    return dropDead(mark);
   }
 
   /** Drops the deleted writes at or before the mark, and returns their size in bytes. */
-  long forgetDead(long mark) {
+  long dropDead(long mark) {
     int dead = 0;
     long bytes = 0;
     for (var write = writes.all(); write.next() && isDead(write.row, mark); ) {

@@ -36,7 +36,7 @@ final class Index {
   private long mark = Long.MAX_VALUE;
 
   /** The position up to which {@link #reportNewWrites} has reported writes. */
-  private long told;
+  private long reportedTo;
 
   /**
    * Adds a record, wherever in the log it was found.
@@ -135,13 +135,13 @@ final class Index {
   }
 
   /** From now on, deleted writes after this address are kept. */
-  void keepBehind(long place) {
+  void keepAfter(long place) {
     mark = place;
   }
 
   /** Drops the deleted writes that no consumer needs. */
-  void forgetDead() {
-    numbered.forEach(id -> garbageBytes += id.forgetDead(mark));
+  void dropDead() {
+    numbered.forEach(id -> garbageBytes += id.dropDead(mark));
   }
 
   /** The addresses of at most {@code limit} records that hold these events, in order. */
@@ -197,19 +197,19 @@ final class Index {
 
   /** Reports the id and tags of each write since the last call. */
   void reportNewWrites(BiConsumer<String, List<String>> listener) {
-    for (var next = order.from(told); next.next(); ) {
+    for (var next = order.from(reportedTo); next.next(); ) {
       Order.Entry entry = next.entry();
-      if (entry.position() > told) {
+      if (entry.position() > reportedTo) {
         listener.accept(numbered.get(entry.id()).name(), entry.tags());
       }
     }
-    told = order.newest();
+    reportedTo = order.newest();
   }
 
   /** Removes dropped writes from the global order. */
   void tidy() {
     order.tidy(entry -> numbered.get(entry.id()).reachesBackTo(entry.first()));
-    told = order.newest();
+    reportedTo = order.newest();
   }
 
   void forEachLive(Consumer<LiveRecord> visitor) {
@@ -249,7 +249,7 @@ final class Index {
       index.put(IdIndex.decode(ByteSink.text(source), i, source));
     }
     index.order = Order.decode(source);
-    index.told = index.order.newest();
+    index.reportedTo = index.order.newest();
     if (source.hasRemaining()) {
       index.epochs.decode(source);
       for (long left = ByteSink.varLong(source); left > 0; left--) {

@@ -193,7 +193,7 @@ public sealed interface JournalRecord {
   static JournalRecord decode(ByteBuffer source) throws IOException {
     return switch (decodeHead(source)) {
       case Head.OfWrite head -> {
-        List<byte[]> events = new ArrayList<>(head.count());
+        List<byte[]> events = new ArrayList<>();
         for (int i = 0; i < head.count(); i++) {
           events.add(ByteSink.bytes(source));
         }

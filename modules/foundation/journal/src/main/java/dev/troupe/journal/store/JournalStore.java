@@ -99,15 +99,15 @@ public final class JournalStore implements Closeable {
       throws IOException {
     Checkpoints checkpoints = new Checkpoints(storage, warnings);
     Checkpoint last = checkpoints.load();
-    var log =
-        SegmentedLog.open(storage, settings.log(), nanoClock, checkpoints.durable(), onPoisoned);
+    long durable = Checkpoints.durable(storage);
+    var log = SegmentedLog.open(storage, settings.log(), nanoClock, durable, onPoisoned);
     try {
       checkpoints.deleteTemporaries();
       Index index = last.index();
       Consumers consumers = Consumers.load(storage, log.end());
       var maintenance =
           new Maintenance(storage, settings, log, checkpoints, last, consumers, warnings);
-      index.keepBehind(consumers.mark());
+      index.keepAfter(consumers.mark());
       if (settings.latestOnly()) {
         index.keepLatestOnly();
       }
@@ -119,7 +119,7 @@ public final class JournalStore implements Closeable {
             index.add(head, offset, length, tags(tags, head, payload));
             maintenance.indexChanged();
           });
-      index.forgetDead();
+      index.dropDead();
       dropReclaimed(log, index, warnings);
       index.tidy();
       checkNothingIsMissing(storage, log, index);
@@ -204,7 +204,7 @@ public final class JournalStore implements Closeable {
     }
     log.commit(); // so that the next epoch starts after all of these
     consumers.restore(lineage.consumers(), log.end());
-    index.keepBehind(consumers.mark());
+    index.keepAfter(consumers.mark());
   }
 
   /**
@@ -239,8 +239,8 @@ public final class JournalStore implements Closeable {
   }
 
   /** Returns whether the disk has more free space than the reserve. */
-  public boolean hasRoom() throws IOException {
-    return maintenance.hasRoom();
+  public boolean hasSpace() throws IOException {
+    return maintenance.hasSpace();
   }
 
   /** Returns whether these writes fit without using the reserve. If not, cleaning is urgent. */

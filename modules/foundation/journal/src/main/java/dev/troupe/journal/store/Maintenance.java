@@ -74,7 +74,7 @@ final class Maintenance {
     return !lastWriteWasRejected;
   }
 
-  boolean hasRoom() throws IOException {
+  boolean hasSpace() throws IOException {
     return hasMoreThan(settings.reserveBytes());
   }
 
@@ -89,7 +89,7 @@ final class Maintenance {
   /** Passes the consumers' positions on to the index. */
   void updateMark() {
     consumers.advanceCaughtUp(index.lastEventPosition(), log.end() - 1);
-    index.keepBehind(consumers.mark());
+    index.keepAfter(consumers.mark());
   }
 
   /** Does the work that is due, and returns whether more is. */
@@ -105,7 +105,7 @@ final class Maintenance {
       return false;
     }
     failed = true;
-    boolean isFull = lastWriteWasRejected || !hasRoom();
+    boolean isFull = lastWriteWasRejected || !hasSpace();
     long threshold = isFull ? 1 : Math.max(settings.log().segmentBytes() / 2, checkpointBytes);
     droppedAtMark = Math.min(droppedAtMark, consumers.mark());
     if (isCheckpointDue || consumers.mark() - droppedAtMark >= threshold) {
@@ -131,7 +131,7 @@ final class Maintenance {
     consumers.cutOff(log.end() - settings.consumerLag(), warnings);
     updateMark();
     consumers.save();
-    index.forgetDead();
+    index.dropDead();
     droppedAtMark = consumers.mark();
   }
 

@@ -1,6 +1,7 @@
 package dev.troupe.journal.store;
 
 import dev.troupe.journal.store.JournalRecord.Epoch;
+import dev.troupe.log.lsm.BinarySearch;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -79,16 +80,6 @@ public final class Offsets {
 
   /** Returns the index of the last epoch whose key is at most this value, or -1. */
   private int floor(ToLongFunction<Epoch> key, long value) {
-    int low = -1;
-    int high = epochs.size() - 1;
-    while (low < high) {
-      int middle = (low + high + 1) >> 1;
-      if (key.applyAsLong(epochs.get(middle)) <= value) {
-        low = middle;
-      } else {
-        high = middle - 1;
-      }
-    }
-    return low;
+    return BinarySearch.last(-1, epochs.size(), it -> key.applyAsLong(epochs.get(it)) <= value);
   }
 }

@@ -25,13 +25,7 @@ final class Order {
   private TagSets sets = new TagSets();
 
   /** Iterates over the writes, which must not change meanwhile. */
-  final class Cursor {
-
-    private final Rows.Cursor rows;
-
-    private Cursor(Rows.Cursor rows) {
-      this.rows = rows;
-    }
+  record Cursor(Rows.Cursor rows, TagSets sets) {
 
     boolean next() {
       return rows.next();
@@ -45,7 +39,7 @@ final class Order {
 
   /** Starts at the last write at or before this position, or else at the first. */
   Cursor from(long position) {
-    return new Cursor(writes.from(position));
+    return new Cursor(writes.from(position), sets);
   }
 
   /** The position of the last write; 0 if there is none. */

@@ -1,5 +1,6 @@
 package dev.troupe.journal.store;
 
+import dev.troupe.log.lsm.BinarySearch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -150,17 +151,7 @@ final class Rows {
 
   /** The last block that begins at or before this key, or the first one. */
   private int blockOf(long key) {
-    int low = 0;
-    int high = blocks.size() - 1;
-    while (low < high) {
-      int middle = (low + high + 1) >>> 1;
-      if (firstKey(middle) <= key) {
-        low = middle;
-      } else {
-        high = middle - 1;
-      }
-    }
-    return low;
+    return BinarySearch.last(0, blocks.size(), block -> firstKey(block) <= key);
   }
 
   private long firstKey(int block) {
@@ -205,8 +196,7 @@ final class Rows {
       encode(sink, before, row);
       before = row;
     }
-    ByteBuffer bytes = sink.bytes();
-    return Arrays.copyOf(bytes.array(), bytes.remaining());
+    return sink.toArray();
   }
 
   /** A bit for each number that is not as expected, and by how much. */

@@ -1,5 +1,7 @@
 package dev.troupe.journal.tools;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import dev.troupe.journal.pekko.PluginClient;
 import dev.troupe.journal.pekko.PluginClient.Replayed;
 import dev.troupe.journal.tools.JournalMigration.Plugins;
@@ -80,12 +82,9 @@ final class EntityMigration {
    */
   CompletionStage<Result> sync() {
     return client.stopAfter(
-        client
-            .replay(target.journal(), id, 1, 1)
-            .thenCompose(
-                present ->
-                    syncEvents(
-                        Math.max(1, present.highest()), present.highest(), Long.MAX_VALUE, 0))
+        readFirstOfTarget()
+            .thenApply(Replayed::highest)
+            .thenCompose(present -> syncEvents(Math.max(1, present), present, Long.MAX_VALUE, 0))
             .thenCompose(
                 events ->
                     syncDeletions()
@@ -126,17 +125,16 @@ final class EntityMigration {
 
   private CompletionStage<Done> syncDeletions() {
     return readSource(1, 1)
-        .thenCompose(
-            original ->
-                client
-                    .replay(target.journal(), id, 1, 1)
-                    .thenCompose(
-                        copy -> {
-                          long to = Math.min(deletedTo(original), copy.highest());
-                          return to > deletedTo(copy)
-                              ? client.deleteEvents(target.journal(), id, to)
-                              : DONE;
-                        }));
+        .thenCompose(original -> readFirstOfTarget().thenCompose(copy -> deleteAs(original, copy)));
+  }
+
+  private CompletionStage<Done> deleteAs(Replayed original, Replayed copy) {
+    long to = Math.min(deletedTo(original), copy.highest());
+    return to > deletedTo(copy) ? client.deleteEvents(target.journal(), id, to) : DONE;
+  }
+
+  private CompletionStage<Replayed> readFirstOfTarget() {
+    return client.replay(target.journal(), id, 1, 1);
   }
 
   private static long deletedTo(Replayed start) {
@@ -146,17 +144,18 @@ final class EntityMigration {
   private CompletionStage<Integer> syncSnapshot() {
     return client
         .latestSnapshot(source.snapshots(), id)
+        .thenCompose(this::isLatestOfTarget)
         .thenCompose(
-            latest ->
-                client
-                    .latestSnapshot(target.snapshots(), id)
-                    .thenCompose(
-                        present ->
-                            isSame(latest, present)
-                                ? CompletableFuture.completedStage(0)
-                                : client
-                                    .deleteSnapshots(target.snapshots(), id)
-                                    .thenCompose(done -> copySnapshot())));
+            isCopied ->
+                isCopied
+                    ? completedStage(0)
+                    : client
+                        .deleteSnapshots(target.snapshots(), id)
+                        .thenCompose(done -> copySnapshot()));
+  }
+
+  private CompletionStage<Boolean> isLatestOfTarget(Optional<SelectedSnapshot> snapshot) {
+    return client.latestSnapshot(target.snapshots(), id).thenApply(it -> isSame(snapshot, it));
   }
 
   private CompletionStage<Replayed> readSource(long from, int max) {
@@ -249,12 +248,10 @@ final class EntityMigration {
                 latest
                     .map(snapshot -> client.saveSnapshot(target.snapshots(), snapshot))
                     .orElse(DONE)
-                    .thenCompose(done -> client.latestSnapshot(target.snapshots(), id))
+                    .thenCompose(done -> isLatestOfTarget(latest))
                     .thenApply(
-                        loaded -> {
-                          require(
-                              isSame(latest, loaded),
-                              "the target returns another snapshot than the source");
+                        isCopied -> {
+                          require(isCopied, "the target returns another snapshot than the source");
                           return latest.isPresent() ? 1 : 0;
                         }));
   }
@@ -264,7 +261,10 @@ final class EntityMigration {
   }
 
   private PersistentRepr withTags(PersistentRepr event) {
-    Set<String> own = tags.apply(id, event.payload());
+    return tagged(event, tags.apply(id, event.payload()));
+  }
+
+  static PersistentRepr tagged(PersistentRepr event, Set<String> own) {
     return own.isEmpty() ? event : event.withPayload(new Tagged(event.payload(), own));
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.journal.store.Lineage;
+import dev.troupe.journal.store.StoredEvent;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.apiguardian.api.API;
 public sealed interface EventLine {
 
   /** The most characters that a line may have: events of some 190 MB fit. */
-  int MOST_CHARS = 256 << 20;
+  int MAX_CHARS = 256 << 20;
 
   /** Returns the persistence id; empty for the header. */
   String persistenceId();

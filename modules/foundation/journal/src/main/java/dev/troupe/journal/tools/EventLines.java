@@ -2,6 +2,7 @@ package dev.troupe.journal.tools;
 
 import dev.troupe.journal.EventCodec;
 import dev.troupe.journal.pekko.PluginClient;
+import dev.troupe.journal.store.StoredEvent;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,6 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.PersistentRepr;
-import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentLastSequenceNumberByPersistenceIdQuery;
@@ -27,7 +27,6 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
-import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Reads the lines of {@code troupe log export} from any Pekko journal, and writes them into any
@@ -154,12 +153,7 @@ public final class EventLines {
   }
 
   private static PersistentRepr event(EventLine.Event line, EventCodec codec) {
-    PersistentRepr event =
-        codec.decode(line.persistenceId(), line.sequenceNr(), line.event().encode());
-    var tags = new TreeSet<>(line.event().tags());
-    return tags.isEmpty()
-        ? event
-        : event.withPayload(
-            new Tagged(event.payload(), CollectionConverters.asScala(tags).toSet()));
+    var event = codec.decode(line.persistenceId(), line.sequenceNr(), line.event().encode());
+    return EntityMigration.tagged(event, new TreeSet<>(line.event().tags()));
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.journal.tools;
 
+import dev.troupe.journal.store.Checkpoints;
 import dev.troupe.journal.store.JournalRecord;
 import dev.troupe.journal.store.StoreSettings;
 import dev.troupe.log.segment.LogVerifier;
@@ -8,8 +9,6 @@ import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /**
@@ -17,8 +16,6 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class JournalFolder {
-
-  private static final Pattern CHECKPOINT = Pattern.compile("index-(\\d{20})\\.checkpoint");
 
   private JournalFolder() {}
 
@@ -51,38 +48,14 @@ public final class JournalFolder {
     }
   }
 
-  /** Checks the structure without trusting any length, since another log may hold anything. */
+  /** Another log may hold anything, so this relies on a decoder that trusts no length. */
   private static boolean isRecord(ByteBuffer record) {
     try {
-      int version = record.get();
-      int kind = record.get();
-      if (version != JournalRecord.VERSION || kind < JournalRecord.WRITE) {
-        return false;
-      }
-      if (kind == JournalRecord.EPOCH) {
-        return record.remaining() == JournalRecord.Epoch.BYTES - 2;
-      }
-      skip(record, kind == JournalRecord.MOVED ? Long.BYTES : 0);
-      skip(record, record.getInt()); // the persistence id
-      if (kind == JournalRecord.ERASURE) {
-        return !record.hasRemaining();
-      }
-      skip(record, Long.BYTES);
-      if (kind == JournalRecord.DELETION) {
-        skip(record, Long.BYTES);
-      } else {
-        for (int left = record.getInt(); left > 0; left--) {
-          skip(record, record.getInt());
-        }
-      }
-      return kind <= JournalRecord.MOVED && !record.hasRemaining();
-    } catch (BufferUnderflowException | IllegalArgumentException | ArithmeticException another) {
+      JournalRecord.decode(record);
+      return !record.hasRemaining();
+    } catch (IOException | BufferUnderflowException | IllegalArgumentException another) {
       return false;
     }
-  }
-
-  private static void skip(ByteBuffer record, int bytes) {
-    record.position(Math.addExact(record.position(), Math.max(0, bytes)));
   }
 
   /**
@@ -90,7 +63,7 @@ public final class JournalFolder {
    * there is none.
    */
   public static long durable(Storage folder) throws IOException {
-    return indexes(folder, 0).stream().mapToLong(JournalFolder::offset).max().orElse(0);
+    return Checkpoints.durable(folder);
   }
 
   /**
@@ -99,7 +72,8 @@ public final class JournalFolder {
    * @return their new names
    */
   public static List<String> putAsideIndexes(Storage folder, long end) throws IOException {
-    List<String> names = indexes(folder, end);
+    var names =
+        Checkpoints.names(folder).stream().filter(it -> Checkpoints.offsetOf(it) > end).toList();
     for (String name : names) {
       folder.rename(name, name + ".damaged");
     }
@@ -121,16 +95,5 @@ public final class JournalFolder {
       }
       store.commit();
     }
-  }
-
-  private static List<String> indexes(Storage folder, long above) throws IOException {
-    return folder.list().stream()
-        .filter(name -> CHECKPOINT.matcher(name).matches() && offset(name) > above)
-        .toList();
-  }
-
-  private static long offset(String name) {
-    Matcher matcher = CHECKPOINT.matcher(name);
-    return matcher.matches() ? Long.parseLong(matcher.group(1)) : 0;
   }
 }

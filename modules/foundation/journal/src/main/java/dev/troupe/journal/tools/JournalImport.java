@@ -5,6 +5,7 @@ import dev.troupe.journal.store.JournalStore;
 import dev.troupe.journal.store.StoreSettings;
 import dev.troupe.log.segment.LogSettings;
 import dev.troupe.log.storage.FileStorage;
+import dev.troupe.log.storage.StorageFiles;
 import dev.troupe.log.storage.StorageLock;
 import dev.troupe.log.wal.FsyncPolicy;
 import java.io.IOException;
@@ -29,7 +30,7 @@ import org.apiguardian.api.API;
 public final class JournalImport {
 
   /** The maximum size of an import into an existing journal, which is buffered in memory. */
-  public static final int MOST_ADDED_BYTES = 64 << 20;
+  public static final int MAX_ADDED_BYTES = 64 << 20;
 
   /** The subfolder in which a new journal is built. */
   public static final String UNFINISHED = "unfinished-import";
@@ -102,16 +103,14 @@ public final class JournalImport {
 
   private static void clear(FileStorage folder) throws IOException {
     try (StorageLock lock = folder.lock()) {
-      for (String file : folder.list()) {
-        folder.delete(file);
-      }
+      StorageFiles.delete(folder, any -> true);
     }
   }
 
   /**
    * Adds to the journal in this folder; otherwise as {@link #create}.
    *
-   * @throws IOException also when there is more than {@link #MOST_ADDED_BYTES}
+   * @throws IOException also when there is more than {@link #MAX_ADDED_BYTES}
    */
   public static long add(Path folder, Reader lines, LongConsumer progress) throws IOException {
     try (JournalStore store =
@@ -133,10 +132,10 @@ public final class JournalImport {
         isFirstLine = false;
         if (together.isEmpty()) {
           chars = 0;
-        } else if (chars > EventLine.MOST_CHARS) {
+        } else if (chars > EventLine.MAX_CHARS) {
           throw new IOException(
               "the events of this atomic write exceed the limit of %d characters"
-                  .formatted(EventLine.MOST_CHARS));
+                  .formatted(EventLine.MAX_CHARS));
         }
         gathered();
       } catch (IOException bad) {
@@ -148,7 +147,7 @@ public final class JournalImport {
           "the input ends inside an atomic write, after event %d of %s: it is truncated, so export it again"
               .formatted(together.getLast().sequenceNr(), together.getLast().persistenceId()));
     }
-    if (lines.isEmpty()) {
+    if (isFirstLine) {
       throw new IOException("the input has no line: is it an export?");
     }
     return events;
@@ -217,14 +216,10 @@ public final class JournalImport {
               .formatted(event.sequenceNr(), id, highest));
     }
     if (event.sequenceNr() > highest + 1) {
+      var gap = new EventLine.Deleted(id, event.sequenceNr() - 1);
       throw new IOException(
-          "event %d of %s is missing before event %d. Export it too%s"
-              .formatted(
-                  highest + 1,
-                  id,
-                  event.sequenceNr(),
-                  ", or, if there is none, put this line before: "
-                      + new EventLine.Deleted(id, event.sequenceNr() - 1).toJson()));
+          "event %d of %s is missing before event %d. Export it too, or, if there is none, put this line before: %s"
+              .formatted(highest + 1, id, event.sequenceNr(), gap.toJson()));
     }
   }
 
@@ -245,10 +240,10 @@ public final class JournalImport {
   private void gathered() throws IOException {
     if (isNew && store.gatheredBytes() >= COMMIT_BYTES) {
       store.commit();
-    } else if (!isNew && store.gatheredBytes() > MOST_ADDED_BYTES) {
+    } else if (!isNew && store.gatheredBytes() > MAX_ADDED_BYTES) {
       throw new IOException(
           "this is more than the %d MB that can be added to a journal at once. Import less, or export the journal too, and import both into a new folder"
-              .formatted(MOST_ADDED_BYTES >> 20));
+              .formatted(MAX_ADDED_BYTES >> 20));
     }
   }
 }

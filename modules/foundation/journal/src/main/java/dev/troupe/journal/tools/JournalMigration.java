@@ -3,16 +3,10 @@ package dev.troupe.journal.tools;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
-import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
-import org.apache.pekko.serialization.SerializationExtension;
 import org.apache.pekko.stream.javadsl.Source;
 
 /**
@@ -66,7 +60,7 @@ public final class JournalMigration {
     }
   }
 
-  private static final int PARALLEL_IDS = 8;
+  static final int PARALLEL_IDS = 8;
 
   private JournalMigration() {}
 
@@ -142,7 +136,7 @@ public final class JournalMigration {
       String to,
       BiFunction<String, Object, String> tag,
       ClassicActorSystemProvider system) {
-    return transferStates(ids, from, to, tag, Optional.empty(), system);
+    return new StateMigration(tag, Optional.empty(), system).run(ids, from, to);
   }
 
   /**
@@ -161,71 +155,7 @@ public final class JournalMigration {
       BiFunction<String, Object, String> tag,
       Path progress,
       ClassicActorSystemProvider system) {
-    return transferStates(ids, from, to, tag, Optional.of(new SyncedRevisions(progress)), system);
-  }
-
-  private static CompletionStage<Long> transferStates(
-      Source<String, ?> ids,
-      String from,
-      String to,
-      BiFunction<String, Object, String> tag,
-      Optional<SyncedRevisions> synced,
-      ClassicActorSystemProvider system) {
-    var source = stateStore(from, system);
-    var target = stateStore(to, system);
-    return ids.mapAsyncUnordered(
-            PARALLEL_IDS,
-            id ->
-                source
-                    .getObject(id)
-                    .thenCompose(
-                        found -> copyState(id, found.value(), target, tag, synced, system)))
-        .runFold(0L, Long::sum, system);
-  }
-
-  @SuppressWarnings("deprecation") // stores disagree about the revision of a deletion
-  private static CompletionStage<Long> copyState(
-      String id,
-      Optional<Object> state,
-      DurableStateUpdateStore<Object> target,
-      BiFunction<String, Object, String> tag,
-      Optional<SyncedRevisions> synced,
-      ClassicActorSystemProvider system) {
-    var serialization = SerializationExtension.get(system);
-    Predicate<Optional<Object>> isCopy =
-        copy ->
-            state.isPresent() && copy.isPresent()
-                ? EntityMigration.isSame(state.get(), copy.get(), serialization)
-                : state.isPresent() == copy.isPresent();
-    return target
-        .getObject(id)
-        .thenCompose(
-            present -> {
-              if (isCopy.test(present.value()) || synced.isEmpty() && present.revision() > 0) {
-                return CompletableFuture.completedStage(Done.getInstance());
-              }
-              synced.ifPresent(it -> it.beforeWrite(id, present));
-              return state.isPresent()
-                  ? target.upsertObject(
-                      id, present.revision() + 1, state.get(), tag.apply(id, state.get()))
-                  : target.deleteObject(id);
-            })
-        .thenCompose(done -> target.getObject(id))
-        .thenApply(
-            written -> {
-              if (!isCopy.test(written.value())) {
-                throw new IllegalStateException(
-                    "cannot migrate %s: the target has another state for this id".formatted(id));
-              }
-              synced.ifPresent(it -> it.verified(id, written));
-              return state.isPresent() ? 1L : 0L;
-            });
-  }
-
-  @SuppressWarnings("unchecked") // Pekko's registry takes a raw class
-  private static DurableStateUpdateStore<Object> stateStore(
-      String plugin, ClassicActorSystemProvider system) {
-    return DurableStateStoreRegistry.get(system)
-        .getDurableStateStoreFor(DurableStateUpdateStore.class, plugin);
+    var synced = Optional.of(new SyncedRevisions(progress));
+    return new StateMigration(tag, synced, system).run(ids, from, to);
   }
 }

@@ -6,6 +6,7 @@ import dev.troupe.journal.store.JournalStore;
 import dev.troupe.journal.store.Page;
 import dev.troupe.journal.store.Selection;
 import dev.troupe.journal.store.StoreSettings;
+import dev.troupe.journal.store.StoredEvent;
 import dev.troupe.log.segment.LogReader;
 import dev.troupe.log.storage.Storage;
 import dev.troupe.log.wal.CorruptLogException;
@@ -111,13 +112,10 @@ public final class JournalView implements Closeable {
 
   /** Returns the deletion mark of each id that has one. */
   public List<EventLine.Deleted> deleted() {
-    var deleted = new ArrayList<EventLine.Deleted>();
-    for (String id : store.ids(0, Integer.MAX_VALUE)) {
-      if (store.deletedTo(id) > 0) {
-        deleted.add(new EventLine.Deleted(id, store.deletedTo(id)));
-      }
-    }
-    return deleted;
+    return store.ids(0, Integer.MAX_VALUE).stream()
+        .map(id -> new EventLine.Deleted(id, store.deletedTo(id)))
+        .filter(it -> it.deletedTo() > 0)
+        .toList();
   }
 
   /**

@@ -7,11 +7,13 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.journal.tools.StoredEvent.Content;
+import dev.troupe.journal.store.ByteSink;
+import dev.troupe.journal.store.StoredEvent.Content;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.function.Predicate;
 
 /** Reads and validates the fields of export lines. */
 final class Json {
@@ -22,7 +24,7 @@ final class Json {
                   .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                   .streamReadConstraints(
                       StreamReadConstraints.builder()
-                          .maxStringLength(EventLine.MOST_CHARS)
+                          .maxStringLength(EventLine.MAX_CHARS)
                           .maxNestingDepth(10)
                           .build())
                   .build())
@@ -49,10 +51,6 @@ final class Json {
 
   private Json() {}
 
-  interface Kind {
-    boolean fits(JsonNode node);
-  }
-
   static void checkFields(JsonNode json, String... known) throws IOException {
     for (var names = json.fieldNames(); names.hasNext(); ) {
       String name = names.next();
@@ -64,9 +62,10 @@ final class Json {
   }
 
   /** The field, or a missing node. */
-  static JsonNode typed(JsonNode json, String name, String what, Kind kind) throws IOException {
+  static JsonNode typed(JsonNode json, String name, String what, Predicate<JsonNode> fits)
+      throws IOException {
     JsonNode node = json.path(name);
-    if (!node.isMissingNode() && !kind.fits(node)) {
+    if (!node.isMissingNode() && !fits.test(node)) {
       throw new IOException("'%s' must be %s, but is %.100s".formatted(name, what, node));
     }
     return node;
@@ -102,7 +101,7 @@ final class Json {
     if (!text.isTextual()) {
       throw new IOException("'%s' must contain only strings".formatted(name));
     }
-    if (text.asText().codePoints().anyMatch(c -> c >= 0xD800 && c <= 0xDFFF)) {
+    if (!ByteSink.isWellFormed(text.asText())) {
       throw new IOException(
           "'%s' contains an unpaired surrogate: use valid Unicode".formatted(name));
     }

@@ -11,7 +11,6 @@ final class Lines {
   private int at;
   private int end;
   private long number;
-  private boolean isEmpty = true;
 
   Lines(Reader in) {
     this.in = in;
@@ -22,11 +21,6 @@ final class Lines {
     return number;
   }
 
-  /** Whether none was found yet. */
-  boolean isEmpty() {
-    return isEmpty;
-  }
-
   /**
    * The next line that is not blank; empty at the end.
    *
@@ -34,14 +28,13 @@ final class Lines {
    */
   String next() throws IOException {
     var line = new StringBuilder();
-    boolean goesOn = true;
-    while (goesOn) {
+    boolean continues = true;
+    while (continues) {
       number++;
       line.setLength(0);
-      goesOn = read(line);
+      continues = read(line);
       String text = line.toString().strip();
       if (!text.isEmpty()) {
-        isEmpty = false;
         return text;
       }
     }
@@ -56,10 +49,10 @@ final class Lines {
         at++;
       }
       line.append(chunk, from, at - from);
-      if (line.length() > EventLine.MOST_CHARS) {
+      if (line.length() > EventLine.MAX_CHARS) {
         throw new IOException(
             "line %d has more than the %d characters that a line may have: is it an export?"
-                .formatted(number, EventLine.MOST_CHARS));
+                .formatted(number, EventLine.MAX_CHARS));
       }
       if (at < end) {
         at++;

@@ -1,21 +1,21 @@
 package dev.troupe.journal.tools;
 
 import dev.troupe.log.storage.AppendFile;
+import dev.troupe.log.storage.ForwardingStorage;
 import dev.troupe.log.storage.ReadFile;
 import dev.troupe.log.storage.Storage;
-import dev.troupe.log.storage.StorageLock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
  * A copy-on-write view of a folder: truncations and appends stay in memory. It lets tools open a
- * journal with a node's code without changing it. Not thread-safe.
+ * journal with a node's code without changing it. It lists no new files, which opening a journal
+ * does not need. Not thread-safe.
  */
-final class UnchangedFolder implements Storage {
+final class UnchangedFolder extends ForwardingStorage {
 
   /** The length of the prefix that is read from disk, and the bytes appended in memory. */
   private static final class Changed {
@@ -23,28 +23,16 @@ final class UnchangedFolder implements Storage {
     private final ByteArrayOutputStream added = new ByteArrayOutputStream();
   }
 
-  private final Storage folder;
   private final Map<String, Changed> changes = new TreeMap<>();
 
   UnchangedFolder(Storage folder) {
-    this.folder = folder;
-  }
-
-  @Override
-  public String describe() {
-    return folder.describe();
-  }
-
-  /** Omits new files, which opening a journal does not list again. */
-  @Override
-  public List<String> list() throws IOException {
-    return folder.list();
+    super(folder);
   }
 
   @Override
   public long size(String file) throws IOException {
     Changed changed = changes.get(file);
-    return changed == null ? folder.size(file) : changed.kept + changed.added.size();
+    return changed == null ? storage.size(file) : changed.kept + changed.added.size();
   }
 
   @Override
@@ -71,7 +59,7 @@ final class UnchangedFolder implements Storage {
   public ReadFile openForRead(String file) throws IOException {
     Changed changed = changes.get(file);
     if (changed == null || changed.kept > 0) {
-      return folder.openForRead(file);
+      return storage.openForRead(file);
     }
     byte[] added = changed.added.toByteArray();
     return new ReadFile() {
@@ -98,6 +86,9 @@ final class UnchangedFolder implements Storage {
   }
 
   @Override
+  public void rewrite(String file, long from) {}
+
+  @Override
   public void rename(String from, String to) {}
 
   @Override
@@ -106,21 +97,11 @@ final class UnchangedFolder implements Storage {
   @Override
   public void forceFolder() {}
 
-  @Override
-  public StorageLock lock() throws IOException {
-    return folder.lock();
-  }
-
-  @Override
-  public long usableBytes() throws IOException {
-    return folder.usableBytes();
-  }
-
   private Changed changed(String file) throws IOException {
     Changed changed = changes.get(file);
     if (changed == null) {
       changed = new Changed();
-      changed.kept = folder.list().contains(file) ? folder.size(file) : 0;
+      changed.kept = storage.list().contains(file) ? storage.size(file) : 0;
       changes.put(file, changed);
     }
     return changed;

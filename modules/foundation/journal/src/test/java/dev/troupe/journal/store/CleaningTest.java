@@ -51,11 +51,11 @@ class CleaningTest {
 
   private void fillWithDeletedEventsForAConsumer() throws IOException {
     store.seen("view", 0);
-    while (store.hasRoom()) {
+    while (store.hasSpace()) {
       store.deleteTo("a", write("a", 1000));
     }
     idle();
-    assertThat(store.hasRoom()).isFalse();
+    assertThat(store.hasSpace()).isFalse();
   }
 
   @Test
@@ -110,7 +110,7 @@ class CleaningTest {
   void diskSmallerThanASegmentRecovers() throws IOException {
     settings = new StoreSettings(LogSettings.defaults(), 1 << 20, 0.5).withReserve(32 << 10);
     open();
-    while (store.hasRoom()) {
+    while (store.hasSpace()) {
       write("a", 1000);
     }
     store.deleteTo("a", Long.MAX_VALUE);
@@ -148,7 +148,7 @@ class CleaningTest {
   void newConsumerDoesNotPreventTheNextStart() throws IOException {
     open();
     long last = 0;
-    while (store.hasRoom()) {
+    while (store.hasSpace()) {
       last = write("a", 1000);
     }
     store.close();

@@ -138,7 +138,7 @@ class JournalStoreTest {
       int files = disk.list().size();
       full.seen("view", full.page(0, Selection.tagged("none"), 1).newest());
       disk.limitRoom(500);
-      assertThat(full.hasRoom()).isFalse();
+      assertThat(full.hasSpace()).isFalse();
       full.deleteTo("a", 100);
       full.commit();
       full.maintain();

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.journal.EventCodec;
-import dev.troupe.journal.tools.StoredEvent.Content;
+import dev.troupe.journal.store.StoredEvent;
+import dev.troupe.journal.store.StoredEvent.Content;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

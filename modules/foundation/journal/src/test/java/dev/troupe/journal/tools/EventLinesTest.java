@@ -20,6 +20,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class EventLinesTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final String IN_MEMORY = "pekko.persistence.journal.inmem";
 
   /** Persists strings in the given journal; without any, it replies with its state. */
@@ -104,7 +105,7 @@ class EventLinesTest {
     TestProbe<List<String>> all = kit.createTestProbe();
     var actor = kit.spawn(new Texts(id, journal));
     actor.tell(new Add(List.of(texts), all.ref()));
-    List<String> told = all.receiveMessage(PATIENCE);
+    List<String> told = all.receiveMessage(TIMEOUT);
     kit.stop(actor);
     return told;
   }

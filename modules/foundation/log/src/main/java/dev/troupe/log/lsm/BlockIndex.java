@@ -58,17 +58,11 @@ final class BlockIndex {
 
   /** Returns the number of the block that would contain the key. */
   int find(byte[] key) {
-    int low = 0;
-    int high = starts.length - 1;
-    while (low < high) {
-      int middle = (low + high + 1) >>> 1;
-      int at = starts[middle];
-      if (Arrays.compareUnsigned(all.array(), at + HEAD, end(at), key, 0, key.length) <= 0) {
-        low = middle;
-      } else {
-        high = middle - 1;
-      }
-    }
-    return low;
+    return BinarySearch.last(0, starts.length, block -> startsAtOrBefore(block, key));
+  }
+
+  boolean startsAtOrBefore(int block, byte[] key) {
+    int at = starts[block];
+    return Arrays.compareUnsigned(all.array(), at + HEAD, end(at), key, 0, key.length) <= 0;
   }
 }

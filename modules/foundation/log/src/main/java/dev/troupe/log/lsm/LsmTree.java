@@ -1,9 +1,9 @@
 package dev.troupe.log.lsm;
 
 import dev.troupe.log.storage.Storage;
+import dev.troupe.log.storage.StorageFiles;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -79,18 +79,10 @@ public final class LsmTree implements Closeable {
   private final List<SortedRun> copied = new ArrayList<>();
 
   /**
-   * Creates an empty tree.
+   * Creates an empty tree whose keys are grouped into families that are read together.
    *
    * @param storage a folder that contains no other {@code .table} files
    * @param survivors called once for each merge
-   */
-  public LsmTree(Storage storage, Supplier<Survivors> survivors) {
-    this(storage, survivors, key -> key);
-  }
-
-  /**
-   * Creates an empty tree whose keys are grouped into families that are read together.
-   *
    * @param families maps a key to its family: a prefix that no key of another family has. The Bloom
    *     filters store families, so this function must never change
    */
@@ -196,7 +188,7 @@ public final class LsmTree implements Closeable {
     sources.add(fresh.from(key));
     sources.add(now.frozen().from(key));
     now.runs().stream().filter(which).forEach(run -> sources.add(run.from(key)));
-    return new LiveEntries(new Merged(sources), prefix, (any, value) -> true);
+    return Entries.live(new Merged(sources), prefix, (any, value) -> true);
   }
 
   /** Captures the current entries. It copies only those in memory. Release it exactly once. */
@@ -207,7 +199,7 @@ public final class LsmTree implements Closeable {
     var sources =
         new ArrayList<>(List.of(memory.from(new byte[0]), view.frozen().from(new byte[0])));
     runs.forEach(run -> sources.add(run.from(new byte[0])));
-    var all = new LiveEntries(new Merged(sources), survivors.get());
+    var all = withoutGarbage(new Merged(sources));
     copied.addAll(runs);
     return new Copy(
         all,
@@ -221,6 +213,10 @@ public final class LsmTree implements Closeable {
   /** Fills an empty tree with the entries that another had at this log index. Returns the files. */
   public List<String> load(long index, Entries sorted) throws IOException {
     return thaw(view, List.of(write(SortedRun.range(0, index), sorted, 0)));
+  }
+
+  private Entries withoutGarbage(Entries all) {
+    return Entries.live(all, new byte[0], survivors.get());
   }
 
   static boolean startsWith(byte[] key, byte[] prefix) {
@@ -334,7 +330,7 @@ public final class LsmTree implements Closeable {
     }
     long live = 0;
     var all = new Merged(runs.stream().map(run -> run.from(new byte[0])).toList());
-    for (Entries at = new LiveEntries(all, survivors.get()); at.next(); ) {
+    for (Entries at = withoutGarbage(all); at.next(); ) {
       live += TableFile.entryBytes(at.key(), at.value());
     }
     if (3 * live < 2 * total && live < SpaceLimited.freeSpace(storage, minFreeBytes)) {
@@ -366,22 +362,14 @@ public final class LsmTree implements Closeable {
   /** Returns the size of the table files in the folder that are not in use. On any thread. */
   public long obsoleteBytes() throws IOException {
     List<String> used = files();
-    long bytes = 0;
-    for (String file : storage.list()) {
-      try {
-        bytes += file.endsWith(TableFile.SUFFIX) && !used.contains(file) ? storage.size(file) : 0;
-      } catch (NoSuchFileException e) {
-        // It was discarded meanwhile.
-      }
-    }
-    return bytes;
+    return StorageFiles.bytes(storage, it -> it.endsWith(TableFile.SUFFIX) && !used.contains(it));
   }
 
   private List<String> merge(List<SortedRun> some) throws IOException {
     var all = new Merged(some.stream().map(run -> run.from(new byte[0])).toList());
     boolean toTheOldest = view.runs().getLast() == some.getLast();
     String range = SortedRun.range(some.getLast().after(), some.getFirst().upTo());
-    Entries needed = toTheOldest ? new LiveEntries(all, survivors.get()) : all;
+    Entries needed = toTheOldest ? withoutGarbage(all) : all;
     long expected = files(some).mapToLong(TableFile::estimatedFamilies).sum();
     var one = write(range, new SpaceLimited(needed, storage, minFreeBytes), expected);
     synchronized (this) {
@@ -400,26 +388,12 @@ public final class LsmTree implements Closeable {
     return files();
   }
 
-  /**
-   * Deletes the table files that are neither in use nor listed.
-   *
-   * @param kept as returned by {@link Writing#write}
-   */
-  public void clean(Collection<String> kept) throws IOException {
-    discard(kept);
-    deleteDiscarded();
-  }
-
   /** Deletes the discarded files, which can take seconds. On any thread. */
   public void deleteDiscarded() throws IOException {
-    for (String file : storage.list()) {
-      if (file.endsWith(DISCARDED)) {
-        storage.delete(file);
-      }
-    }
+    StorageFiles.delete(storage, file -> file.endsWith(DISCARDED));
   }
 
-  /** Does the fast half of {@link #clean}: renames the files, for {@link #deleteDiscarded}. */
+  /** Renames the table files that are neither in use nor listed, for {@link #deleteDiscarded}. */
   public synchronized void discard(Collection<String> kept) throws IOException {
     for (SortedRun run : merged) {
       if (!copied.contains(run)) {

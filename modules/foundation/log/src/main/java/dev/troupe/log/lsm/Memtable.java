@@ -83,22 +83,11 @@ final class Memtable {
   Entries from(byte[] key) {
     Iterator<Map.Entry<byte[], Cell>> entries = sorted.tailMap(key, true).entrySet().iterator();
     return new Entries() {
-      private Map.Entry<byte[], Cell> at;
 
       @Override
       public boolean next() {
-        at = entries.hasNext() ? entries.next() : null;
-        return at != null;
-      }
-
-      @Override
-      public byte[] key() {
-        return at.getKey();
-      }
-
-      @Override
-      public byte[] value() {
-        return at.getValue().value;
+        var at = entries.hasNext() ? entries.next() : null;
+        return at != null && moveTo(at.getKey(), at.getValue().value);
       }
     };
   }

@@ -5,15 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Merges sorted sources. If several have a key, the newest wins. */
-final class Merged implements Entries {
+final class Merged extends Entries {
 
   private final List<Entries> sources;
 
   /** Whether each source has a current entry. */
   private final boolean[] has;
-
-  private Entries at;
-  private byte[] key;
 
   /**
    * @param sources the newest first
@@ -28,28 +25,17 @@ final class Merged implements Entries {
 
   @Override
   public boolean next() throws IOException {
-    for (int i = 0; key != null && i < has.length; i++) {
-      if (has[i] && Arrays.equals(sources.get(i).key(), key)) {
+    for (int i = 0; key() != null && i < has.length; i++) {
+      if (has[i] && Arrays.equals(sources.get(i).key(), key())) {
         has[i] = sources.get(i).next();
       }
     }
-    at = null;
+    Entries at = null;
     for (int i = 0; i < has.length; i++) {
       if (has[i] && (at == null || Arrays.compareUnsigned(sources.get(i).key(), at.key()) < 0)) {
         at = sources.get(i);
       }
     }
-    key = at == null ? null : at.key();
-    return at != null;
-  }
-
-  @Override
-  public byte[] key() {
-    return key;
-  }
-
-  @Override
-  public byte[] value() {
-    return at.value();
+    return at != null && moveTo(at.key(), at.value());
   }
 }

@@ -4,7 +4,6 @@ import dev.troupe.log.storage.Storage;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,12 +104,11 @@ record SortedRun(List<TableFile> files) implements Closeable {
   }
 
   /** Ends when a file is full, and continues once {@link #bytes} is reset. */
-  private static final class Divided implements Entries {
+  private static final class Divided extends Entries {
     private final Entries all;
     private final long maxBytes;
     private long bytes;
     private boolean hasMore;
-    private byte[] value;
 
     Divided(Entries all, long maxBytes) {
       this.all = all;
@@ -123,19 +121,8 @@ record SortedRun(List<TableFile> files) implements Closeable {
         return false;
       }
       hasMore = bytes >= maxBytes;
-      value = all.value();
-      bytes += TableFile.entryBytes(all.key(), value);
-      return !hasMore;
-    }
-
-    @Override
-    public byte[] key() {
-      return all.key();
-    }
-
-    @Override
-    public byte[] value() {
-      return value;
+      bytes += TableFile.entryBytes(all.key(), all.value());
+      return !hasMore && moveTo(all.key(), all.value());
     }
   }
 
@@ -145,24 +132,16 @@ record SortedRun(List<TableFile> files) implements Closeable {
 
   /** Returns the number of the file that would contain the key. */
   private int find(byte[] key) {
-    int low = 0;
-    int high = files.size() - 1;
-    while (low < high) {
-      int middle = (low + high + 1) >>> 1;
-      if (Arrays.compareUnsigned(files.get(middle).firstKey(), key) <= 0) {
-        low = middle;
-      } else {
-        high = middle - 1;
-      }
-    }
-    return low;
+    return BinarySearch.last(
+        0, files.size(), file -> files.get(file).blocks().startsAtOrBefore(0, key));
   }
 
   /** Returns false if the run certainly has no key of this family from this key on. */
   boolean mayHave(byte[] key, byte[] family) {
     int at = find(key);
     return files.get(at).mayHave(family)
-        || at + 1 < files.size() && LsmTree.startsWith(files.get(at + 1).firstKey(), family);
+        || at + 1 < files.size()
+            && LsmTree.startsWith(files.get(at + 1).blocks().firstKey(), family);
   }
 
   /** Returns the entries from this key on. */
@@ -179,17 +158,7 @@ record SortedRun(List<TableFile> files) implements Closeable {
           }
           current = rest.next().from(key);
         }
-        return true;
-      }
-
-      @Override
-      public byte[] key() {
-        return current.key();
-      }
-
-      @Override
-      public byte[] value() {
-        return current.value();
+        return moveTo(current.key(), current.value());
       }
     };
   }

@@ -4,7 +4,7 @@ import dev.troupe.log.storage.Storage;
 import java.io.IOException;
 
 /** The entries of a merge, which fail before the merge has filled the disk. */
-final class SpaceLimited implements Entries {
+final class SpaceLimited extends Entries {
   private final Entries all;
   private final Storage storage;
   private final long minFreeBytes;
@@ -30,7 +30,7 @@ final class SpaceLimited implements Entries {
     if (!all.next()) {
       return false;
     }
-    unchecked += TableFile.entryBytes(key(), value());
+    unchecked += TableFile.entryBytes(all.key(), all.value());
     if (minFreeBytes > 0 && unchecked > minFreeBytes / 16) {
       unchecked = 0;
       if (storage.usableBytes() < minFreeBytes) {
@@ -39,16 +39,6 @@ final class SpaceLimited implements Entries {
                 .formatted(minFreeBytes, storage.describe()));
       }
     }
-    return true;
-  }
-
-  @Override
-  public byte[] key() {
-    return all.key();
-  }
-
-  @Override
-  public byte[] value() {
-    return all.value();
+    return moveTo(all.key(), all.value());
   }
 }

@@ -5,6 +5,7 @@ import dev.troupe.log.storage.AppendFile;
 import dev.troupe.log.storage.CorruptFileException;
 import dev.troupe.log.storage.ReadFile;
 import dev.troupe.log.storage.Storage;
+import dev.troupe.log.storage.StorageFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.DataOutputStream;
@@ -23,8 +24,12 @@ import java.util.zip.CRC32C;
  * length (4), index CRC32C (4), filter length (4; 0 if there is none). A block is a sequence of
  * entries: key length (2), key, value length (4; -1 for a tombstone), value. The index has for each
  * block: offset (8), length (4), CRC32C (4), length of the first key (2), first key.
+ *
+ * @param filter null in an older file
  */
-final class TableFile implements Closeable {
+record TableFile(
+    Storage storage, String name, ReadFile in, long size, BlockIndex blocks, KeyFilter filter)
+    implements Closeable {
 
   static final String SUFFIX = ".table";
 
@@ -49,27 +54,6 @@ final class TableFile implements Closeable {
   /** Without this, one fsync of gigabytes would delay the fsyncs of a log on the same disk. */
   private static final int FSYNC_EVERY_BYTES = 16 << 20;
 
-  private final Storage storage;
-  private final String name;
-  private final ReadFile in;
-  private final long size;
-  private final BlockIndex blocks;
-  private final byte[] firstKey;
-
-  /** Null in an older file. */
-  private final KeyFilter filter;
-
-  private TableFile(
-      Storage storage, String name, ReadFile in, long size, BlockIndex blocks, KeyFilter filter) {
-    this.storage = storage;
-    this.name = name;
-    this.in = in;
-    this.size = size;
-    this.blocks = blocks;
-    this.firstKey = blocks.firstKey();
-    this.filter = filter;
-  }
-
   /**
    * Writes the entries to a file, atomically and durably.
    *
@@ -88,9 +72,7 @@ final class TableFile implements Closeable {
       throws IOException {
     String temporary = prefix + SUFFIX + UNFINISHED;
     String name;
-    if (storage.list().contains(temporary)) {
-      storage.delete(temporary);
-    }
+    StorageFiles.delete(storage, temporary::equals);
     try (AppendFile out = storage.openForAppend(temporary)) {
       long end = 0;
       var blocks = new BlockIndex.Builder();
@@ -225,9 +207,13 @@ final class TableFile implements Closeable {
   /** Verifies the checksums of all blocks; {@link #open} has verified the rest. */
   void verifyBlocks() throws IOException {
     for (int i = 0; i < blocks.size(); i++) {
-      Block it = blocks.get(i);
-      bytes(storage, name, in, it.offset(), it.length(), it.checksum(), "block");
+      readBlock(i);
     }
+  }
+
+  private byte[] readBlock(int number) throws IOException {
+    Block it = blocks.get(number);
+    return bytes(storage, name, in, it.offset(), it.length(), it.checksum(), "block");
   }
 
   /** Returns the size of the entries, without the filter and the index. */
@@ -247,84 +233,40 @@ final class TableFile implements Closeable {
     return filter == null ? size / TYPICAL_FAMILY_BYTES : filter.estimatedKeys();
   }
 
-  byte[] firstKey() {
-    return firstKey;
-  }
-
-  String name() {
-    return name;
-  }
-
-  long size() {
-    return size;
-  }
-
   /** Returns false if the file certainly has no key of this family. */
   boolean mayHave(byte[] family) {
     return filter == null || filter.mayHave(family);
   }
 
-  /** Returns the entries from this key on. */
-  Entries from(byte[] key) {
-    return new Reading(blocks.find(key), key);
-  }
+  /** Returns the entries from this key on. It reads a block at a time. */
+  Entries from(byte[] first) {
+    return new Entries() {
+      private int nextBlock = blocks.find(first);
+      private ByteBuffer block = ByteBuffer.allocate(0);
 
-  /** Reads a block at a time. */
-  private final class Reading implements Entries {
-    private final byte[] from;
-    private int next;
-    private ByteBuffer block = ByteBuffer.allocate(0);
-    private boolean isReached;
-    private byte[] key;
-    private int keyAt;
-    private int keyLength;
-    private int valueAt;
-    private int valueLength;
-
-    Reading(int block, byte[] from) {
-      this.next = block;
-      this.from = from;
-    }
-
-    @Override
-    public boolean next() throws IOException {
-      do {
-        if (!block.hasRemaining()) {
-          if (next == blocks.size()) {
-            return false;
+      @Override
+      public boolean next() throws IOException {
+        while (block.hasRemaining() || nextBlock < blocks.size()) {
+          if (!block.hasRemaining()) {
+            block = ByteBuffer.wrap(readBlock(nextBlock++));
           }
-          Block it = blocks.get(next++);
-          block =
-              ByteBuffer.wrap(
-                  bytes(storage, name, in, it.offset(), it.length(), it.checksum(), "block"));
+          byte[] all = block.array();
+          int keyAt = block.position() + Short.BYTES;
+          int keyEnd = keyAt + Short.toUnsignedInt(block.getShort());
+          int valueLength = block.getInt(keyEnd);
+          int valueAt = keyEnd + Integer.BYTES;
+          block.position(valueAt + Math.max(0, valueLength));
+          boolean isReached = key() != null;
+          if (isReached
+              || Arrays.compareUnsigned(all, keyAt, keyEnd, first, 0, first.length) >= 0) {
+            return moveTo(
+                Arrays.copyOfRange(all, keyAt, keyEnd),
+                valueLength < 0 ? null : Arrays.copyOfRange(all, valueAt, block.position()));
+          }
         }
-        keyLength = Short.toUnsignedInt(block.getShort());
-        keyAt = block.position();
-        valueLength = block.getInt(keyAt + keyLength);
-        valueAt = keyAt + keyLength + Integer.BYTES;
-        block.position(valueAt + Math.max(0, valueLength));
-      } while (!isReached && isBefore());
-      isReached = true;
-      key = Arrays.copyOfRange(block.array(), keyAt, keyAt + keyLength);
-      return true;
-    }
-
-    private boolean isBefore() {
-      return Arrays.compareUnsigned(block.array(), keyAt, keyAt + keyLength, from, 0, from.length)
-          < 0;
-    }
-
-    @Override
-    public byte[] key() {
-      return key;
-    }
-
-    @Override
-    public byte[] value() {
-      return valueLength < 0
-          ? null
-          : Arrays.copyOfRange(block.array(), valueAt, valueAt + valueLength);
-    }
+        return false;
+      }
+    };
   }
 
   @Override

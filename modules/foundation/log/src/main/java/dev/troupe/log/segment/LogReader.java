@@ -16,7 +16,7 @@ import java.nio.file.NoSuchFileException;
 public final class LogReader implements Closeable {
 
   // The read-ahead stays small for scattered records and grows for sequential ones.
-  private static final int LEAST_READ_AHEAD_BYTES = 512;
+  private static final int MIN_READ_AHEAD_BYTES = 512;
   private static final int MAX_READ_AHEAD_BYTES = 64 << 10;
 
   private final SegmentedLog log;
@@ -41,21 +41,12 @@ public final class LogReader implements Closeable {
     log.checkUsable();
     select(offset);
     long position = offset - segment.base();
-    long start = position + RecordFrame.HEADER_BYTES;
-    if (position < SegmentFormat.HEADER_BYTES || start > segment.size()) {
+    if (position < SegmentFormat.HEADER_BYTES) {
       throw noRecord(position);
     }
-    ByteBuffer head = file.at(position, RecordFrame.HEADER_BYTES);
-    int length = head.getInt();
-    int checksum = head.getInt();
-    if (length < 0 || length > segment.size() - start) {
-      throw noRecord(position);
-    }
-    ByteBuffer payload = file.at(start, length);
-    if (!frame.isIntact(offset, payload, checksum)) {
-      throw noRecord(position);
-    }
-    return payload;
+    return frame
+        .read(file, segment.base(), position, segment.size())
+        .orElseThrow(() -> noRecord(position));
   }
 
   private CorruptLogException noRecord(long position) {
@@ -73,7 +64,7 @@ public final class LogReader implements Closeable {
         file =
             new FileWindow(
                 storage.openForRead(found.file()),
-                LEAST_READ_AHEAD_BYTES,
+                MIN_READ_AHEAD_BYTES,
                 MAX_READ_AHEAD_BYTES,
                 () -> segment.size());
       } catch (NoSuchFileException deletedMeanwhile) {

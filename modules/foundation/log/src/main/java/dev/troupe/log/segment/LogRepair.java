@@ -8,7 +8,7 @@ import dev.troupe.log.wal.BatchBuffer;
 import dev.troupe.log.wal.BatchHeader;
 import dev.troupe.log.wal.BatchHeader.Kind;
 import dev.troupe.log.wal.BatchScanner;
-import dev.troupe.log.wal.BatchScanner.Found;
+import dev.troupe.log.wal.BatchScanner.Run;
 import dev.troupe.log.wal.FileWindow;
 import dev.troupe.log.wal.RecordVisitor;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import org.apiguardian.api.API;
  * It never removes data from the middle.
  */
 @API(status = API.Status.INTERNAL)
-public final class LogRepair {
+public record LogRepair(Storage storage, long knownDurable) {
 
   /**
    * The repair of one file.
@@ -53,14 +53,6 @@ public final class LogRepair {
   private static final int AHEAD_BYTES = 256 << 10;
   private static final String TEMPORARY = ".repaired";
   private static final String BACKUP = ".damaged";
-
-  private final Storage storage;
-  private final long knownDurable;
-
-  private LogRepair(Storage storage, long knownDurable) {
-    this.storage = storage;
-    this.knownDurable = knownDurable;
-  }
 
   /**
    * Returns the necessary repairs, in log order. Changes nothing.
@@ -104,16 +96,10 @@ public final class LogRepair {
         SegmentFormat.checkHeader(storage, file, base, size);
       }
       BatchScanner scanner = new BatchScanner(file, base, size);
-      long position = SegmentFormat.HEADER_BYTES;
-      Kind kind = Kind.MARK;
-      Found found = scanner.check(position);
-      while (found instanceof Found.Intact(var header)) {
-        position = header.end() - base;
-        kind = header.kind();
-        found = scanner.check(position);
-      }
+      Run intact = scanner.scan(SegmentFormat.HEADER_BYTES, (offset, payload) -> {});
+      long position = intact.end();
       long end = base + position;
-      boolean isWhole = found instanceof Found.End && (last || kind == Kind.SEAL);
+      boolean isWhole = intact.damage().isEmpty() && (last || intact.last() == Kind.SEAL);
       boolean wasDurable =
           last ? Math.max(knownDurable, scanner.highestMarkAfter(position)) > end : !isWhole;
       if (isWhole && hasHeader && !wasDurable) {

@@ -15,21 +15,18 @@ import java.util.Optional;
  */
 public record LogSettings(long segmentBytes, Optional<Duration> segmentAge, FsyncPolicy fsync) {
 
-  private static final long LEAST_SEGMENT_BYTES = 4096;
+  private static final long MIN_SEGMENT_BYTES = 4096;
 
   public LogSettings {
-    if (segmentBytes < LEAST_SEGMENT_BYTES) {
+    if (segmentBytes < MIN_SEGMENT_BYTES) {
       throw new IllegalArgumentException(
           "segment size is %d bytes, and must be at least %d"
-              .formatted(segmentBytes, LEAST_SEGMENT_BYTES));
+              .formatted(segmentBytes, MIN_SEGMENT_BYTES));
     }
-    segmentAge
-        .filter(age -> age.isNegative() || age.isZero())
-        .ifPresent(
-            age -> {
-              throw new IllegalArgumentException(
-                  "segment age is " + age + ", and must be more than zero");
-            });
+    if (segmentAge.isPresent() && !segmentAge.get().isPositive()) {
+      throw new IllegalArgumentException(
+          "segment age is " + segmentAge.get() + ", and must be more than zero");
+    }
   }
 
   /** Returns segments of 64 MiB without an age limit, and an fsync on every commit. */

@@ -4,7 +4,8 @@ import dev.troupe.log.storage.Storage;
 import dev.troupe.log.storage.StorageLock;
 import dev.troupe.log.wal.BatchHeader.Kind;
 import dev.troupe.log.wal.BatchScanner;
-import dev.troupe.log.wal.BatchScanner.Found;
+import dev.troupe.log.wal.BatchScanner.Damaged;
+import dev.troupe.log.wal.BatchScanner.Run;
 import dev.troupe.log.wal.CorruptLogException;
 import dev.troupe.log.wal.FileWindow;
 import dev.troupe.log.wal.RecordVisitor;
@@ -16,9 +17,6 @@ import java.util.OptionalLong;
 
 /** Reads a closed log completely and reports all damage. Changes nothing. */
 public final class LogVerifier {
-
-  private static final int LEAST_READ_AHEAD_BYTES = 4 << 10;
-  private static final int MAX_READ_AHEAD_BYTES = 256 << 10;
 
   /**
    * The result of a verification.
@@ -71,9 +69,7 @@ public final class LogVerifier {
   private void verifySegment(long base, boolean last) throws IOException {
     String name = SegmentFormat.fileName(base);
     long size = storage.size(name);
-    try (FileWindow file =
-        new FileWindow(
-            storage.openForRead(name), LEAST_READ_AHEAD_BYTES, MAX_READ_AHEAD_BYTES, () -> size)) {
+    try (FileWindow file = SegmentFormat.open(storage, base, size)) {
       try {
         SegmentFormat.checkHeader(storage, file, base, size);
       } catch (CorruptLogException damaged) {
@@ -87,39 +83,26 @@ public final class LogVerifier {
 
   private void verifyBatches(BatchScanner scanner, String name, long base, boolean last)
       throws IOException {
-    long position = SegmentFormat.HEADER_BYTES;
-    Kind lastKind = Kind.MARK;
-    while (true) {
-      switch (scanner.visit(position, this::show)) {
-        case Found.Intact(var header) -> {
-          position = header.end() - base;
-          lastKind = header.kind();
-        }
-        case Found.Damaged(long at, String reason) -> {
-          boolean torn = last && scanner.highestMarkAfter(position) <= base + position;
-          damages.add(new Damage(name, at, reason, torn));
-          OptionalLong next = scanner.nextHeader(position + 1);
-          if (!torn) {
-            showBehind(scanner, at, next.orElse(Long.MAX_VALUE));
-          }
-          if (next.isEmpty()) {
-            return;
-          }
-          position = next.getAsLong();
-        }
-        case Found.End() -> {
-          if (!last && lastKind != Kind.SEAL) {
-            damages.add(
-                new Damage(name, position, "it ends without its seal, so it was cut short", false));
-          }
-          return;
-        }
+    Run intact = scanner.scan(SegmentFormat.HEADER_BYTES, this::show);
+    while (intact.damage().orElse(null) instanceof Damaged(long at, String reason)) {
+      boolean torn = last && scanner.highestMarkAfter(intact.end()) <= base + intact.end();
+      damages.add(new Damage(name, at, reason, torn));
+      OptionalLong next = scanner.nextHeader(intact.end() + 1);
+      if (!torn) {
+        visitAfter(scanner, at, next.orElse(Long.MAX_VALUE));
       }
+      if (next.isEmpty()) {
+        return;
+      }
+      intact = scanner.scan(next.getAsLong(), this::show);
+    }
+    if (!last && intact.last() != Kind.SEAL) {
+      damages.add(new Damage(name, intact.end(), SegmentFormat.UNSEALED, false));
     }
   }
 
   /** Visits the intact records that follow the damage within a batch. */
-  private void showBehind(BatchScanner scanner, long damaged, long end) throws IOException {
+  private void visitAfter(BatchScanner scanner, long damaged, long end) throws IOException {
     OptionalLong record = scanner.nextRecord(damaged);
     while (record.isPresent() && record.getAsLong() < end) {
       record = scanner.nextRecord(scanner.visitRecords(record.getAsLong(), this::show));

@@ -1,5 +1,6 @@
 package dev.troupe.log.segment;
 
+import dev.troupe.log.storage.ReadFile;
 import dev.troupe.log.storage.Storage;
 import dev.troupe.log.wal.CorruptLogException;
 import dev.troupe.log.wal.FileWindow;
@@ -14,11 +15,21 @@ final class SegmentFormat {
 
   static final int VERSION = 1;
   static final int HEADER_BYTES = 32;
+  static final String UNSEALED = "it ends without its seal, so it was cut short";
 
   private static final long MAGIC = 0x54524f5550454c47L; // "TROUPELG"
   private static final Pattern NAME = Pattern.compile("\\d{20}\\.log");
 
+  private static final int MIN_READ_AHEAD_BYTES = 4 << 10;
+  private static final int MAX_READ_AHEAD_BYTES = 256 << 10;
+
   private SegmentFormat() {}
+
+  /** Opens a segment for a scan of this many bytes. */
+  static FileWindow open(Storage storage, long base, long size) throws IOException {
+    ReadFile file = storage.openForRead(fileName(base));
+    return new FileWindow(file, MIN_READ_AHEAD_BYTES, MAX_READ_AHEAD_BYTES, () -> size);
+  }
 
   static String fileName(long base) {
     return "%020d.log".formatted(base);

@@ -4,7 +4,10 @@ import dev.troupe.log.storage.Storage;
 import dev.troupe.log.storage.StorageLock;
 import dev.troupe.log.wal.BatchBuffer;
 import dev.troupe.log.wal.BatchHeader.Kind;
+import dev.troupe.log.wal.BatchScanner;
+import dev.troupe.log.wal.BatchScanner.Damaged;
 import dev.troupe.log.wal.CorruptLogException;
+import dev.troupe.log.wal.FileWindow;
 import dev.troupe.log.wal.FsyncPolicy;
 import dev.troupe.log.wal.PoisonedLogException;
 import dev.troupe.log.wal.RecordVisitor;
@@ -239,7 +242,22 @@ public final class SegmentedLog implements Closeable {
     checkUsable();
     for (Segment segment : segments()) {
       if (segment.base() >= from || segment.end() > from) {
-        new SegmentScan(storage, segment).run(Math.max(from - segment.base(), 0), visitor);
+        scan(segment, Math.max(from - segment.base(), SegmentFormat.HEADER_BYTES), visitor);
+      }
+    }
+  }
+
+  /** All records of the segment are committed, so any damage is corruption. */
+  private void scan(Segment segment, long position, RecordVisitor visitor) throws IOException {
+    long base = segment.base();
+    try (FileWindow file = SegmentFormat.open(storage, base, segment.size())) {
+      SegmentFormat.checkHeader(storage, file, base, segment.size());
+      var intact = new BatchScanner(file, base, segment.size()).scan(position, visitor);
+      if (intact.damage().orElse(null) instanceof Damaged(long at, String reason)) {
+        throw SegmentFormat.corrupt(storage, base, at, reason);
+      }
+      if (segment.sealed() && intact.last() != Kind.SEAL) {
+        throw SegmentFormat.corrupt(storage, base, intact.end(), SegmentFormat.UNSEALED);
       }
     }
   }

@@ -4,7 +4,8 @@ import dev.troupe.log.storage.AppendFile;
 import dev.troupe.log.storage.Storage;
 import dev.troupe.log.wal.BatchHeader.Kind;
 import dev.troupe.log.wal.BatchScanner;
-import dev.troupe.log.wal.BatchScanner.Found;
+import dev.troupe.log.wal.BatchScanner.Damaged;
+import dev.troupe.log.wal.BatchScanner.Run;
 import dev.troupe.log.wal.FileWindow;
 import java.io.IOException;
 
@@ -15,7 +16,7 @@ import java.io.IOException;
  * it was durable. Without such proof it cannot have been acknowledged, unless it is the very last
  * durable batch (see the Javadoc of {@code dev.troupe.log.wal}).
  */
-final class TailRecovery {
+record TailRecovery(Storage storage, long base, long knownDurable) {
 
   /**
    * The last segment as it is after recovery.
@@ -30,26 +31,11 @@ final class TailRecovery {
     }
   }
 
-  private static final int LEAST_READ_AHEAD_BYTES = 4 << 10;
-  private static final int MAX_READ_AHEAD_BYTES = 256 << 10;
-
-  private final Storage storage;
-  private final long base;
-  private final long knownDurable;
-
-  TailRecovery(Storage storage, long base, long knownDurable) {
-    this.storage = storage;
-    this.base = base;
-    this.knownDurable = knownDurable;
-  }
-
   Tail recover() throws IOException {
     String name = SegmentFormat.fileName(base);
     long size = storage.size(name);
     Tail tail;
-    try (FileWindow file =
-        new FileWindow(
-            storage.openForRead(name), LEAST_READ_AHEAD_BYTES, MAX_READ_AHEAD_BYTES, () -> size)) {
+    try (FileWindow file = SegmentFormat.open(storage, base, size)) {
       // The header is fsynced before the first batch is written, so a crash can leave only an empty
       // segment without one.
       boolean crashedWhileCreated =
@@ -73,26 +59,13 @@ final class TailRecovery {
   private Tail walk(FileWindow file, long size) throws IOException {
     SegmentFormat.checkHeader(storage, file, base, size);
     BatchScanner scanner = new BatchScanner(file, base, size);
-    long position = SegmentFormat.HEADER_BYTES;
-    Kind last = Kind.MARK;
-    long durable = base;
-    while (true) {
-      switch (scanner.check(position)) {
-        case Found.Intact(var header) -> {
-          position = header.end() - base;
-          last = header.kind();
-          durable = Math.max(durable, header.durable());
-        }
-        case Found.End() -> {
-          return new Tail(base, position, last, durable);
-        }
-        case Found.Damaged(long damagedAt, String reason) -> {
-          // Batches are atomic, so the batch's start decides, not the damaged byte.
-          refuseIfDurable(scanner, base + position, damagedAt, reason);
-          return new Tail(base, position, last, durable);
-        }
-      }
+    Run intact = scanner.scan(SegmentFormat.HEADER_BYTES, (offset, payload) -> {});
+    long position = intact.end();
+    if (intact.damage().orElse(null) instanceof Damaged(long damagedAt, String reason)) {
+      // Batches are atomic, so the batch's start decides, not the damaged byte.
+      refuseIfDurable(scanner, base + position, damagedAt, reason);
     }
+    return new Tail(base, position, intact.last(), intact.durable());
   }
 
   private void refuseIfDurable(BatchScanner scanner, long batch, long damagedAt, String reason)

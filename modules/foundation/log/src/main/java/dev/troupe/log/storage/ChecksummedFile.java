@@ -48,9 +48,7 @@ public record ChecksummedFile(long magic, int version, ByteBuffer body) {
     header.putLong(magic).putInt(version).putInt((int) bytes);
     header.putInt(checksum(header, body)).flip();
     String temporary = file + TEMPORARY_SUFFIX;
-    if (storage.list().contains(temporary)) {
-      storage.delete(temporary);
-    }
+    StorageFiles.delete(storage, temporary::equals);
     try (AppendFile out = storage.openForAppend(temporary)) {
       out.append(header);
       for (ByteBuffer part : body) {
@@ -100,6 +98,13 @@ public record ChecksummedFile(long magic, int version, ByteBuffer body) {
       }
       return new ChecksummedFile(magic, version, body);
     }
+  }
+
+  /** Returns a copy of the body. */
+  public byte[] bytes() {
+    byte[] bytes = new byte[body.remaining()];
+    body.duplicate().get(bytes);
+    return bytes;
   }
 
   private static int checksum(ByteBuffer header, List<ByteBuffer> body) {

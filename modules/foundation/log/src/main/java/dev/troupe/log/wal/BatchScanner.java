@@ -1,5 +1,6 @@
 package dev.troupe.log.wal;
 
+import dev.troupe.log.wal.BatchHeader.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -15,18 +16,18 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class BatchScanner {
 
-  /** What was found at a position of the file. */
-  public sealed interface Found {
+  /** Damage that starts at this position of the file. */
+  public record Damaged(long position, String reason) {}
 
-    /** An intact batch. */
-    record Intact(BatchHeader header) implements Found {}
-
-    /** Damage that starts at this position of the file. */
-    record Damaged(long position, String reason) implements Found {}
-
-    /** The limit was reached. */
-    record End() implements Found {}
-  }
+  /**
+   * Consecutive intact batches.
+   *
+   * @param end the position after them
+   * @param last the kind of the last one; {@code MARK} if there is none
+   * @param durable their highest durable mark, and at least the file's base
+   * @param damage that of the next batch; empty if they reach the limit
+   */
+  public record Run(long end, Kind last, long durable, Optional<Damaged> damage) {}
 
   private static final int MAX_GUESSED_BYTES = 1 << 20;
 
@@ -46,33 +47,41 @@ public final class BatchScanner {
     this.limit = limit;
   }
 
-  /** Checks the batch at this position, all its records included. */
-  public Found check(long position) throws IOException {
-    return visit(position, (offset, payload) -> {});
+  /**
+   * Verifies the batches from this position on, and visits their records up to the first damage.
+   */
+  public Run scan(long from, RecordVisitor visitor) throws IOException {
+    long position = from;
+    Kind last = Kind.MARK;
+    long durable = base;
+    while (position != limit) {
+      BatchHeader header = headerAt(position).orElse(null);
+      Optional<Damaged> damage =
+          header == null
+              ? damaged(position, "there is no valid batch header")
+              : visit(position, header, visitor);
+      if (damage.isPresent()) {
+        return new Run(position, last, durable, damage);
+      }
+      position = header.end() - base;
+      last = header.kind();
+      durable = Math.max(durable, header.durable());
+    }
+    return new Run(position, last, durable, Optional.empty());
   }
 
-  /**
-   * Verifies the batch at this position and visits its records, including those before any damage.
-   */
-  public Found visit(long position, RecordVisitor visitor) throws IOException {
-    if (position == limit) {
-      return new Found.End();
-    }
-    Optional<BatchHeader> decoded = headerAt(position);
-    if (decoded.isEmpty()) {
-      return new Found.Damaged(position, "there is no valid batch header");
-    }
-    BatchHeader header = decoded.get();
+  private Optional<Damaged> visit(long position, BatchHeader header, RecordVisitor visitor)
+      throws IOException {
     long end = header.end() - base;
     if (end > limit) {
-      return new Found.Damaged(
+      return damaged(
           position, "a batch of %d bytes ends beyond the file".formatted(end - position));
     }
     long at = position + BatchHeader.BYTES;
     for (int i = 0; i < header.count(); i++) {
-      Optional<ByteBuffer> payload = recordAt(at, end);
+      Optional<ByteBuffer> payload = frame.read(file, base, at, end);
       if (payload.isEmpty()) {
-        return new Found.Damaged(
+        return damaged(
             at,
             "record %d of %d of the batch at %d fails its checksum"
                 .formatted(i + 1, header.count(), position));
@@ -82,8 +91,8 @@ public final class BatchScanner {
       at += RecordFrame.HEADER_BYTES + length;
     }
     return at == end
-        ? new Found.Intact(header)
-        : new Found.Damaged(at, "the batch at %d has bytes to spare".formatted(position));
+        ? Optional.empty()
+        : damaged(at, "the batch at %d has bytes to spare".formatted(position));
   }
 
   /** Returns the first position, from this one on, that holds a valid batch header. */
@@ -118,7 +127,9 @@ public final class BatchScanner {
    */
   public long visitRecords(long position, RecordVisitor visitor) throws IOException {
     long at = position;
-    for (var payload = recordAt(at, limit); payload.isPresent(); payload = recordAt(at, limit)) {
+    for (var payload = frame.read(file, base, at, limit);
+        payload.isPresent();
+        payload = frame.read(file, base, at, limit)) {
       int length = payload.get().remaining();
       visitor.record(base + at, payload.get());
       at += RecordFrame.HEADER_BYTES + length;
@@ -135,7 +146,7 @@ public final class BatchScanner {
       int length = file.at(at, Integer.BYTES).getInt();
       long batch = at - BatchHeader.BYTES;
       if ((length <= MAX_GUESSED_BYTES || (batch > position && headerAt(batch).isPresent()))
-          && recordAt(at, limit).isPresent()) {
+          && frame.read(file, base, at, limit).isPresent()) {
         return OptionalLong.of(at);
       }
     }
@@ -148,20 +159,7 @@ public final class BatchScanner {
         : Optional.empty();
   }
 
-  private Optional<ByteBuffer> recordAt(long position, long end) throws IOException {
-    if (position + RecordFrame.HEADER_BYTES > end) {
-      return Optional.empty();
-    }
-    ByteBuffer head = file.at(position, RecordFrame.HEADER_BYTES);
-    int length = head.getInt();
-    int checksum = head.getInt();
-    long start = position + RecordFrame.HEADER_BYTES;
-    if (length < 0 || length > end - start) {
-      return Optional.empty();
-    }
-    ByteBuffer payload = file.at(start, length);
-    return frame.isIntact(base + position, payload, checksum)
-        ? Optional.of(payload)
-        : Optional.empty();
+  private static Optional<Damaged> damaged(long position, String reason) {
+    return Optional.of(new Damaged(position, reason));
   }
 }

@@ -16,7 +16,7 @@ import org.apiguardian.api.API;
 public final class FileWindow implements Closeable {
 
   private final ReadFile file;
-  private final int leastAhead;
+  private final int minAhead;
   private final int maxAhead;
   private final LongSupplier end;
   private ByteBuffer window = ByteBuffer.allocate(0);
@@ -25,16 +25,16 @@ public final class FileWindow implements Closeable {
 
   /**
    * @param file the file; closed with this window
-   * @param leastAhead the minimum number of bytes to read, if the file has them
+   * @param minAhead the minimum number of bytes to read, if the file has them
    * @param maxAhead the maximum read-ahead, which doubles with each sequential read
    * @param end the position up to which the file's bytes are final; may grow. Nothing past it is
    *     read, since a write may be in progress there
    */
-  public FileWindow(ReadFile file, int leastAhead, int maxAhead, LongSupplier end) {
+  public FileWindow(ReadFile file, int minAhead, int maxAhead, LongSupplier end) {
     this.file = file;
-    this.leastAhead = leastAhead;
+    this.minAhead = minAhead;
     this.maxAhead = maxAhead;
-    this.ahead = leastAhead;
+    this.ahead = minAhead;
     this.end = end;
   }
 
@@ -57,8 +57,8 @@ public final class FileWindow implements Closeable {
       throw new EOFException(length + " bytes at " + position + " lie beyond the end of the file");
     }
     long windowEnd = start + window.limit();
-    boolean goesOn = windowEnd > 0 && position >= start && position <= windowEnd + ahead;
-    ahead = goesOn ? Math.min(2 * ahead, maxAhead) : leastAhead;
+    boolean continues = windowEnd > 0 && position >= start && position <= windowEnd + ahead;
+    ahead = continues ? Math.min(2 * ahead, maxAhead) : minAhead;
     int wanted = (int) Math.min(Math.max(length, ahead), available);
     if (window.capacity() < wanted || window.capacity() > 4L * Math.max(wanted, maxAhead)) {
       window = ByteBuffer.allocate(wanted);

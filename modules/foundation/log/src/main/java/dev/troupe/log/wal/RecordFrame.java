@@ -1,6 +1,8 @@
 package dev.troupe.log.wal;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.apiguardian.api.API;
 
@@ -27,7 +29,28 @@ public final class RecordFrame {
   }
 
   /** Returns whether the checksum matches this payload at this offset. */
-  public boolean isIntact(long offset, ByteBuffer payload, int checksum) {
+  private boolean isIntact(long offset, ByteBuffer payload, int checksum) {
     return checksum(offset, payload) == checksum;
+  }
+
+  /**
+   * Returns the payload of the record at this position, if it is intact and ends by {@code end}.
+   *
+   * @param base the offset in the log of the file's first byte
+   */
+  public Optional<ByteBuffer> read(FileWindow file, long base, long position, long end)
+      throws IOException {
+    long start = position + HEADER_BYTES;
+    if (start > end) {
+      return Optional.empty();
+    }
+    ByteBuffer head = file.at(position, HEADER_BYTES);
+    int length = head.getInt();
+    int checksum = head.getInt();
+    if (length < 0 || length > end - start) {
+      return Optional.empty();
+    }
+    ByteBuffer payload = file.at(start, length);
+    return isIntact(base + position, payload, checksum) ? Optional.of(payload) : Optional.empty();
   }
 }

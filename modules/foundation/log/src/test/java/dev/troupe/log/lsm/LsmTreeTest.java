@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class LsmTreeTest {
 
   private final FaultyStorage storage = new FaultyStorage();
-  private LsmTree tree = new LsmTree(storage, () -> (key, value) -> true);
+  private LsmTree tree = new LsmTree(storage, () -> (key, value) -> true, key -> key);
 
   private static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
@@ -56,7 +56,7 @@ class LsmTreeTest {
 
   private static boolean live(Random random) throws IOException {
     var storage = new FaultyStorage();
-    var tree = new LsmTree(storage, () -> (key, value) -> true);
+    var tree = new LsmTree(storage, () -> (key, value) -> true, key -> key);
     tree.limitFileSize(random.nextBoolean() ? 10_000 : Long.MAX_VALUE);
     var model = new TreeMap<String, String>();
     List<String> files = List.of();
@@ -81,7 +81,8 @@ class LsmTreeTest {
           if (merge.isPresent()) {
             files = merge.get().write();
           }
-          tree.clean(files);
+          tree.discard(files);
+          tree.deleteDiscarded();
         }
         String asked = "k" + random.nextInt(60);
         assertThat(tree.get(bytes(asked)).map(LsmTreeTest::text).orElse(null))
@@ -94,7 +95,7 @@ class LsmTreeTest {
       assertThat(storage.hasCrashed()).isTrue();
     }
     boolean crashed = storage.hasCrashed();
-    var next = new LsmTree(storage.crash(random), () -> (key, value) -> true);
+    var next = new LsmTree(storage.crash(random), () -> (key, value) -> true, key -> key);
     next.restore(files);
     assertThat(all(next, "")).isEqualTo(saved);
     return crashed;
@@ -130,13 +131,14 @@ class LsmTreeTest {
 
   @Test
   void mergesKeepFilesFewAndDropGarbage() throws IOException {
-    tree = new LsmTree(storage, () -> (key, value) -> !text(key).startsWith("old"));
+    tree = new LsmTree(storage, () -> (key, value) -> !text(key).startsWith("old"), key -> key);
     tree.put(bytes("old-1"), bytes("x"));
     for (int i = 1; i <= 100; i++) {
       tree.put(bytes("key-" + i), bytes("y".repeat(100)));
       var files = tree.freeze(i).write();
       var merge = tree.merge();
-      tree.clean(merge.isPresent() ? merge.get().write() : files);
+      tree.discard(merge.isPresent() ? merge.get().write() : files);
+      tree.deleteDiscarded();
       assertThat(storage.list()).hasSizeLessThanOrEqualTo(8);
     }
     assertThat(all(tree, "")).hasSize(100).doesNotContainKey("old-1");
@@ -152,7 +154,7 @@ class LsmTreeTest {
     tree.put(bytes("b"), bytes("2"));
     tree.put(bytes("a"), bytes("3"));
     var files = tree.freeze(2).write();
-    var other = new LsmTree(storage, () -> (key, value) -> true);
+    var other = new LsmTree(storage, () -> (key, value) -> true, key -> key);
     other.restore(files);
     assertThat(all(other, "")).isEqualTo(new TreeMap<>(Map.of("a", "3", "b", "2")));
   }
@@ -173,7 +175,7 @@ class LsmTreeTest {
       try (var out = storage.openForAppend(file)) {
         out.append(ByteBuffer.wrap(damaged));
       }
-      var other = new LsmTree(storage, () -> (key, value) -> true);
+      var other = new LsmTree(storage, () -> (key, value) -> true, key -> key);
       assertThatThrownBy(
               () -> {
                 other.restore(List.of(file));
@@ -197,7 +199,7 @@ class LsmTreeTest {
             tree.restore(newer);
           }
         };
-    tree = new LsmTree(interrupted, () -> (key, value) -> true);
+    tree = new LsmTree(interrupted, () -> (key, value) -> true, key -> key);
     tree.put(bytes("a"), bytes("old"));
     var failure = catchThrowable(tree.freeze(1)::write);
     assertThat(all(tree, "")).isEqualTo(Map.of("a", "new"));
@@ -225,7 +227,8 @@ class LsmTreeTest {
     assertThatThrownBy(tree.freeze(1)::write).isInstanceOf(IOException.class);
     storage.limitRoom(Long.MAX_VALUE);
     var files = tree.freeze(2).write();
-    tree.clean(files);
+    tree.discard(files);
+    tree.deleteDiscarded();
     assertThat(storage.list()).isEqualTo(files);
   }
 
@@ -241,7 +244,8 @@ class LsmTreeTest {
     tree.delete(bytes("k100"));
     tree.freeze(2).write();
     tree.compact();
-    tree.clean(List.of());
+    tree.discard(List.of());
+    tree.deleteDiscarded();
     assertThat(all(tree, "")).hasSize(99);
     assertThat(storage.list()).hasSize(10);
     for (String file : storage.list()) {
@@ -251,7 +255,7 @@ class LsmTreeTest {
 
   @Test
   void sameRangeDividedAtOtherKeysHasOtherFileNames() throws IOException {
-    var other = new LsmTree(new FaultyStorage(), () -> (key, value) -> true);
+    var other = new LsmTree(new FaultyStorage(), () -> (key, value) -> true, key -> key);
     other.limitFileSize(1000);
     IntStream.range(101, 200).forEach(i -> other.put(bytes("k" + i), new byte[90]));
     assertThat(other.freeze(1).write()).doesNotContainAnyElementsOf(flushHundredKeys());

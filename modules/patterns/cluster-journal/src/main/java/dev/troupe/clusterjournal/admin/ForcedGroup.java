@@ -121,6 +121,10 @@ public record ForcedGroup(
 
   /** Says which acknowledged writes the source may lack. */
   public String mayBeLost(Survey survey) {
+    if (group.isExtension()) {
+      return "Changes that %s acknowledged after log index %d are lost. Below feature level 3, this group's fencing tokens may be issued again, so stop their holders and reset the tokens that other systems have stored."
+          .formatted(lost, source.last());
+    }
     String contact =
         Stream.ofNullable(survey.nodes().get(source.node().name()))
             .flatMap(info -> info.replica(group.number()).stream())

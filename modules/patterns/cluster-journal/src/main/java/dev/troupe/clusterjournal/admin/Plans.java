@@ -4,7 +4,6 @@ import dev.troupe.clusterjournal.protocol.Admin.Membership;
 import dev.troupe.clusterjournal.protocol.Admin.Plan;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.core.extension.RejectedException;
-import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeId;
 import java.util.Collection;
 import java.util.Collections;
@@ -21,6 +20,7 @@ import org.apiguardian.api.API;
 /**
  * Checks an operator's request against a survey, and decides which voters each group is to have.
  *
+ * @param survey every group must have a leader in it, except for {@link #returning}
  * @param last the newest plan in the log
  */
 @API(status = API.Status.INTERNAL)
@@ -83,8 +83,7 @@ public record Plans(Survey survey, Optional<Plan> last) {
 
   /** Returns the groups to the voters that they had before a new cluster was forced. */
   Plan returning(List<String> lostNodes) {
-    var voters = new TreeMap<Integer, SortedSet<String>>();
-    survey.existingGroups().forEach(it -> voters.put(it.number(), new TreeSet<>(it.voterNames())));
+    var voters = voters();
     survey.layout().lostDisks().orElse(List.of()).stream() // of an interrupted earlier attempt
         .filter(it -> lostNodes.contains(it.node()))
         .forEach(it -> voters.get(it.group()).add(it.node()));
@@ -135,10 +134,6 @@ public record Plans(Survey survey, Optional<Plan> last) {
   }
 
   private SortedMap<Integer, SortedSet<String>> voters() {
-    Optional<String> obstacle = leaderless(survey);
-    if (obstacle.isPresent()) {
-      throw new UnavailableException(obstacle.get());
-    }
     var voters = new TreeMap<Integer, SortedSet<String>>();
     for (GroupSurvey group : survey.existingGroups()) {
       voters.put(group.number(), new TreeSet<>(group.voterNames()));

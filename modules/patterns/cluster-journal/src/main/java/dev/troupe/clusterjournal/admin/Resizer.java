@@ -1,5 +1,7 @@
 package dev.troupe.clusterjournal.admin;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import dev.troupe.clusterjournal.protocol.Admin.Amend;
 import dev.troupe.clusterjournal.protocol.Admin.Catalog;
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
@@ -7,6 +9,7 @@ import dev.troupe.clusterjournal.protocol.Admin.Plan;
 import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
 import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.GroupRequests;
+import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.consensus.replicatedlog.Members;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ChangeMembers;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.MembersChanged;
@@ -152,25 +155,16 @@ public final class Resizer {
 
   private CompletionStage<Done> await(
       Plan plan, Duration timeout, Supplier<CompletionStage<Boolean>> isDone, boolean continues) {
-    return poll(timeout, isDone)
-        .thenApply(
-            done -> {
-              if (!done) {
-                throw new OutcomeUnknownException(
-                    "the request to %s has not completed within %s. %s"
-                        .formatted(
-                            plan.description(),
-                            timeout,
-                            continues
-                                ? "It continues: see the journal's status"
-                                : "Repeat it to continue"));
-              }
-              return Done.getInstance();
-            });
+    String advice = continues ? "It continues: see the journal's status" : "Repeat it to continue";
+    String late =
+        "the request to %s has not completed within %s. %s"
+            .formatted(plan.description(), timeout, advice);
+    return await(timeout, isDone, () -> new OutcomeUnknownException(late));
   }
 
-  /** Checks a condition once a second, and returns whether it held within the timeout. */
-  public CompletionStage<Boolean> poll(Duration timeout, Supplier<CompletionStage<Boolean>> holds) {
+  /** Checks a condition once a second, and fails unless it holds within the timeout. */
+  public CompletionStage<Done> await(
+      Duration timeout, Supplier<CompletionStage<Boolean>> holds, Supplier<RuntimeException> late) {
     return Source.single(Done.getInstance())
         .concat(Source.tick(POLL_INTERVAL, POLL_INTERVAL, Done.getInstance()))
         .mapAsync(1, tick -> holds.get())
@@ -178,7 +172,7 @@ public final class Resizer {
         .takeWithin(
             Duration.ofMillis(Math.clamp(timeout.toSeconds(), 1, MAX_TIMEOUT.toSeconds()) * 1000))
         .runWith(Sink.headOption(), system)
-        .thenApply(Optional::isPresent);
+        .thenApply(held -> held.map(it -> Done.getInstance()).orElseThrow(late));
   }
 
   /** Called about once a second with the status and the applied layout of a local member. */
@@ -212,7 +206,7 @@ public final class Resizer {
                     .log()
                     .info("The request to {} is in progress: {}", plan.description(), remaining);
               }
-              return CompletableFuture.completedStage(remaining);
+              return completedStage(remaining);
             });
   }
 
@@ -221,26 +215,22 @@ public final class Resizer {
     var suspect =
         survey.targets(plan).stream().flatMap(survey::mayHaveLostDisks).distinct().toList();
     if (!suspect.isEmpty()) {
-      return CompletableFuture.completedStage(List.of(suspect + " must start with empty folders"));
+      return completedStage(List.of(suspect + " must start with empty folders"));
     }
-    var steps =
-        survey.targets(plan).stream()
-            .map(
-                target ->
-                    step(target.group(), target.voters())
-                        .exceptionally(failure -> Optional.of(Failures.cause(failure).getMessage()))
-                        .thenApply(it -> it.map(reason -> target.group().name() + ": " + reason))
-                        .toCompletableFuture())
-            .toList();
-    return CompletableFuture.allOf(steps.toArray(CompletableFuture<?>[]::new))
-        .thenApply(all -> steps.stream().flatMap(it -> it.join().stream()).toList());
+    return Stages.all(
+            survey.targets(plan),
+            target ->
+                step(target.group(), target.voters())
+                    .exceptionally(failure -> Optional.of(Failures.cause(failure).getMessage()))
+                    .thenApply(it -> it.map(reason -> target.group().name() + ": " + reason)))
+        .thenApply(all -> all.stream().flatMap(Optional::stream).toList());
   }
 
   /** Adds the new nodes as learners, and once they have caught up, swaps the voters at once. */
   private CompletionStage<Optional<String>> step(GroupSurvey group, List<String> target) {
     Optional<Status> leader = group.leader();
     if (leader.isEmpty()) {
-      return CompletableFuture.completedStage(Optional.of("it has no leader"));
+      return completedStage(Optional.of("it has no leader"));
     }
     Members now = leader.get().members();
     var wanted = target.stream().map(NodeId::new).toList();

@@ -1,5 +1,7 @@
 package dev.troupe.clusterjournal.admin;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.replica.NodeInfo;
 import dev.troupe.clusterjournal.replica.NodeInfo.Task;
@@ -7,7 +9,6 @@ import dev.troupe.core.node.NodeContext;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -54,7 +55,7 @@ public final class SingleRunner {
 
   /** Runs the task if it is this node's turn. The result does not fail. */
   public CompletionStage<Done> run(Survey survey, Supplier<CompletionStage<?>> task) {
-    CompletionStage<Done> now = CompletableFuture.completedStage(Done.getInstance());
+    CompletionStage<Done> now = completedStage(Done.getInstance());
     return begin(survey) ? now.thenCompose(any -> task.get()).handle((any, it) -> end(it)) : now;
   }
 

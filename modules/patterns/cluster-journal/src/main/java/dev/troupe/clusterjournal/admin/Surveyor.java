@@ -1,5 +1,7 @@
 package dev.troupe.clusterjournal.admin;
 
+import static java.util.concurrent.CompletableFuture.failedStage;
+
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.replica.NodeAgent;
@@ -85,8 +87,7 @@ public final class Surveyor {
     return members(group)
         .find(member)
         .map(actor -> Asks.get(system).ask(actor, request, settings.retryInterval()))
-        .orElseGet(
-            () -> CompletableFuture.failedStage(new UnavailableException(member + " has stopped")));
+        .orElseGet(() -> failedStage(new UnavailableException(member + " has stopped")));
   }
 
   /**
@@ -99,7 +100,7 @@ public final class Surveyor {
     try {
       nodes.forEach(name -> round.asked.add(new NodeId(name)));
     } catch (IllegalArgumentException e) {
-      return CompletableFuture.failedStage(new RejectedException(e.getMessage()));
+      return failedStage(new RejectedException(e.getMessage()));
     }
     system.systemActorOf(
         Behaviors.supervise(round.behavior()).onFailure(SupervisorStrategy.resume()),

@@ -82,21 +82,21 @@ public record BackupFile(Path path, ActorSystem<?> system, long attempt) {
         .map(BackupFile::framed)
         .via(Compression.gzip(FAST, false))
         .groupedWeighted(BYTES_PER_SPACE_CHECK, piece -> (long) piece.size())
-        .mapAsync(1, pieces -> Blocking.call(system, () -> ifRoom(pieces, folder, reserve)))
+        .mapAsync(1, pieces -> Blocking.call(system, () -> ifSpace(pieces, folder, reserve)))
         .mapConcat(pieces -> pieces)
         .toMat(FileIO.toPath(part, EnumSet.of(StandardOpenOption.WRITE)), Keep.right())
         .run(system)
-        .thenCompose(written -> Blocking.call(system, () -> finish(part, folder)))
+        .thenCompose(written -> Blocking.run(system, () -> finish(part, folder)))
         .exceptionallyCompose(failure -> discard(part, failure));
   }
 
-  private List<ByteString> ifRoom(List<ByteString> pieces, Path folder, long reserve)
+  private List<ByteString> ifSpace(List<ByteString> pieces, Path folder, long reserve)
       throws IOException {
-    requireRoom(folder, pieces.stream().mapToLong(ByteString::size).sum(), reserve);
+    requireSpace(folder, pieces.stream().mapToLong(ByteString::size).sum(), reserve);
     return pieces;
   }
 
-  static void requireRoom(Path folder, long bytes, long reserve) throws IOException {
+  static void requireSpace(Path folder, long bytes, long reserve) throws IOException {
     long free = Files.getFileStore(folder).getUsableSpace();
     if (free - bytes < reserve) {
       throw new IllegalStateException(
@@ -123,7 +123,7 @@ public record BackupFile(Path path, ActorSystem<?> system, long attempt) {
         ByteBuffer.allocate(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes).array());
   }
 
-  private Done finish(Path part, Path folder) throws IOException {
+  private void finish(Path part, Path folder) throws IOException {
     try (var file = FileChannel.open(part, StandardOpenOption.WRITE)) {
       file.force(true);
     }
@@ -133,7 +133,6 @@ public record BackupFile(Path path, ActorSystem<?> system, long attempt) {
     } catch (AccessDeniedException windows) {
       // A folder cannot be opened there.
     }
-    return Done.getInstance();
   }
 
   /** Reads a base back, and deletes it unless it is complete. */

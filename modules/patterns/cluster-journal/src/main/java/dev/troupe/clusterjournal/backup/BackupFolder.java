@@ -152,7 +152,7 @@ public record BackupFolder(Path path, long journal) {
   /** Creates the folders, and fails if their disk has less than this free. */
   public BackupFolder check(long reserve) throws IOException {
     Files.createDirectories(incrementFolder());
-    BackupFile.requireRoom(path, 0, reserve);
+    BackupFile.requireSpace(path, 0, reserve);
     return this;
   }
 

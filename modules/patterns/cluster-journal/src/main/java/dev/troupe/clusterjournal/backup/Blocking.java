@@ -3,8 +3,10 @@ package dev.troupe.clusterjournal.backup;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.japi.function.Effect;
 import org.apiguardian.api.API;
 
 /** Runs file I/O on Pekko's dispatcher for blocking calls. */
@@ -25,5 +27,14 @@ public final class Blocking {
         };
     system.dispatchers().lookup(DispatcherSelector.blocking()).execute(task);
     return result;
+  }
+
+  public static CompletionStage<Done> run(ActorSystem<?> system, Effect action) {
+    return call(
+        system,
+        () -> {
+          action.apply();
+          return Done.getInstance();
+        });
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal.backup;
 
+import dev.troupe.clusterjournal.JournalBackup.Content;
 import dev.troupe.clusterjournal.protocol.Archive.Point;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,10 +27,10 @@ public record Chain(List<Path> files, Optional<Point> target) {
   /**
    * The result of a verification.
    *
-   * @param ids as {@code events}, the number in the newest base
+   * @param content that of the newest base
    * @param periods the first and the last point of each period that can be restored, oldest first
    */
-  public record Verified(long bytes, long ids, long events, List<List<Point>> periods) {}
+  public record Verified(long bytes, Content content, List<List<Point>> periods) {}
 
   /** A file that is needed is missing or damaged. */
   public static final class DamagedException extends IllegalArgumentException {
@@ -185,7 +186,7 @@ public record Chain(List<Path> files, Optional<Point> target) {
       return ofFile(path).verify();
     }
     var bases = folder.get().list();
-    var all = new Verified(0, 0, 0, new ArrayList<>());
+    var all = new Verified(0, new Content(0, 0), new ArrayList<>());
     // The newest first: it matters most, and retention may delete the oldest meanwhile.
     long next = Long.MAX_VALUE;
     for (var base : bases.reversed()) {
@@ -210,7 +211,7 @@ public record Chain(List<Path> files, Optional<Point> target) {
             List.of(period.getFirst(), (continues ? all.periods.removeFirst() : period).getLast()));
       }
       Verified newest = next == Long.MAX_VALUE ? one : all;
-      all = new Verified(all.bytes + one.bytes, newest.ids, newest.events, all.periods);
+      all = new Verified(all.bytes + one.bytes, newest.content, all.periods);
       next = base.serial();
     }
     return all;
@@ -218,15 +219,14 @@ public record Chain(List<Path> files, Optional<Point> target) {
 
   Verified verify() throws IOException {
     if (target.isEmpty()) {
-      Tally tally = new Version4Backup(files.getFirst()).tally;
-      return new Verified(bytes(), tally.ids(), tally.events(), List.of());
+      return new Verified(bytes(), new Version4Backup(files.getFirst()).tally.content(), List.of());
     }
     var replay = new Replay();
     Point intact = null;
     try {
       intact = replay.read(files.getFirst()).getFirst();
       var result =
-          new Verified(bytes(), replay.ids, replay.events, List.of(List.of(intact, target.get())));
+          new Verified(bytes(), replay.tally.content(), List.of(List.of(intact, target.get())));
       for (Path increment : files.subList(1, files.size())) {
         intact = replay.read(increment).getLast();
       }

@@ -3,9 +3,9 @@ package dev.troupe.clusterjournal.backup;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
+import dev.troupe.clusterjournal.JournalBackup.Content;
 import dev.troupe.clusterjournal.admin.GroupSurvey;
 import dev.troupe.clusterjournal.admin.Survey;
-import dev.troupe.clusterjournal.admin.Surveyor;
 import dev.troupe.clusterjournal.protocol.Archive.Mark;
 import dev.troupe.clusterjournal.protocol.Archive.Point;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
@@ -57,7 +57,6 @@ public final class ContinuousBackup {
 
   private final ActorSystem<?> system;
   private final Exports exports;
-  private final Surveyor surveyor;
   private final BackupSettings settings;
   private final BackupFolder folder;
 
@@ -74,12 +73,10 @@ public final class ContinuousBackup {
   private CompletableFuture<?> base = CompletableFuture.completedFuture(null);
 
   /** Finds where the folder's files end. Blocks. */
-  public ContinuousBackup(
-      Exports exports, Surveyor surveyor, BackupSettings settings, BackupFolder folder)
+  public ContinuousBackup(Exports exports, BackupSettings settings, BackupFolder folder)
       throws IOException {
     this.system = exports.system();
     this.exports = exports;
-    this.surveyor = surveyor;
     this.settings = settings;
     this.folder = folder;
     folder.clean();
@@ -206,12 +203,7 @@ public final class ContinuousBackup {
               last = Optional.of(step.point());
               if (step.isBase()) {
                 baseStartedAt = serial;
-                base =
-                    writeBase(step)
-                        .handle(
-                            (done, failure) ->
-                                baseFailure = Optional.ofNullable(failure).map(Failures::message))
-                        .toCompletableFuture();
+                base = writeBase(step).toCompletableFuture();
               }
             });
   }
@@ -236,23 +228,15 @@ public final class ContinuousBackup {
     from.ifPresent(it -> continued.putAll(it.groups()));
     continued.keySet().removeIf(it -> from.equals(last) && gone.contains(it));
     // A restore replays these entries on live members, so it gets no more of them than a restart.
-    survey
-        .extensions()
-        .forEach(
-            it ->
-                continued.computeIfPresent(
-                    it.name(),
-                    (name, mark) ->
-                        it.leader()
-                                .filter(leader -> leader.snapshot() > mark.captured())
-                                .isPresent()
-                            ? null
-                            : mark));
+    for (GroupSurvey group : survey.extensions()) {
+      long snapshot = group.leader().map(it -> it.snapshot()).orElse(0L);
+      continued.computeIfPresent(group.name(), (name, it) -> snapshot > it.captured() ? null : it);
+    }
     Predicate<GroupSurvey> isWhole = it -> from.isPresent() && !continued.containsKey(it.name());
     boolean isBase =
         wantsBase && Cut.groupsOf(survey).stream().noneMatch(isWhole); // a capture is read once
     long origin = from.map(Point::origin).orElse(serial + 1);
-    return Cut.take(exports, surveyor, survey, isWhole.or(any -> isBase))
+    return Cut.take(exports, survey, isWhole.or(any -> isBase))
         .thenApply(cut -> new Step(cut, continued, cut.point(origin, continued), isBase));
   }
 
@@ -262,20 +246,18 @@ public final class ContinuousBackup {
     system.log().info("Writing the base backup {}", path);
     return file.write(at.cut().base(at.point()), settings.reserve())
         .thenCompose(done -> file.verifyOrDelete())
-        .thenCompose(
-            it ->
-                Blocking.call(
-                    system,
-                    () -> {
-                      system
-                          .log()
-                          .info(
-                              "Wrote and verified the base backup {}: {} events of {} ids",
-                              path,
-                              it.events(),
-                              it.ids());
-                      folder.retain(settings.keep(), path);
-                      return path;
-                    }));
+        .thenCompose(it -> Blocking.run(system, () -> completeBase(path, it.content())))
+        .handle((done, it) -> baseFailure = Optional.ofNullable(it).map(Failures::message));
+  }
+
+  private void completeBase(Path path, Content it) throws IOException {
+    system
+        .log()
+        .info(
+            "Wrote and verified the base backup {}: {} events of {} ids",
+            path,
+            it.events(),
+            it.ids());
+    folder.retain(settings.keep(), path);
   }
 }

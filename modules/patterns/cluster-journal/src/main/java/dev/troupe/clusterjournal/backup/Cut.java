@@ -4,11 +4,10 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.troupe.clusterjournal.admin.GroupSurvey;
 import dev.troupe.clusterjournal.admin.Survey;
-import dev.troupe.clusterjournal.admin.Surveyor;
 import dev.troupe.clusterjournal.backup.Exports.Located;
 import dev.troupe.clusterjournal.protocol.Archive.Mark;
 import dev.troupe.clusterjournal.protocol.Archive.Point;
-import dev.troupe.clusterjournal.protocol.Concurrently;
+import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.replica.NodeInfo;
 import dev.troupe.core.extension.UnavailableException;
 import java.util.List;
@@ -29,21 +28,11 @@ import org.apiguardian.api.API;
  * linearizably. If those have not moved, they had these positions when the first group was read (a
  * "double collect"). That comparison alone makes the cut consistent. So that it also succeeds under
  * load, their leaders delay commits between the two reads. The first group never waits.
+ *
+ * @param survey taken after the cut
  */
 @API(status = API.Status.INTERNAL)
-public final class Cut {
-
-  private final Exports exports;
-  private final List<Located> groups;
-  private final long at;
-  private final Survey survey;
-
-  private Cut(Exports exports, List<Located> groups, long at, Survey survey) {
-    this.exports = exports;
-    this.groups = groups;
-    this.at = at;
-    this.survey = survey;
-  }
+public record Cut(Exports exports, List<Located> groups, long at, Survey survey) {
 
   /**
    * Makes one attempt.
@@ -52,25 +41,26 @@ public final class Cut {
    * @param captures selects the groups whose whole state is needed
    */
   public static CompletionStage<Cut> take(
-      Exports exports, Surveyor surveyor, Survey before, Predicate<GroupSurvey> captures) {
+      Exports exports, Survey before, Predicate<GroupSurvey> captures) {
     return completedStage(before)
         .thenApply(Cut::groupsOf)
         .thenCompose(all -> locate(exports, all, captures))
         .thenCompose(
             groups -> {
               long at = exports.node().wall().now().toEpochMilli();
-              return surveyor
+              return exports
+                  .surveyor()
                   .survey(List.of())
                   .thenApply(
-                      after -> {
-                        if (!names(after).equals(names(before))
-                            || lostDisks(after) != lostDisks(before)) {
-                          throw new UnavailableException(
-                              "a group was added, removed or forced meanwhile");
-                        }
-                        return new Cut(exports, groups, at, after);
-                      });
+                      after -> new Cut(exports, groups, at, requireSameGroups(before, after)));
             });
+  }
+
+  private static Survey requireSameGroups(Survey before, Survey after) {
+    if (!names(after).equals(names(before)) || lostDisks(after) != lostDisks(before)) {
+      throw new UnavailableException("a group was added, removed or forced meanwhile");
+    }
+    return after;
   }
 
   /**
@@ -110,13 +100,13 @@ public final class Cut {
   private static CompletionStage<List<Located>> locate(
       Exports exports, List<GroupSurvey> all, Predicate<GroupSurvey> captures) {
     var others = all.subList(1, all.size());
-    var held = Concurrently.map(others, it -> exports.locate(it, true, captures.test(it)));
+    var held = Stages.all(others, it -> exports.locate(it, true, captures.test(it)));
     var first =
         held.thenCompose(
             any -> exports.locate(all.getFirst(), false, captures.test(all.getFirst())));
     return first
         .exceptionally(failure -> null)
-        .thenCompose(any -> Concurrently.map(others, it -> exports.locate(it, false, false)))
+        .thenCompose(any -> Stages.all(others, it -> exports.locate(it, false, false)))
         .thenCombine(
             held,
             (again, before) -> {
@@ -136,11 +126,6 @@ public final class Cut {
   /** Asks the groups to keep the entries that follow this cut. */
   void keepLaterEntries() {
     groups.forEach(exports::keepAfter);
-  }
-
-  /** Returns a survey from after the cut. */
-  Survey survey() {
-    return survey;
   }
 
   /**

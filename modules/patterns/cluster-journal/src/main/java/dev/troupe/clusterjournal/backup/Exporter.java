@@ -84,7 +84,11 @@ public final class Exporter {
 
   sealed interface Reply extends Wire {}
 
-  record Position(long index, long term, int featureLevel, boolean hasData) implements Reply {}
+  /**
+   * @param hasData whether a restore would overwrite data of the application
+   */
+  public record Position(long index, long term, int featureLevel, boolean hasData)
+      implements Reply {}
 
   /** The page after the last has no data. */
   record Page(Optional<Data> data) implements Reply {}

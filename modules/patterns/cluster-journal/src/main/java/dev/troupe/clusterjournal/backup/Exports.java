@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
 import dev.troupe.clusterjournal.admin.GroupSurvey;
+import dev.troupe.clusterjournal.admin.Surveyor;
 import dev.troupe.clusterjournal.backup.Exporter.Page;
 import dev.troupe.clusterjournal.backup.Exporter.Position;
 import dev.troupe.clusterjournal.backup.Exporter.Reply;
@@ -37,7 +38,8 @@ import org.apiguardian.api.API;
  * @param numbers returns random positive numbers
  */
 @API(status = API.Status.INTERNAL)
-public record Exports(ActorSystem<?> system, NodeContext node, LongSupplier numbers) {
+public record Exports(
+    ActorSystem<?> system, NodeContext node, Surveyor surveyor, LongSupplier numbers) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final int PAGE_RETRIES = 5;
@@ -79,14 +81,9 @@ public record Exports(ActorSystem<?> system, NodeContext node, LongSupplier numb
     exporters().tell(it.node(), new Exporter.Keep(it.group().name(), it.position().index()));
   }
 
-  /** Returns whether a restore would overwrite data of the application in this group. */
-  public CompletionStage<Boolean> hasData(GroupSurvey group) {
-    return locate(group, false, false).thenApply(it -> it.position().hasData());
-  }
-
-  /** Returns the group's term. It fails while the group serves no client. */
-  public CompletionStage<Long> term(GroupSurvey group) {
-    return locate(group, false, false).thenApply(it -> it.position().term());
+  /** Returns the group's position. It fails while the group serves no client. */
+  public CompletionStage<Position> position(GroupSurvey group) {
+    return locate(group, false, false).thenApply(Located::position);
   }
 
   /** Returns the sections of these captured states. They do not expire while the stream runs. */

@@ -1,7 +1,6 @@
 package dev.troupe.clusterjournal.backup;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.troupe.clusterjournal.protocol.Archive.Data;
 import dev.troupe.clusterjournal.protocol.Archive.Point;
 import dev.troupe.clusterjournal.protocol.Archive.Section;
 import dev.troupe.consensus.replicatedlog.Transcript;
@@ -27,8 +26,7 @@ final class Replay {
   private final Visitor visitor;
   private final Map<String, Long> indexes = new TreeMap<>();
   private Point point;
-  long ids;
-  long events;
+  final Tally tally = new Tally();
 
   /** Only checks. */
   Replay() {
@@ -56,7 +54,7 @@ final class Replay {
       for (var next = reader.next(); next.isPresent(); next = reader.next()) {
         record = next.get();
         if (record instanceof Section section) {
-          try (InputStream data = reader.section(this::count)) {
+          try (InputStream data = reader.section(tally::add)) {
             visitor.section(section, data);
           } catch (JsonProcessingException | IllegalStateException e) {
             throw BackupReader.damaged(file, e.getMessage());
@@ -85,11 +83,6 @@ final class Replay {
     } catch (NullPointerException e) { // records are decoded before the checksum is read
       throw BackupReader.damaged(file, "a record lacks a field");
     }
-  }
-
-  private void count(Data data) {
-    ids += data.ids();
-    events += data.events();
   }
 
   private boolean isReached(Point it) {

@@ -1,6 +1,5 @@
 package dev.troupe.clusterjournal.backup;
 
-import dev.troupe.clusterjournal.client.ChunkReader.Owner;
 import dev.troupe.clusterjournal.protocol.Admin.Catalog;
 import dev.troupe.clusterjournal.protocol.Admin.Gap;
 import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
@@ -8,6 +7,7 @@ import dev.troupe.clusterjournal.protocol.Archive.Mark;
 import dev.troupe.clusterjournal.protocol.Archive.Point;
 import dev.troupe.clusterjournal.protocol.Archive.Section;
 import dev.troupe.clusterjournal.protocol.ChunkedValue;
+import dev.troupe.clusterjournal.protocol.ChunkedValue.Owner;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.ChunkId;
@@ -15,7 +15,6 @@ import dev.troupe.clusterjournal.protocol.Journal.Entities;
 import dev.troupe.clusterjournal.protocol.Journal.Entity;
 import dev.troupe.clusterjournal.protocol.Journal.Found;
 import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
-import dev.troupe.clusterjournal.protocol.Journal.Kind;
 import dev.troupe.clusterjournal.protocol.Journal.OrderedPage;
 import dev.troupe.clusterjournal.protocol.Journal.Placed;
 import dev.troupe.clusterjournal.protocol.Journal.Query;
@@ -27,7 +26,6 @@ import dev.troupe.clusterjournal.protocol.Journal.ReadPart;
 import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
 import dev.troupe.clusterjournal.protocol.Journal.SavePart;
 import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
-import dev.troupe.clusterjournal.protocol.Journal.Wanted;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.protocol.Split;
 import dev.troupe.clusterjournal.state.ReplayedGroup;
@@ -35,10 +33,10 @@ import dev.troupe.log.storage.Storage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashSet;
@@ -46,7 +44,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apiguardian.api.API;
@@ -136,20 +133,13 @@ public final class ReplayedBackup implements BackupSource {
     for (int number : slices.keySet()) {
       Catalog catalog = groups.get(number).read(new ReadCatalog(), Catalog.class);
       gaps.addAll(catalog.gaps());
-      catalog
-          .consumers()
-          .forEach(
-              it ->
-                  consumers.add(
-                      new SetConsumer(
-                          it.name(), Optional.of(it.position()), slices.get(number), it.only())));
+      for (var it : catalog.consumers()) {
+        consumers.add(
+            new SetConsumer(it.name(), Optional.of(it.position()), slices.get(number), it.only()));
+      }
       token = Math.max(token, catalog.lastToken());
       ends.put(
-          number,
-          groups
-              .get(number)
-              .read(new ReadOrder(Kind.IDS, Long.MAX_VALUE - 1, Wanted.ALL), OrderedPage.class)
-              .newest());
+          number, groups.get(number).read(ReadOrder.end(Slices.ALL), OrderedPage.class).newest());
     }
     long position = Collections.max(ends.values());
     ends.values().removeIf(end -> end == position);
@@ -172,23 +162,10 @@ public final class ReplayedBackup implements BackupSource {
   }
 
   private List<Object> seed(String group) {
-    byte[] all = transcripts.get(group).toByteArray();
-    int parts = Math.ceilDiv(all.length, SEED_PART_BYTES);
+    var all = ByteBuffer.wrap(transcripts.get(group).toByteArray());
     var snapshot = new Journal.Snapshot(Math.max(0, point.at()), point.at());
-    return IntStream.range(0, parts)
-        .<Object>mapToObj(
-            part ->
-                new SavePart(
-                    seedId(group),
-                    Journal.NO_WRITER,
-                    snapshot,
-                    part,
-                    parts,
-                    Arrays.copyOfRange(
-                        all,
-                        part * SEED_PART_BYTES,
-                        Math.min(all.length, (part + 1) * SEED_PART_BYTES))))
-        .toList();
+    return List.copyOf(
+        SavePart.of(seedId(group), Journal.NO_WRITER, snapshot, all, SEED_PART_BYTES));
   }
 
   /** Reads the entities of one group. */
@@ -219,10 +196,8 @@ public final class ReplayedBackup implements BackupSource {
       String id = entity.id();
       var records = new ArrayList<Object>();
       if (entity.state().isPresent()) {
-        addChunks(
-            Owner.state(id, entity.state().get().revision()),
-            entity.state().get().bytes(),
-            records);
+        var state = entity.state().get();
+        addChunks(Owner.state(id, state.revision()), state.bytes(), records);
       }
       for (Placed it : entity.events()) {
         addChunks(Owner.event(id, it.event().number()), it.event().bytes(), records);
@@ -230,14 +205,9 @@ public final class ReplayedBackup implements BackupSource {
       records.add(entity);
       Found found = entity.newest();
       for (int part = 0; part < found.parts(); part++) {
+        byte[] bytes = bytes(new ReadPart(id, found.snapshot(), part));
         records.add(
-            new SavePart(
-                id,
-                Journal.NO_WRITER,
-                found.snapshot(),
-                part,
-                found.parts(),
-                bytes(new ReadPart(id, found.snapshot(), part))));
+            new SavePart(id, Journal.NO_WRITER, found.snapshot(), part, found.parts(), bytes));
       }
       return Optional.of(records);
     }

@@ -11,6 +11,7 @@ import dev.troupe.clusterjournal.protocol.Journal.Range;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -190,17 +191,17 @@ public final class ActorClaim {
    * granted.
    */
   public Optional<Long> fencingToken() {
-    return Optional.of(grant)
-        .filter(it -> it.isDone() && !it.isCompletedExceptionally())
-        .map(CompletableFuture::join)
-        .filter(it -> it.claimed().index() > 0)
-        .map(Grant::token);
+    return granted().filter(it -> it.claimed().index() > 0).map(Grant::token);
   }
 
   /** Returns the log index at which this group granted the claim, or 0 if that is not known. */
   public long index(int group) {
-    CompletableFuture<Grant> current = grant;
-    boolean isGranted = current.isDone() && !current.isCompletedExceptionally();
-    return isGranted && current.join().group() == group ? current.join().claimed().index() : 0;
+    return granted().filter(it -> it.group() == group).map(it -> it.claimed().index()).orElse(0L);
+  }
+
+  private Optional<Grant> granted() {
+    return Optional.of(grant)
+        .filter(it -> it.state() == Future.State.SUCCESS)
+        .map(Future::resultNow);
   }
 }

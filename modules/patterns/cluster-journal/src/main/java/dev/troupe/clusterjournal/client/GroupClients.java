@@ -1,5 +1,8 @@
 package dev.troupe.clusterjournal.client;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+import static java.util.concurrent.CompletableFuture.failedStage;
+
 import dev.troupe.clusterjournal.protocol.Admin;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.GroupRequests;
@@ -120,13 +123,13 @@ public final class GroupClients implements GroupRequests {
   public CompletionStage<Object> change(int group, Change change, BooleanSupplier isWithdrawn) {
     Optional<String> full = placement.spaceObstacle(group);
     if (full.isPresent() && addsData(change)) {
-      return CompletableFuture.failedStage(new IllegalStateException(full.get()));
+      return failedStage(new IllegalStateException(full.get()));
     }
     Client client = client(group);
     byte[] encoded = Journal.CODEC.bytes(change);
     int allowance = change instanceof Journal.Restore ? ClusterJournalSettings.RESTORE_BYTES : 0;
     if (encoded.length > client.maxCommandBytes() + allowance) {
-      return CompletableFuture.failedStage(
+      return failedStage(
           ClusterJournalSettings.tooLarge("the write", encoded.length, client.maxCommandBytes()));
     }
     // A group below the required feature level would reject the whole batch.
@@ -160,8 +163,8 @@ public final class GroupClients implements GroupRequests {
   }
 
   @Override
-  public CompletionStage<Object> read(int group, long after, Query question) {
-    Bytes encoded = encode(question);
+  public CompletionStage<Object> read(int group, long after, Query query) {
+    Bytes encoded = encode(query);
     return served(() -> ask(client(group).actor(), after, () -> encoded));
   }
 
@@ -174,7 +177,7 @@ public final class GroupClients implements GroupRequests {
         .thenCompose(
             answer -> {
               if (!(answer instanceof NotYet)) {
-                return CompletableFuture.completedStage(answer);
+                return completedStage(answer);
               }
               if (node.monotonic().nanos() > until) {
                 throw new IllegalStateException(

@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal.client;
 
 import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.clusterjournal.protocol.Stages;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -52,12 +53,9 @@ public final class GroupCount {
   private CompletableFuture<Integer> initialGroups() {
     int count = expected.getAsInt();
     var first = new CompletableFuture<Integer>();
-    var all = new CompletableFuture<?>[count];
-    for (int group = 0; group < count; group++) {
-      all[group] =
-          initialGroups(group).thenApply(it -> it != 0 && first.complete(it)).toCompletableFuture();
-    }
-    CompletableFuture.allOf(all)
+    Stages.all(
+            Stages.range(count),
+            group -> initialGroups(group).thenApply(it -> it != 0 && first.complete(it)))
         .thenCompose(any -> first.isDone() ? first : begin(count))
         .handle(
             (it, failure) ->
@@ -83,11 +81,9 @@ public final class GroupCount {
     if (expected.getAsInt() > count) {
       return initialGroups(); // a group that was not asked may have data
     }
-    CompletionStage<?> begun = groups.identify(count);
-    for (int i = 0; i < count; i++) {
-      int group = i;
-      begun = begun.thenCompose(any -> groups.begin(group, count));
-    }
-    return begun.thenApply(any -> count);
+    return groups
+        .identify(count)
+        .thenCompose(any -> Stages.inTurn(count, group -> groups.begin(group, count)))
+        .thenApply(any -> count);
   }
 }

@@ -1,10 +1,11 @@
 package dev.troupe.clusterjournal.client;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.protocol.Split.Moved;
 import dev.troupe.clusterjournal.protocol.Split.Share;
 import java.util.Arrays;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apiguardian.api.API;
@@ -45,7 +46,7 @@ public final class Routes {
                 learn(elsewhere);
                 return ask(slices, ask);
               }
-              return CompletableFuture.completedStage(new Answered(share, answer));
+              return completedStage(new Answered(share, answer));
             });
   }
 

@@ -2,7 +2,6 @@ package dev.troupe.clusterjournal.failover;
 
 import dev.troupe.clusterjournal.protocol.GroupRequests;
 import dev.troupe.core.node.NodeContext;
-import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -22,7 +21,7 @@ public final class Failover {
   /** Notes that this node runs a member of the group. */
   public static void hosts(ActorSystem<?> system, NodeContext node, int group) {
     if (!system.address().hasLocalScope()) {
-      LeadershipHandoff.install(system, node, List.of(group));
+      LeadershipHandoff.install(system, node, group);
     }
   }
 

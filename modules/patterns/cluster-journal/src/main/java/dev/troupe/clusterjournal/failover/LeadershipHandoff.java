@@ -1,5 +1,7 @@
 package dev.troupe.clusterjournal.failover;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
@@ -15,7 +17,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -34,27 +35,25 @@ final class LeadershipHandoff {
   private LeadershipHandoff() {}
 
   /** Runs twice, because a node that shuts down at the same time may hand a group to this one. */
-  static void install(ActorSystem<?> system, NodeContext node, List<Integer> hosted) {
+  static void install(ActorSystem<?> system, NodeContext node, int group) {
     var asks = Asks.get(system);
     var phases =
         List.of(
             CoordinatedShutdown.PhaseBeforeClusterShutdown(),
             CoordinatedShutdown.PhaseClusterExiting());
-    for (int group : hosted) {
-      String name = ClusterJournalSettings.group(group);
-      var members = node.discovery().peers(ReplicatedLog.key(name));
-      for (String phase : phases) {
-        CoordinatedShutdown.get(system)
-            .addTask(
-                phase,
-                "transfer-leadership-of-" + name,
-                () ->
-                    members
-                        .find(node.id())
-                        .map(member -> transfer(asks, member))
-                        .orElse(CompletableFuture.completedStage(null))
-                        .handle((reply, failure) -> Done.getInstance()));
-      }
+    String name = ClusterJournalSettings.group(group);
+    var members = node.discovery().peers(ReplicatedLog.key(name));
+    for (String phase : phases) {
+      CoordinatedShutdown.get(system)
+          .addTask(
+              phase,
+              "transfer-leadership-of-" + name,
+              () ->
+                  members
+                      .find(node.id())
+                      .map(member -> transfer(asks, member))
+                      .orElse(completedStage(null))
+                      .handle((reply, failure) -> Done.getInstance()));
     }
   }
 
@@ -67,7 +66,7 @@ final class LeadershipHandoff {
                         to ->
                             asks.<Command, Reply>ask(
                                 member, replyTo -> new TransferLeadership(0, to, replyTo), TIMEOUT))
-                    .orElse(CompletableFuture.completedStage(status)));
+                    .orElse(completedStage(status)));
   }
 
   /** Returns the responding voter that lags least. Only a leader has followers. */

@@ -1,9 +1,12 @@
 package dev.troupe.clusterjournal.operations;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import dev.troupe.clusterjournal.JournalAdmin.RecoveredGroup;
 import dev.troupe.clusterjournal.JournalAdmin.Recovery;
 import dev.troupe.clusterjournal.admin.ForcedGroup;
 import dev.troupe.clusterjournal.admin.GroupSurvey;
+import dev.troupe.clusterjournal.admin.Plans;
 import dev.troupe.clusterjournal.admin.SplitHistory;
 import dev.troupe.clusterjournal.admin.Survey;
 import dev.troupe.clusterjournal.protocol.Admin.Catalog;
@@ -14,13 +17,14 @@ import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Changes;
 import dev.troupe.clusterjournal.protocol.Slices;
-import dev.troupe.clusterjournal.protocol.Split.ReadStanding;
 import dev.troupe.clusterjournal.protocol.Split.Share;
 import dev.troupe.clusterjournal.protocol.Split.Standing;
 import dev.troupe.clusterjournal.protocol.Split.Step;
+import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ForceNewCluster;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.FoundAnew;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.extension.OutcomeUnknownException;
@@ -30,11 +34,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apiguardian.api.API;
 
 /**
  * Forces a new cluster. One request per group makes it continue with its surviving voters and apply
@@ -42,33 +47,48 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * run forces the remaining groups.
  *
  * <p>The groups are forced from the highest number down. A group gives slices only to higher ones,
- * so its request can include the end of the splits that its survivors have missed.
+ * so its request can include the end of the splits that its survivors have missed. The groups of
+ * the extensions are checked before the journal is forced, and forced after it.
  */
-record ForcedRecovery(ActorSystem<?> system, JournalRuntime groups) {
+@API(status = API.Status.INTERNAL)
+public record ForcedRecovery(ActorSystem<?> system, JournalRuntime groups) {
 
-  CompletionStage<Recovery> run(Survey survey, List<String> lostNodes, boolean dryRun) {
-    var forced = ForcedGroup.all(survey, lostNodes);
-    var result = new Recovery(!dryRun, forced.stream().map(it -> result(survey, it)).toList());
+  public CompletionStage<Recovery> run(List<String> lostNodes, boolean dryRun) {
+    return groups.surveyor().survey(lostNodes).thenCompose(it -> run(it, lostNodes, dryRun));
+  }
+
+  private CompletionStage<Recovery> run(Survey survey, List<String> lostNodes, boolean dryRun) {
+    var extensions = extensionsWithoutQuorum(survey, lostNodes);
+    boolean forcesJournal = extensions.isEmpty() || Plans.leaderless(survey).isPresent();
+    List<ForcedGroup> own = forcesJournal ? ForcedGroup.all(survey, lostNodes) : List.of();
+    var results =
+        Stream.concat(own.stream(), extensions.stream()).map(it -> result(survey, it)).toList();
     if (dryRun) {
-      return CompletableFuture.completedStage(result);
+      return completedStage(new Recovery(false, results));
     }
-    system.log().warn("Forcing a new cluster without {}: {}", lostNodes, result.groups());
+    return (forcesJournal ? forceJournal(survey, own, lostNodes) : completedStage(null))
+        .thenCompose(any -> Stages.inTurn(extensions, this::forceExtension))
+        .thenCompose(any -> groups.resizer().restoreRedundancy(survey, lostNodes))
+        .thenApply(any -> new Recovery(true, results));
+  }
+
+  private CompletionStage<Void> forceJournal(
+      Survey survey, List<ForcedGroup> forced, List<String> lostNodes) {
+    var results = forced.stream().map(it -> result(survey, it)).toList();
+    system.log().warn("Forcing a new cluster without {}: {}", lostNodes, results);
     var numbers = survey.existingGroups().stream().map(GroupSurvey::number).toList();
     return all(forced, numbers)
         .thenCompose(any -> splits(numbers))
-        .thenAccept(ForcedRecovery::requireAllSlices)
-        .thenApply(any -> result);
+        .thenAccept(ForcedRecovery::requireAllSlices);
   }
 
   /** Reports a rejection as such only if it is the outcome for every group. */
   private CompletionStage<Void> all(List<ForcedGroup> forced, List<Integer> numbers) {
     var failed = new ArrayList<Failure>();
-    CompletionStage<Void> done = CompletableFuture.completedStage(null);
-    for (ForcedGroup it : forced.reversed()) {
-      done =
-          done.thenCompose(any -> forceAfterItsSplits(it, numbers))
-              .thenAccept(failure -> failure.ifPresent(failed::add));
-    }
+    var done =
+        Stages.inTurn(
+            forced.reversed(),
+            it -> forceAfterItsSplits(it, numbers).thenAccept(no -> no.ifPresent(failed::add)));
     return done.thenRun(
         () -> {
           String reasons = failed.stream().map(Failure::reason).collect(Collectors.joining("; "));
@@ -106,14 +126,9 @@ record ForcedRecovery(ActorSystem<?> system, JournalRuntime groups) {
   /** Reads givers before takers, or a split that completes meanwhile would appear to be lost. */
   private CompletionStage<SplitHistory> splits(List<Integer> numbers) {
     var standings = new TreeMap<Integer, Standing>();
-    CompletionStage<Void> done = CompletableFuture.completedStage(null);
-    for (int number : numbers) {
-      done =
-          done.thenCompose(
-                  any -> Failures.orIfOlder(groups.read(number, new ReadStanding()), Standing.NONE))
-              .thenAccept(standing -> standings.put(number, (Standing) standing));
-    }
-    return done.thenApply(any -> new SplitHistory(standings));
+    return Stages.inTurn(
+            numbers, group -> groups.standing(group).thenAccept(it -> standings.put(group, it)))
+        .thenApply(any -> new SplitHistory(standings));
   }
 
   private static void requireAllSlices(SplitHistory splits) {
@@ -125,7 +140,7 @@ record ForcedRecovery(ActorSystem<?> system, JournalRuntime groups) {
   }
 
   private static CompletionStage<Optional<Failure>> rejected(ForcedGroup it, String reason) {
-    return CompletableFuture.completedStage(
+    return completedStage(
         Optional.of(new Failure(true, it.group().name() + " was not forced: " + reason)));
   }
 
@@ -173,5 +188,46 @@ record ForcedRecovery(ActorSystem<?> system, JournalRuntime groups) {
         it.source().last(),
         it.survivors().stream().map(NodeId::name).toList(),
         it.mayBeLost(survey));
+  }
+
+  /** A group without any surviving replica must not prevent the recovery of the others. */
+  private static List<ForcedGroup> extensionsWithoutQuorum(Survey survey, List<String> lostNodes) {
+    var leaderless =
+        survey.fullyDeployed().extensions().stream()
+            .filter(it -> it.leader().isEmpty())
+            .filter(it -> it.replies().keySet().stream().anyMatch(it::hasLog))
+            .toList();
+    var only = new Survey(survey.layout(), survey.nodes(), leaderless, survey.allGroups().toList());
+    return leaderless.isEmpty()
+        ? List.of()
+        : ForcedGroup.all(only, lostNodes.stream().filter(only.members()::contains).toList());
+  }
+
+  /** The survivors' election can take longer than the request waits, so a survey decides. */
+  private CompletionStage<Done> forceExtension(ForcedGroup it) {
+    String name = it.group().name();
+    system.log().warn("Forcing a new cluster of {} without {}", name, it.lost());
+    return groups
+        .surveyor()
+        .ask(it.group(), it.source().node(), replyTo -> new FoundAnew(0, it.lost(), replyTo))
+        .handle((reply, timeout) -> reply instanceof Refused no ? no.reason() : "no leader yet")
+        .thenApply(
+            reason ->
+                new OutcomeUnknownException(
+                    "%s is not known to be forced (%s). See the journal's status, and repeat this if a group has no quorum"
+                        .formatted(name, reason)))
+        .thenCompose(
+            late -> groups.resizer().await(groups.timeout(), () -> isForced(it), () -> late));
+  }
+
+  private CompletionStage<Boolean> isForced(ForcedGroup forced) {
+    return groups
+        .survey()
+        .thenApply(
+            survey ->
+                survey.extensions().stream()
+                    .filter(it -> it.name().equals(forced.group().name()))
+                    .flatMap(it -> it.leader().stream())
+                    .anyMatch(leader -> leader.members().voters().equals(forced.survivors())));
   }
 }

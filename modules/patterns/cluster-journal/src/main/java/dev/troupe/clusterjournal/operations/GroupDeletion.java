@@ -15,6 +15,7 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apiguardian.api.API;
 
@@ -27,11 +28,7 @@ import org.apiguardian.api.API;
 public record GroupDeletion(JournalRuntime groups, String name) {
 
   public CompletionStage<Done> run() {
-    return survey().thenApply(this::checked).thenCompose(this::delete);
-  }
-
-  private CompletionStage<Survey> survey() {
-    return groups.surveyor().survey(List.of());
+    return groups.survey().thenApply(this::checked).thenCompose(this::delete);
   }
 
   /** Returns the incarnation to delete. For a repeated request, that is the last deleted one. */
@@ -83,25 +80,17 @@ public record GroupDeletion(JournalRuntime groups, String name) {
   }
 
   private CompletionStage<Done> delete(Incarnation group) {
+    Supplier<CompletionStage<Boolean>> isErased =
+        () -> groups.survey().thenApply(it -> isErased(group, it));
+    var late = new IllegalStateException("Not every reachable voter has erased it yet");
     return groups
         .change(0, new Amend(Layout.deleting(group)))
-        .thenCompose(
-            recorded ->
-                groups
-                    .resizer()
-                    .poll(groups.timeout(), () -> survey().thenApply(it -> isErased(group, it))))
-        .handle(
-            (isErased, failure) -> {
-              if (failure != null || !isErased) {
-                throw new OutcomeUnknownException(
-                    "the deletion of the group %s may be incomplete: repeat it. %s"
-                        .formatted(
-                            name,
-                            failure == null
-                                ? "Not every reachable voter has erased it yet"
-                                : Failures.message(Failures.cause(failure))));
-              }
-              return Done.getInstance();
+        .thenCompose(recorded -> groups.resizer().await(groups.timeout(), isErased, () -> late))
+        .exceptionally(
+            failure -> {
+              throw new OutcomeUnknownException(
+                  "the deletion of the group %s may be incomplete: repeat it. %s"
+                      .formatted(name, Failures.message(failure)));
             });
   }
 

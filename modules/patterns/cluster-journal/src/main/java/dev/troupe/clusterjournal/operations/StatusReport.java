@@ -221,7 +221,7 @@ public final class StatusReport {
               .map(Group::name)
               .toList();
       if (!affected.isEmpty()) {
-        problem(name, state, affected).ifPresent(problems::add);
+        problem(name, state).ifPresent(it -> problems.add(it.formatted(name, affected)));
       }
     }
     NodeInfo info = survey.nodes().get(name);
@@ -245,23 +245,22 @@ public final class StatusReport {
     return new Node(name, true, info.usedBytes(), info.freeBytes());
   }
 
-  private Optional<String> problem(String node, State state, List<String> groups) {
+  /** Returns a format for the node and its affected groups. */
+  private Optional<String> problem(String node, State state) {
     boolean isStarting = survey.nodes().containsKey(node) && survey.nodes().get(node).starting();
-    Optional<String> text =
-        switch (state) {
-          case UP -> Optional.empty();
-          case CATCHING_UP ->
-              Optional.of(
-                  "%s is catching up with %s. Stop no other node yet. If this lasts, check its disk and network");
-          case NO_VOTE ->
-              Optional.of(
-                  "%s has no vote in %s, because its disk is empty or has lost data, or its version is too old. A leader re-admits such a disk once it has caught up");
-          case UNREACHABLE ->
-              Optional.of(
-                  isStarting
-                      ? "%s is starting, and still unreachable as a voter of %s. Stop no other node yet"
-                      : "%s is unreachable, and a voter of %s. Start it, or replace it: troupe journal replace");
-        };
-    return text.map(it -> it.formatted(node, groups));
+    return switch (state) {
+      case UP -> Optional.empty();
+      case CATCHING_UP ->
+          Optional.of(
+              "%s is catching up with %s. Stop no other node yet. If this lasts, check its disk and network");
+      case NO_VOTE ->
+          Optional.of(
+              "%s has no vote in %s, because its disk is empty or has lost data, or its version is too old. A leader re-admits such a disk once it has caught up");
+      case UNREACHABLE ->
+          Optional.of(
+              isStarting
+                  ? "%s is starting, and still unreachable as a voter of %s. Stop no other node yet"
+                  : "%s is unreachable, and a voter of %s. Start it, or replace it: troupe journal replace");
+    };
   }
 }

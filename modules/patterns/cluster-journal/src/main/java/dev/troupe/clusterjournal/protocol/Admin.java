@@ -1,5 +1,7 @@
 package dev.troupe.clusterjournal.protocol;
 
+import static java.util.Optional.empty;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.clusterjournal.protocol.Journal.Change;
 import dev.troupe.clusterjournal.protocol.Journal.ConsumerOffset;
@@ -118,47 +120,19 @@ public final class Admin {
     public static final Layout NONE = new Layout(0, List.of());
 
     public Layout(long journal, List<Membership> groups) {
-      this(
-          journal,
-          groups,
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
+      this(journal, groups, empty(), empty(), empty(), empty(), empty());
     }
 
     public static Layout of(Plan plan) {
-      return new Layout(
-          0,
-          List.of(),
-          Optional.of(plan),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
+      return new Layout(0, List.of(), Optional.of(plan), empty(), empty(), empty(), empty());
     }
 
     public static Layout of(List<LostDisk> lost) {
-      return new Layout(
-          0,
-          List.of(),
-          Optional.empty(),
-          Optional.of(lost),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
+      return new Layout(0, List.of(), empty(), Optional.of(lost), empty(), empty(), empty());
     }
 
     public static Layout ofRestore(long firstToken) {
-      return new Layout(
-          0,
-          List.of(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.of(firstToken));
+      return new Layout(0, List.of(), empty(), empty(), empty(), empty(), Optional.of(firstToken));
     }
 
     /** Returns the layout that deletes this incarnation. Merging it again has no effect. */
@@ -200,14 +174,8 @@ public final class Admin {
       SortedMap<String, Integer> all = new TreeMap<>();
       deletions.ifPresent(all::putAll);
       successors.forEach(it -> all.merge(it.group(), it.number(), Math::max));
-      return new Layout(
-          journal,
-          groups,
-          plan,
-          lostDisks,
-          extensions,
-          Optional.of(all).filter(it -> !it.isEmpty()),
-          restored);
+      var merged = Optional.of(all).filter(it -> !it.isEmpty());
+      return new Layout(journal, groups, plan, lostDisks, extensions, merged, restored);
     }
 
     /** Returns the current incarnation of each name whose group was deleted. */
@@ -262,7 +230,7 @@ public final class Admin {
   public record Gap(long after, long before, Optional<Slices> only) {
 
     public Gap(long after, long before) {
-      this(after, before, Optional.empty());
+      this(after, before, empty());
     }
 
     /** At least 2^35 writes, and below 2^40, so that thousands of restores stay below 2^63. */
@@ -283,7 +251,7 @@ public final class Admin {
     public boolean contains(long position) {
       return after < position
           && position < before
-          && only.orElse(Slices.ALL).has((int) (position % Slices.COUNT));
+          && only.orElse(Slices.ALL).has(Slices.slice(position));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal.protocol;
 
+import dev.troupe.clusterjournal.protocol.Journal.ChunkId;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -18,6 +19,22 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record ChunkedValue(long upload, int size, int chunks) {
+
+  /** The event or the state revision that has a value. */
+  public record Owner(String id, boolean isState, long number) {
+
+    public static Owner event(String id, long sequenceNr) {
+      return new Owner(id, false, sequenceNr);
+    }
+
+    public static Owner state(String id, long revision) {
+      return new Owner(id, true, revision);
+    }
+
+    public ChunkId chunk(ChunkedValue value, int index) {
+      return new ChunkId(isState, number, value.upload(), index);
+    }
+  }
 
   private static final byte[] PREFIX = {0x7f, 'c', 'h', 'u', 'n', 'k', 'e', 'd', 1};
 

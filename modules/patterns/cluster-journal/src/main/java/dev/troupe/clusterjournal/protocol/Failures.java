@@ -1,8 +1,10 @@
 package dev.troupe.clusterjournal.protocol;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+import static java.util.concurrent.CompletableFuture.failedStage;
+
 import dev.troupe.clusterjournal.protocol.RefusedException.Code;
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apiguardian.api.API;
@@ -37,9 +39,6 @@ public final class Failures {
   /** Replaces a refusal that is due to an older build with a default. */
   public static <R> CompletionStage<R> orIfOlder(CompletionStage<R> reply, R otherwise) {
     return reply.exceptionallyCompose(
-        it ->
-            isOlderBuild(it)
-                ? CompletableFuture.completedStage(otherwise)
-                : CompletableFuture.failedStage(it));
+        it -> isOlderBuild(it) ? completedStage(otherwise) : failedStage(it));
   }
 }

@@ -23,5 +23,5 @@ public interface GroupRequests {
    *
    * @param after the log index that it must see, {@link #STALE} or {@link #LINEARIZABLE}
    */
-  CompletionStage<Object> read(int group, long after, Query question);
+  CompletionStage<Object> read(int group, long after, Query query);
 }

@@ -3,9 +3,12 @@ package dev.troupe.clusterjournal.protocol;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.clusterjournal.protocol.RefusedException.Code;
 import dev.troupe.consensus.state.CborRecords;
+import dev.troupe.journal.query.JournalStreams;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apiguardian.api.API;
 
 /**
@@ -146,7 +149,20 @@ public final class Journal {
    */
   public record SavePart(
       String id, long writer, Snapshot snapshot, int part, int parts, byte[] bytes)
-      implements Change, OfId {}
+      implements Change, OfId {
+    /** Divides a snapshot, which is the buffer's array up to its limit, into parts of this size. */
+    public static List<SavePart> of(
+        String id, long writer, Snapshot snapshot, ByteBuffer content, int size) {
+      int count = Math.ceilDiv(content.limit(), size);
+      var parts = new ArrayList<SavePart>();
+      for (int at = 0; at < content.limit(); at += size) {
+        byte[] bytes =
+            Arrays.copyOfRange(content.array(), at, Math.min(content.limit(), at + size));
+        parts.add(new SavePart(id, writer, snapshot, parts.size(), count, bytes));
+      }
+      return parts;
+    }
+  }
 
   /**
    * Identifies a chunk of a {@link ChunkedValue} within its persistence id.
@@ -365,6 +381,11 @@ public final class Journal {
 
   /** Reads a page of the {@code PositionIndex} after a position. */
   public record ReadOrder(Kind kind, long after, Wanted wanted) implements Query, OfSlices {
+    /** Reads no item, but {@link OrderedPage#newest}. */
+    public static ReadOrder end(Slices slices) {
+      return new ReadOrder(Kind.IDS, Long.MAX_VALUE - 1, Wanted.ALL.in(slices));
+    }
+
     @Override
     public Slices slices() {
       return new Slices(wanted.from(), wanted.to());
@@ -401,12 +422,7 @@ public final class Journal {
       return slice >= from
           && slice <= to
           && (tag.isEmpty() || tags.contains(tag.get()))
-          && (type.isEmpty() || type.get().equals(type(id)));
-    }
-
-    /** Returns the part of the id before the first separator, or "" if it has none. */
-    public static String type(String id) {
-      return id.substring(0, Math.max(0, id.indexOf(PersistenceId.DefaultSeparator())));
+          && (type.isEmpty() || type.get().equals(JournalStreams.entityType(id)));
     }
   }
 

@@ -2,8 +2,8 @@ package dev.troupe.clusterjournal.replica;
 
 import dev.troupe.clusterjournal.state.GroupFiles;
 import dev.troupe.log.storage.Storage;
+import dev.troupe.log.storage.StorageFiles;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -117,13 +117,13 @@ public final class DiskSpace {
       logs = folders.raftLogs();
     }
     var sizes = new TreeMap<Integer, Long>();
-    long used = bytes(logs);
+    long used = StorageFiles.bytes(logs, any -> true);
     long free = logs.usableBytes();
     long superseded = 0;
     long largest = 0;
     for (var it : replicas.entrySet()) {
       GroupFiles files = it.getValue().files();
-      long bytes = bytes(it.getValue().folder());
+      long bytes = StorageFiles.bytes(it.getValue().folder(), any -> true);
       sizes.put(it.getKey(), bytes + files.unflushedBytes());
       used += bytes;
       free = Math.min(free, it.getValue().folder().usableBytes());
@@ -131,17 +131,5 @@ public final class DiskSpace {
       largest = Math.max(largest, files.bytes());
     }
     return new Usage(sizes, used, free, superseded, largest);
-  }
-
-  private static long bytes(Storage folder) throws IOException {
-    long bytes = 0;
-    for (String file : folder.list()) {
-      try {
-        bytes += folder.size(file);
-      } catch (NoSuchFileException deleted) {
-        // A compaction has removed it since the listing.
-      }
-    }
-    return bytes;
   }
 }

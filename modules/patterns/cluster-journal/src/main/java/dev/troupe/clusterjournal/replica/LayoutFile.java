@@ -31,10 +31,7 @@ public final class LayoutFile {
 
   public static Layout read(Storage storage, int group) throws IOException {
     try {
-      ByteBuffer body = ChecksummedFile.read(storage, NAME, MAGIC).body();
-      byte[] bytes = new byte[body.remaining()];
-      body.get(bytes);
-      return (Layout) Journal.CODEC.message(bytes);
+      return (Layout) Journal.CODEC.message(ChecksummedFile.read(storage, NAME, MAGIC).bytes());
     } catch (NoSuchFileException | CorruptFileException e) {
       return isMember(storage) ? Layout.NONE.with(group, List.of()) : Layout.NONE;
     }

@@ -4,6 +4,7 @@ import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.GroupRequests;
 import dev.troupe.clusterjournal.protocol.Journal.AdvancePosition;
 import dev.troupe.clusterjournal.protocol.Journal.Highest;
+import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.state.GroupFiles;
 import dev.troupe.journal.tools.JournalMaintenance;
 import java.time.Duration;
@@ -76,12 +77,9 @@ public final class LocalCompaction {
 
   /** One group at a time, because each merge needs free space for its live data. */
   private CompletableFuture<?> start(List<Integer> toCompact) {
-    CompletableFuture<?> done = CompletableFuture.completedFuture(null);
-    for (int group : toCompact) {
-      done = done.thenCompose(any -> new Run(group).run());
-    }
-    return done.thenCompose(
-        any -> JournalMaintenance.of(system, List.of("troupe.journal")).compact());
+    return Stages.inTurn(toCompact, group -> new Run(group).run())
+        .thenCompose(any -> JournalMaintenance.of(system, List.of("troupe.journal")).compact())
+        .toCompletableFuture();
   }
 
   /** The compaction of one replica. It fails if a peer's files replace the replica's meanwhile. */
@@ -107,11 +105,7 @@ public final class LocalCompaction {
     private CompletionStage<Done> snapshot() {
       return groups
           .change(group, AdvancePosition.CHECKPOINT)
-          .thenCompose(
-              reply -> {
-                long index = ((Highest) reply).number();
-                return until(polls -> isSaved(index, polls));
-              });
+          .thenCompose(reply -> until(polls -> isSaved(((Highest) reply).number(), polls)));
     }
 
     /** A member that was saving an earlier snapshot needs another entry to start the next. */

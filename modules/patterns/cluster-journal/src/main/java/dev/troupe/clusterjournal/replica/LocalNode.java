@@ -1,5 +1,7 @@
 package dev.troupe.clusterjournal.replica;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.consensus.extension.MovableGroups;
@@ -10,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -113,7 +114,7 @@ public final class LocalNode {
     var blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     backups
         .map(source -> source.get().thenApply(Optional::of))
-        .orElse(CompletableFuture.completedStage(Optional.empty()))
+        .orElse(completedStage(Optional.empty()))
         .thenAccept(report -> blocking.execute(() -> replyTo.tell(info(report))));
   }
 
@@ -126,12 +127,10 @@ public final class LocalNode {
       problem = problem.or(() -> Optional.of("its folders cannot be read: " + e));
     }
     var replicas = new ArrayList<NodeInfo.Replica>();
-    usage
-        .replicas()
-        .forEach(
-            (group, bytes) ->
-                replicas.add(
-                    new NodeInfo.Replica(group, bytes, lastContacts.getOrDefault(group, 0L))));
+    for (int group : usage.replicas().keySet()) {
+      long lastContact = lastContacts.getOrDefault(group, 0L);
+      replicas.add(new NodeInfo.Replica(group, usage.replicas().get(group), lastContact));
+    }
     var problems = new ArrayList<String>();
     disk.problem(usage).ifPresent(problems::add);
     activities.forEach(

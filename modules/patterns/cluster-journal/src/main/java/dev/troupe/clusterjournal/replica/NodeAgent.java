@@ -6,7 +6,6 @@ import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -84,14 +83,14 @@ public final class NodeAgent {
   private final LocalNode local;
   private final Set<Integer> hosted;
   private final ObjIntConsumer<ActorRef<Message>> host;
-  private final Set<String> full = new TreeSet<>();
   private final Set<Integer> starting;
-  private final SortedMap<String, ActorRef<Message>> reported = new TreeMap<>();
+
+  /** The last report of each node. */
+  private final SortedMap<String, Report> reports = new TreeMap<>();
 
   /** The discovered agents, each with the tick at which it was discovered. */
   private final SortedMap<ActorRef<Message>, Long> discovered = new TreeMap<>();
 
-  private final Map<String, Boolean> expectsRestore = new TreeMap<>();
   private Layout own = Layout.NONE;
   private Layout all = Layout.NONE;
   private long ticks;
@@ -100,30 +99,7 @@ public final class NodeAgent {
    * @param hosted the groups of which this node runs a member
    * @param host starts a member of a further group
    */
-  public static Behavior<Message> create(
-      NodeId self,
-      List<Integer> hosted,
-      ObjIntConsumer<ActorRef<Message>> host,
-      Placement placement,
-      LocalCompaction compaction,
-      LocalNode local) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(new Tick(), TICK);
-                  var listings =
-                      context.messageAdapter(
-                          Receptionist.Listing.class,
-                          it -> new Discovered(it.getAllServiceInstances(KEY)));
-                  context.getSystem().receptionist().tell(Receptionist.subscribe(KEY, listings));
-                  var agent =
-                      new NodeAgent(context, self, hosted, host, placement, compaction, local);
-                  return Behaviors.receiveMessage(agent::receive);
-                }));
-  }
-
-  private NodeAgent(
+  public NodeAgent(
       ActorContext<Message> context,
       NodeId self,
       List<Integer> hosted,
@@ -139,6 +115,18 @@ public final class NodeAgent {
     this.placement = placement;
     this.compaction = compaction;
     this.local = local;
+  }
+
+  public Behavior<Message> start() {
+    return Behaviors.withTimers(
+        timers -> {
+          timers.startTimerWithFixedDelay(new Tick(), TICK);
+          var listings =
+              context.messageAdapter(
+                  Receptionist.Listing.class, it -> new Discovered(it.getAllServiceInstances(KEY)));
+          context.getSystem().receptionist().tell(Receptionist.subscribe(KEY, listings));
+          return Behaviors.receiveMessage(this::receive);
+        });
   }
 
   private Behavior<Message> receive(Message message) {
@@ -157,13 +145,7 @@ public final class NodeAgent {
         if (own.journal() == 0 || theirs == 0 || theirs == own.journal()) { // not a foreign volume
           all = all.with(it.layout());
         }
-        reported.put(it.node(), it.agent());
-        if (it.full()) {
-          full.add(it.node());
-        } else {
-          full.remove(it.node());
-        }
-        expectsRestore.put(it.node(), it.expectsRestore());
+        reports.put(it.node(), it);
         if (hosted.isEmpty() && theirs != 0 && theirs != all.journal()) {
           local.restores().sawOtherJournal();
         }
@@ -178,19 +160,19 @@ public final class NodeAgent {
     }
     boolean isComplete =
         discovered.entrySet().stream()
-            .allMatch(
-                it ->
-                    reported.containsValue(it.getKey()) || ticks - it.getValue() > TICKS_TO_REPORT);
+            .allMatch(it -> hasReported(it.getKey()) || ticks - it.getValue() > TICKS_TO_REPORT);
     var members =
-        reported.keySet().stream().filter(it -> discovered.containsKey(reported.get(it))).toList();
+        reports.values().stream().filter(it -> discovered.containsKey(it.agent())).toList();
+    boolean expectsRestore =
+        local.restores().isExpected() || members.stream().anyMatch(Report::expectsRestore);
     placement.update(
         new Placement.View(
             all,
-            new TreeMap<>(reported),
-            members,
-            List.copyOf(full),
+            new TreeMap<>(reports),
+            members.stream().map(Report::node).toList(),
+            reports.values().stream().filter(Report::full).map(Report::node).toList(),
             isComplete,
-            local.restores().isExpected() || members.stream().anyMatch(expectsRestore::get)));
+            expectsRestore));
     for (int group : placement.groupsOf(self)) {
       if (hosted.add(group)) {
         starting.add(group);
@@ -203,6 +185,10 @@ public final class NodeAgent {
       MovableGroups.get(context.getSystem()).open();
     }
     return Behaviors.same();
+  }
+
+  private boolean hasReported(ActorRef<Message> agent) {
+    return reports.values().stream().anyMatch(it -> it.agent().equals(agent));
   }
 
   private void report(ActorRef<Message> to, boolean wantsReply) {
@@ -234,7 +220,8 @@ public final class NodeAgent {
   private void tick() {
     local.disk().measureSoon();
     boolean isAnyFull =
-        local.disk().isFull() || placement.clusterMembers().stream().anyMatch(full::contains);
+        local.disk().isFull()
+            || placement.clusterMembers().stream().anyMatch(it -> reports.get(it).full());
     local.restores().tick();
     boolean awaitsRestore = placement.expectsRestore() && all.restored().isEmpty();
     boolean isRefreshDue = ++ticks % TICKS_PER_WARNING == 0;
@@ -246,7 +233,7 @@ public final class NodeAgent {
                     || isAnyFull
                     || awaitsRestore
                     || !unknown.isEmpty()
-                    || !reported.containsValue(agent))
+                    || !hasReported(agent))
         .forEach(agent -> report(agent, true));
     if (isRefreshDue) {
       unknown.forEach(

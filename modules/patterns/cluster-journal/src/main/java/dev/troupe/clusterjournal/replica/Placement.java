@@ -26,7 +26,7 @@ public final class Placement implements MovableGroups.Directory {
 
   /**
    * @param layout everything that any node has reported since this node started
-   * @param agents the nodes that have reported
+   * @param reports the last one of each node that has reported
    * @param members those of them that are still members of the cluster
    * @param full those whose disks were nearly full when they last reported
    * @param isComplete whether all nodes that were discovered have had time to report
@@ -35,7 +35,7 @@ public final class Placement implements MovableGroups.Directory {
    */
   public record View(
       Layout layout,
-      SortedMap<String, ActorRef<NodeAgent.Message>> agents,
+      SortedMap<String, NodeAgent.Report> reports,
       List<String> members,
       List<String> full,
       boolean isComplete,
@@ -103,7 +103,7 @@ public final class Placement implements MovableGroups.Directory {
 
   /** Returns the names of the nodes that have reported. They may have stopped since. */
   public List<String> nodes() {
-    return List.copyOf(view.agents().keySet());
+    return List.copyOf(view.reports().keySet());
   }
 
   /** Returns the nodes that have reported, and that the cluster has not removed since. */
@@ -129,7 +129,7 @@ public final class Placement implements MovableGroups.Directory {
   }
 
   public Optional<ActorRef<NodeAgent.Message>> agent(String node) {
-    return Optional.ofNullable(view.agents().get(node));
+    return Optional.ofNullable(view.reports().get(node)).map(NodeAgent.Report::agent);
   }
 
   /** Returns why this group must not be bootstrapped now, and what to do. */
@@ -170,7 +170,7 @@ public final class Placement implements MovableGroups.Directory {
 
   private Optional<String> unconfirmed(View now, String name, List<NodeId> initialVoters) {
     var silent =
-        settings.nodes().stream().filter(it -> !now.agents().containsKey(it.name())).toList();
+        settings.nodes().stream().filter(it -> !now.reports().containsKey(it.name())).toList();
     // Fewer nodes than a group has replicas cannot be the only ones that know it.
     boolean mayKnowIt = silent.size() >= settings.copies();
     if (mayKnowIt || initialVoters.stream().anyMatch(silent::contains) || !now.isComplete()) {

@@ -5,6 +5,7 @@ import dev.troupe.clusterjournal.protocol.Admin.Membership;
 import dev.troupe.clusterjournal.protocol.Admin.Register;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.GroupRequests;
+import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Role;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
@@ -83,11 +84,8 @@ public final class Registrar {
             found -> {
               check(found, journal, ClusterJournalSettings.group(0) + " belongs to journal ");
               check(found, settings.journalId(), "troupe.cluster-journal.journal-id = ");
-              return CompletableFuture.allOf(
-                  IntStream.range(0, count)
-                      .filter(other -> other != group)
-                      .mapToObj(other -> register(groups, other, found, own).toCompletableFuture())
-                      .toArray(CompletableFuture<?>[]::new));
+              var others = IntStream.range(0, count).filter(it -> it != group).boxed().toList();
+              return Stages.all(others, other -> register(groups, other, found, own));
             });
   }
 

@@ -1,5 +1,7 @@
 package dev.troupe.clusterjournal.replica;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import dev.troupe.clusterjournal.protocol.Admin.Amend;
 import dev.troupe.clusterjournal.protocol.Admin.Catalog;
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
@@ -23,7 +25,6 @@ import dev.troupe.clusterjournal.protocol.Split.Step;
 import dev.troupe.clusterjournal.protocol.Split.Take;
 import dev.troupe.clusterjournal.protocol.Split.Taking;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apiguardian.api.API;
 
@@ -67,7 +68,7 @@ public record Splitter(GroupRequests groups, int group, int wanted, int parcelBy
         .thenCompose(
             catalog ->
                 ((Catalog) catalog).lastToken() == 0
-                    ? CompletableFuture.completedStage(catalog)
+                    ? completedStage(catalog)
                     : groups.change(taker, new Amend(Layout.NONE)));
   }
 
@@ -116,6 +117,6 @@ public record Splitter(GroupRequests groups, int group, int wanted, int parcelBy
   }
 
   private static CompletionStage<Optional<Taking>> none() {
-    return CompletableFuture.completedStage(Optional.empty());
+    return completedStage(Optional.empty());
   }
 }

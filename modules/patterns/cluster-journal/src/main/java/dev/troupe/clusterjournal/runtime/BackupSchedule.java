@@ -2,7 +2,6 @@ package dev.troupe.clusterjournal.runtime;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import dev.troupe.clusterjournal.JournalBackup;
 import dev.troupe.clusterjournal.admin.SingleRunner;
 import dev.troupe.clusterjournal.admin.Survey;
 import dev.troupe.clusterjournal.backup.BackupFolder;
@@ -12,6 +11,7 @@ import dev.troupe.clusterjournal.backup.Blocking;
 import dev.troupe.clusterjournal.backup.ContinuousBackup;
 import dev.troupe.clusterjournal.backup.Cut;
 import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.replica.NodeInfo;
 import dev.troupe.clusterjournal.replica.NodeInfo.Backups;
 import dev.troupe.clusterjournal.replica.NodeInfo.StoredBackup;
@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
@@ -96,15 +95,11 @@ final class BackupSchedule {
                     tick ->
                         report
                             .refresh()
-                            .thenCompose(listed -> survey())
+                            .thenCompose(listed -> groups.survey())
                             .thenCompose(this::check)
                             .exceptionally(failure -> tick))
                 .run(system);
     system.scheduler().scheduleOnce(PAUSE, checking, system.executionContext());
-  }
-
-  private CompletionStage<Survey> survey() {
-    return groups.surveyor().survey(List.of());
   }
 
   private Task state() {
@@ -151,12 +146,11 @@ final class BackupSchedule {
     if (writer(survey).isPresent()) {
       coveredAt = now();
       takeoverAt = now() + TAKEOVER_DELAY.toNanos();
-      return Blocking.call(
+      return Blocking.run(
           system,
           () -> {
             backups().check(settings.reserve()); // a folder that is still unusable stays reported
             runner.succeeded(Optional.empty());
-            return Done.getInstance();
           });
     } else if (groups.restore().obstacle().isPresent()) {
       coveredAt = now();
@@ -168,38 +162,20 @@ final class BackupSchedule {
 
   private CompletionStage<?> backUp() {
     return Failures.orIfOlder(groups.identity(), 0L)
+        .thenApply(journal -> new BackupFolder(folder, journal))
         .thenCompose(
-            journal ->
-                Blocking.call(
-                    system,
-                    () ->
-                        new ContinuousBackup(
-                            groups.exports(),
-                            groups.surveyor(),
-                            settings,
-                            new BackupFolder(folder, journal))))
-        .thenCompose(
-            backup -> {
-              var run =
-                  Source.repeat(backup)
-                      .mapAsync(1, this::writeIncrement)
-                      .takeWhile(continues -> continues)
-                      .run(system);
-              return run.exceptionally(failure -> null)
-                  .thenCompose(ended -> backup.idle())
-                  .thenCompose(idle -> run);
-            });
+            it -> Blocking.call(system, () -> new ContinuousBackup(groups.exports(), settings, it)))
+        .thenCompose(backup -> Stages.andFinally(writeIncrements(backup), backup::idle));
+  }
+
+  private CompletionStage<Done> writeIncrements(ContinuousBackup backup) {
+    return Source.repeat(backup).mapAsync(1, this::writeIncrement).takeWhile(it -> it).run(system);
   }
 
   /** Returns whether to continue. After a partition, two nodes may have been writing. */
   private CompletionStage<Boolean> writeIncrement(ContinuousBackup backup) {
     Callable<CompletionStage<Boolean>> attempt =
-        () ->
-            survey()
-                .thenCompose(
-                    survey ->
-                        JournalBackup.alignPositions(system, survey)
-                            .thenCompose(aligned -> backup.writeIncrement(survey)));
+        () -> groups.surveyForBackup().thenCompose(backup::writeIncrement);
     return Patterns.retry(attempt, RETRIES, PAUSE, system)
         .thenApply(
             isRestorable -> {

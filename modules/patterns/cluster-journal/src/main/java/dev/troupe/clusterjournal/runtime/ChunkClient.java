@@ -1,16 +1,17 @@
 package dev.troupe.clusterjournal.runtime;
 
-import dev.troupe.clusterjournal.client.ChunkReader;
-import dev.troupe.clusterjournal.client.ChunkReader.Owner;
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import dev.troupe.clusterjournal.protocol.ChunkedValue;
+import dev.troupe.clusterjournal.protocol.ChunkedValue.Owner;
 import dev.troupe.clusterjournal.protocol.Journal.ChunkId;
 import dev.troupe.clusterjournal.protocol.Journal.Part;
+import dev.troupe.clusterjournal.protocol.Journal.ReadChunk;
 import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
+import dev.troupe.clusterjournal.protocol.Stages;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apiguardian.api.API;
 
@@ -19,7 +20,7 @@ import org.apiguardian.api.API;
  * time, so other requests pass between its chunks. Thread-safe.
  */
 @API(status = API.Status.INTERNAL)
-public final class ChunkClient {
+public record ChunkClient(JournalRuntime groups) {
 
   /** The limit of a serialized durable state, and of the events of one atomic write. */
   static final int MAX_BYTES = 8 << 20;
@@ -30,12 +31,8 @@ public final class ChunkClient {
   /** A value that has to be written in chunks before its reference is. */
   public record Upload(Owner owner, ChunkedValue reference, byte[] bytes) {}
 
-  private final JournalRuntime groups;
-  private final int chunkBytes;
-
-  public ChunkClient(JournalRuntime groups) {
-    this.groups = groups;
-    this.chunkBytes = Math.clamp(groups.maxBytes(), 1024, MAX_CHUNK_BYTES);
+  private int chunkBytes() {
+    return Math.clamp(groups.maxBytes(), 1024, MAX_CHUNK_BYTES);
   }
 
   public static void requireWithinLimit(String what, long bytes) {
@@ -47,7 +44,7 @@ public final class ChunkClient {
   }
 
   public Upload prepare(Owner owner, byte[] bytes) {
-    int chunks = Math.ceilDiv(bytes.length, chunkBytes);
+    int chunks = Math.ceilDiv(bytes.length, chunkBytes());
     return new Upload(owner, new ChunkedValue(groups.uniqueNumber(), bytes.length, chunks), bytes);
   }
 
@@ -57,18 +54,13 @@ public final class ChunkClient {
    * @param writer that of the claim. For a state, any number but {@code Journal.NO_WRITER}, which
    *     marks the chunks of a restore
    */
-  public CompletionStage<Object> write(Upload upload, long writer) {
-    CompletionStage<Object> done = CompletableFuture.completedStage(null);
-    for (int i = 0; i < upload.reference().chunks(); i++) {
-      int index = i;
-      done = done.thenCompose(before -> write(upload, writer, index));
-    }
-    return done;
+  public CompletionStage<Void> write(Upload upload, long writer) {
+    return Stages.inTurn(upload.reference().chunks(), index -> write(upload, writer, index));
   }
 
   private CompletionStage<Object> write(Upload upload, long writer, int index) {
-    int from = index * chunkBytes;
-    int to = Math.min(upload.bytes().length, from + chunkBytes);
+    int from = index * chunkBytes();
+    int to = Math.min(upload.bytes().length, from + chunkBytes());
     String id = upload.owner().id();
     ChunkId chunk = upload.owner().chunk(upload.reference(), index);
     return groups.write(
@@ -80,16 +72,22 @@ public final class ChunkClient {
    * they were read.
    */
   public CompletionStage<Optional<byte[]>> resolve(Owner owner, byte[] stored) {
-    if (ChunkedValue.of(stored).isEmpty()) {
-      return CompletableFuture.completedStage(Optional.of(stored));
-    }
-    return ChunkReader.read(owner, stored, query -> groups.read(owner.id(), query, Part.class))
-        .thenApply(all -> all.map(ChunkClient::join));
+    return ChunkedValue.of(stored)
+        .map(value -> read(owner, value, 0, ByteBuffer.allocate(value.size())))
+        .orElse(completedStage(Optional.of(stored)));
   }
 
-  private static byte[] join(List<SaveChunk> chunks) {
-    var value = ByteBuffer.allocate(chunks.stream().mapToInt(it -> it.bytes().length).sum());
-    chunks.forEach(it -> value.put(it.bytes()));
-    return value.array();
+  private CompletionStage<Optional<byte[]>> read(
+      Owner owner, ChunkedValue value, int index, ByteBuffer into) {
+    if (index == value.chunks()) {
+      return completedStage(Optional.of(into.array()));
+    }
+    return groups
+        .read(owner.id(), new ReadChunk(owner.id(), owner.chunk(value, index)), Part.class)
+        .thenCompose(
+            chunk ->
+                chunk.bytes().length == 0
+                    ? completedStage(Optional.empty())
+                    : read(owner, value, index + 1, into.put(chunk.bytes())));
   }
 }

@@ -1,7 +1,7 @@
 package dev.troupe.clusterjournal.runtime;
 
-import dev.troupe.clusterjournal.client.ChunkReader.Owner;
 import dev.troupe.clusterjournal.protocol.ChunkedValue;
+import dev.troupe.clusterjournal.protocol.ChunkedValue.Owner;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Append;

@@ -62,47 +62,31 @@ final class GroupSeeder implements Runnable {
   }
 
   private CompletionStage<Boolean> attempt(String group, long token) {
-    String id = ReplayedBackup.seedId(group);
     return LogAccess.of(system, groups.node(), group)
-        .thenCompose(
-            log ->
-                log.restored(token)
-                    .thenCompose(
-                        state -> {
-                          groups.placement().knowsOfRestore(group);
-                          if (state == LogAccess.Seeding.READY) {
-                            loading.add(group);
-                          } else {
-                            loading.remove(group);
-                          }
-                          return switch (state) {
-                            case WAITING -> completedStage(false);
-                            case READY ->
-                                (groups.placement().incarnation(group).number() > 0
-                                        ? completedStage(Found.NONE)
-                                        : find(id))
-                                    .thenCompose(found -> upload(log, id, found))
-                                    .thenApply(
-                                        done -> {
-                                          loading.remove(group);
-                                          return false;
-                                        });
-                            case DONE ->
-                                find(id)
-                                    .thenCompose(
-                                        found ->
-                                            found.parts() == 0
-                                                ? completedStage(true)
-                                                : groups
-                                                    .change(
-                                                        id,
-                                                        new DeleteSnapshots(
-                                                            id,
-                                                            Journal.NO_WRITER,
-                                                            Journal.Range.ANY))
-                                                    .thenApply(done -> true));
-                          };
-                        }));
+        .thenCompose(log -> log.restored(token).thenCompose(state -> step(group, log, state)));
+  }
+
+  private CompletionStage<Boolean> step(String group, LogAccess log, LogAccess.Seeding state) {
+    String id = ReplayedBackup.seedId(group);
+    groups.placement().knowsOfRestore(group);
+    if (state != LogAccess.Seeding.READY) {
+      loading.remove(group);
+      return state == LogAccess.Seeding.DONE
+          ? delete(id).thenApply(done -> true)
+          : completedStage(false);
+    }
+    loading.add(group);
+    boolean wasDeleted = groups.placement().incarnation(group).number() > 0;
+    return (wasDeleted ? completedStage(Found.NONE) : find(id))
+        .thenCompose(found -> upload(log, id, found))
+        .thenRun(() -> loading.remove(group))
+        .thenApply(done -> false);
+  }
+
+  private CompletionStage<Object> delete(String id) {
+    var all = new DeleteSnapshots(id, Journal.NO_WRITER, Journal.Range.ANY);
+    return find(id)
+        .thenCompose(it -> it.parts() == 0 ? completedStage(it) : groups.change(id, all));
   }
 
   private CompletionStage<Found> find(String id) {

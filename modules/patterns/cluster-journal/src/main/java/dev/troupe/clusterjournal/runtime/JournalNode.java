@@ -1,7 +1,6 @@
 package dev.troupe.clusterjournal.runtime;
 
 import dev.troupe.clusterjournal.FileExchange;
-import dev.troupe.clusterjournal.admin.Resizer;
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Journal.AdvancePosition;
@@ -9,11 +8,8 @@ import dev.troupe.clusterjournal.replica.DiskFence;
 import dev.troupe.clusterjournal.replica.DiskSpace;
 import dev.troupe.clusterjournal.replica.GroupFolders;
 import dev.troupe.clusterjournal.replica.LayoutFile;
-import dev.troupe.clusterjournal.replica.LocalCompaction;
-import dev.troupe.clusterjournal.replica.LocalNode;
 import dev.troupe.clusterjournal.replica.Maintenance;
 import dev.troupe.clusterjournal.replica.NodeAgent;
-import dev.troupe.clusterjournal.replica.Placement;
 import dev.troupe.clusterjournal.replica.Registrar;
 import dev.troupe.clusterjournal.replica.Repair;
 import dev.troupe.clusterjournal.replica.ScrubAge;
@@ -71,16 +67,6 @@ final class JournalNode {
 
   sealed interface Message {}
 
-  /** The parts of the node that the replicas of all groups share. */
-  record Shared(
-      NodeContext node,
-      ClusterJournalSettings settings,
-      Placement placement,
-      ActorRef<NodeAgent.Message> agent,
-      LocalCompaction compaction,
-      LocalNode local,
-      Resizer resizer) {}
-
   private record Foreign(String error) implements Message {}
 
   private record Tick() implements Message {}
@@ -97,7 +83,8 @@ final class JournalNode {
       ActorRef<ReplicatedLog.Command> replicator, GroupFiles files, Set<ActorRef<?>> running) {}
 
   private final ActorContext<Message> context;
-  private final Shared shared;
+  private final Replicas shared;
+  private final ActorRef<NodeAgent.Message> agent;
   private final Registrar registrar;
   private final DiskFence fence;
   private final NodeContext node;
@@ -123,7 +110,8 @@ final class JournalNode {
   /** The last report to the agent; null at first. */
   private Layout reported;
 
-  static Behavior<Message> create(Shared shared, Splitter splitter) {
+  static Behavior<Message> create(
+      Replicas shared, ActorRef<NodeAgent.Message> agent, Splitter splitter) {
     String group = ClusterJournalSettings.group(splitter.group());
     return Behaviors.setup(
         context ->
@@ -135,7 +123,7 @@ final class JournalNode {
                         new GroupFolders(context.getSystem(), shared.settings())
                             .open(splitter.group());
                     StorageLock lock = storage.lock();
-                    return new JournalNode(context, shared, splitter, storage).run(lock);
+                    return new JournalNode(context, shared, agent, splitter, storage).run(lock);
                   } catch (IOException e) {
                     return fail(context, "the folder of " + group + " cannot be opened", e);
                   }
@@ -162,9 +150,14 @@ final class JournalNode {
   }
 
   private JournalNode(
-      ActorContext<Message> context, Shared shared, Splitter splitter, Storage storage) {
+      ActorContext<Message> context,
+      Replicas shared,
+      ActorRef<NodeAgent.Message> agent,
+      Splitter splitter,
+      Storage storage) {
     this.context = context;
     this.shared = shared;
+    this.agent = agent;
     this.node = shared.node();
     this.settings = shared.settings();
     this.splitter = splitter;
@@ -211,7 +204,7 @@ final class JournalNode {
         .onSignal(
             PostStop.class,
             stop -> {
-              closeFiles();
+              machine.close();
               lock.close();
               return Behaviors.same();
             })
@@ -247,12 +240,8 @@ final class JournalNode {
   private void startMember() {
     var maintenance = new AtomicReference<ActorRef<Maintenance.Message>>();
     ActorRef<Message> self = context.getSelf();
-    long maxCatchUpBytes =
-        context
-            .getSystem()
-            .settings()
-            .config()
-            .getBytes(ClusterJournalSettings.PATH + ".max-catch-up-log");
+    var config = context.getSystem().settings().config();
+    long maxCatchUpBytes = config.getBytes(ClusterJournalSettings.PATH + ".max-catch-up-log");
     var helper =
         new GroupFiles.Helper() {
           @Override
@@ -309,7 +298,7 @@ final class JournalNode {
             disk::needsSpace);
     shared.local().report("the maintenance of " + group, upkeep::problem);
     maintenance.set(spawn(upkeep.behavior(), "merging", DispatcherSelector.blocking()));
-    var log = settings.log(context.getSystem().settings().config(), splitter.group());
+    var log = settings.log(config, splitter.group());
     var replicator =
         spawn(
             fence.around(Replicator.create(node, group, () -> started, log, LOCAL_PLUGINS)),
@@ -347,7 +336,7 @@ final class JournalNode {
     }
     if (!known.equals(reported)) {
       reported = known;
-      shared.agent().tell(new NodeAgent.Local(splitter.group(), known));
+      agent.tell(new NodeAgent.Local(splitter.group(), known));
     }
 
     if (!known.equals(stored)) {
@@ -423,18 +412,12 @@ final class JournalNode {
     }
     if (isRestarting && member.running().isEmpty()) {
       isRestarting = false;
-      closeFiles();
+      machine.close();
       startMember();
       checkpoint();
       context.getLog().info("Repaired this node's replica of {}", group);
     }
     return Behaviors.same();
-  }
-
-  private void closeFiles() throws IOException {
-    if (machine != null) {
-      machine.close();
-    }
   }
 
   private static <T> Behavior<T> fail(ActorContext<?> context, String what, Throwable cause) {

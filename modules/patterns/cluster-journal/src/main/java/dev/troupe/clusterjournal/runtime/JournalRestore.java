@@ -2,9 +2,9 @@ package dev.troupe.clusterjournal.runtime;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import dev.troupe.clusterjournal.JournalBackup;
 import dev.troupe.clusterjournal.JournalBackup.Content;
 import dev.troupe.clusterjournal.admin.GroupSurvey;
+import dev.troupe.clusterjournal.admin.Survey;
 import dev.troupe.clusterjournal.backup.BackupFolder;
 import dev.troupe.clusterjournal.backup.BackupSettings;
 import dev.troupe.clusterjournal.backup.BackupSource;
@@ -19,7 +19,6 @@ import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.Admin.RestoreGaps;
 import dev.troupe.clusterjournal.protocol.Archive.Point;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
-import dev.troupe.clusterjournal.protocol.Concurrently;
 import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.BeginRestore;
@@ -33,28 +32,30 @@ import dev.troupe.clusterjournal.protocol.Journal.Refused;
 import dev.troupe.clusterjournal.protocol.Journal.Restorable;
 import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
 import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.replica.GroupFolders;
-import dev.troupe.clusterjournal.state.ReplayedGroup;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.log.storage.Storage;
+import dev.troupe.log.storage.StorageFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.IntStream;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apiguardian.api.API;
 
 /** Commits a backup to an empty journal. Every step is idempotent, so a restore can be repeated. */
 @API(status = API.Status.INTERNAL)
-public final class JournalRestore {
+public record JournalRestore(ActorSystem<?> system, JournalRuntime groups, Path path, Chain chain) {
 
   /** A restore was rejected before it wrote anything. */
   public static final class NotEmptyException extends IllegalStateException {
@@ -70,33 +71,21 @@ public final class JournalRestore {
 
   private static final String TEMPORARY = "restore-";
 
-  private final ActorSystem<?> system;
-  private final JournalRuntime groups;
-  private final Path path;
-  private final Chain chain;
+  /** Of each request, a second apart: enough for a node to restart. */
+  private static final int RETRIES = 60;
 
-  public JournalRestore(ActorSystem<?> system, Path path, Chain chain) {
-    this.system = system;
-    this.groups = JournalRuntime.in(system);
-    this.path = path;
-    this.chain = chain;
+  /** Selects the files, as {@link Chain#select} does. */
+  public static CompletionStage<JournalRestore> of(
+      ActorSystem<?> system, Path path, Optional<Instant> until) {
+    return Blocking.call(system, () -> Chain.select(path, until))
+        .thenApply(chain -> new JournalRestore(system, JournalRuntime.in(system), path, chain));
   }
 
   /**
    * Also gives the extensions a minute to load their states. The status reports one that has not.
    */
   public CompletionStage<Content> runAndAwaitExtensions(Consumer<Content> progress) {
-    return run(progress)
-        .thenCompose(
-            content ->
-                groups
-                    .catalog()
-                    .thenCompose(
-                        it ->
-                            it.layout().restored().isPresent()
-                                ? awaitExtensions()
-                                : completedStage(null))
-                    .handle((loaded, late) -> content));
+    return run(progress).thenCompose(it -> awaitExtensions().handle((loaded, late) -> it));
   }
 
   /** The first check spares a live journal the temporary copy of a mistaken restore. */
@@ -107,22 +96,11 @@ public final class JournalRestore {
         .orElse(completedStage(null))
         .thenCompose(any -> Blocking.call(system, () -> chain.open(this::temporaryFolder)))
         .thenCompose(
-            source -> {
-              var result =
-                  Blocking.call(system, source::summary)
-                      .thenCompose(summary -> restore(source, summary, progress));
-              return result
-                  .exceptionally(failure -> null)
-                  .thenCompose(
-                      ended ->
-                          Blocking.call(
-                              system,
-                              () -> {
-                                source.close();
-                                return result;
-                              }))
-                  .thenCompose(it -> it);
-            });
+            source ->
+                Stages.andFinally(
+                    Blocking.call(system, source::summary)
+                        .thenCompose(summary -> restore(source, summary, progress)),
+                    () -> Blocking.run(system, source::close)));
   }
 
   private Storage temporaryFolder(String group) throws IOException {
@@ -133,13 +111,13 @@ public final class JournalRestore {
   }
 
   /** Deletes the copy of a restore that was interrupted here, and completed by another node. */
-  static Done deleteTemporaryFiles(ActorSystem<?> system) throws IOException {
+  static void deleteTemporaryFiles(ActorSystem<?> system) throws IOException {
     Path parent = BackupSettings.from(system.settings().config()).temporaryFolder();
     for (int group = 0; ; group++) {
       String name = TEMPORARY + ClusterJournalSettings.group(group);
       if (!GroupFolders.exists(system, parent.resolve(name))
-          || !ReplayedGroup.empty(GroupFolders.open(system, parent, name))) {
-        return Done.getInstance();
+          || !StorageFiles.delete(GroupFolders.open(system, parent, name), any -> true)) {
+        return;
       }
     }
   }
@@ -159,13 +137,13 @@ public final class JournalRestore {
                         any ->
                             source
                                 .records()
-                                .via(JournalBackup.counting(tally, progress))
+                                .via(tally.counting(progress))
                                 .mapConcat(this::splitIfTooLarge)
                                 .mapAsync(MAX_IN_FLIGHT, record -> write(backup, record))
                                 .run(system))
                     .thenCompose(any -> restoreGaps(summary, token))
                     .thenCompose(any -> each(new EndRestore(backup, summary.position()))))
-        .thenApply(any -> JournalBackup.content(tally));
+        .thenApply(any -> tally.content());
   }
 
   private long firstToken(Summary summary) throws IOException {
@@ -205,7 +183,7 @@ public final class JournalRestore {
   }
 
   /** The positions that the old journal issued after the backup become a gap. */
-  private CompletionStage<Object> restoreGaps(Summary summary, long token) {
+  private CompletionStage<Void> restoreGaps(Summary summary, long token) {
     var restored =
         groups
             .identity()
@@ -215,7 +193,7 @@ public final class JournalRestore {
                   gaps.add(Gap.afterRestore(summary.position(), id));
                   return each(new RestoreGaps(summary.backup(), gaps, token));
                 });
-    return Failures.orIfOlder(restored, new Journal.Done());
+    return Failures.orIfOlder(restored, null);
   }
 
   /** Splits an entity that is too large for one command into its state and its single events. */
@@ -243,26 +221,22 @@ public final class JournalRestore {
     String id = record instanceof Entity entity ? entity.id() : ((OfId) record).id();
     Change change =
         record instanceof Entity entity ? new Journal.Restore(backup, entity) : (Change) record;
-    return JournalBackup.withRetries(
-        system, () -> groups.changeEach(Slices.of(id), slices -> change));
+    return withRetries(() -> groups.changeEach(Slices.of(id), slices -> change));
   }
 
   /** Commits a change in each initial group. Splits start only after the restore. */
-  private CompletionStage<Object> each(Change change) {
+  private CompletionStage<Void> each(Change change) {
     return groups
         .initialGroups()
-        .thenCompose(count -> JournalRuntime.each(count, group -> groups.change(group, change)));
+        .thenCompose(count -> Stages.inTurn(count, group -> groups.change(group, change)));
   }
 
   /** Checks that every group is empty, before anything is written to any of them. */
   private CompletionStage<Void> checkEmpty(long backup) {
     return groups
         .initialGroups()
-        .thenCompose(
-            count ->
-                Concurrently.map(
-                    IntStream.range(0, count).boxed().toList(),
-                    group -> groups.read(group, new ReadRestore(backup))))
+        .thenApply(Stages::range)
+        .thenCompose(all -> Stages.all(all, group -> groups.read(group, new ReadRestore(backup))))
         .thenAccept(
             replies -> {
               for (Object reply : replies) {
@@ -277,56 +251,64 @@ public final class JournalRestore {
   }
 
   /** An application can have keys, jobs or state machines although its journal is empty. */
-  private CompletionStage<Void> checkExtensions(Point target) {
-    return groups
-        .catalog()
+  private CompletionStage<?> checkExtensions(Point target) {
+    return isRestored()
         .thenCompose(
-            catalog ->
-                catalog.layout().restored().isPresent()
-                    ? completedStage(List.<String>of())
-                    : inExtensions(
-                        it -> groups.exports().hasData(it).thenApply(has -> has ? it.name() : "")))
+            has -> has ? completedStage(List.<String>of()) : inExtensions(this::nameIfUsed))
         .thenAccept(
-            used ->
-                used.stream()
-                    .filter(target.groups()::containsKey)
-                    .forEach(
-                        name -> {
-                          throw new NotEmptyException(
-                              "the group %s of this cluster is not empty: restore the backup into a new cluster whose nodes have empty folders"
-                                  .formatted(name));
-                        }));
+            used -> {
+              for (String name : used) {
+                if (target.groups().containsKey(name)) {
+                  throw new NotEmptyException(
+                      "the group %s of this cluster is not empty: restore the backup into a new cluster whose nodes have empty folders"
+                          .formatted(name));
+                }
+              }
+            });
   }
 
-  private CompletionStage<List<Void>> awaitExtensions() {
-    return inExtensions(
-        group ->
-            groups
-                .exports()
-                .term(group)
-                .thenAccept(
-                    term -> {
-                      if (term < Journal.FIRST_TOKEN) {
-                        throw new UnavailableException(
-                            group.name() + " has not loaded its restored state yet");
-                      }
-                    }));
+  private CompletionStage<String> nameIfUsed(GroupSurvey group) {
+    return groups.exports().position(group).thenApply(it -> it.hasData() ? group.name() : "");
+  }
+
+  private CompletionStage<Boolean> isRestored() {
+    return groups.catalog().thenApply(it -> it.layout().restored().isPresent());
+  }
+
+  private CompletionStage<?> awaitExtensions() {
+    return isRestored()
+        .thenCompose(has -> has ? inExtensions(this::checkLoaded) : completedStage(null));
+  }
+
+  private CompletionStage<Void> checkLoaded(GroupSurvey group) {
+    return groups
+        .exports()
+        .position(group)
+        .thenAccept(
+            it -> {
+              if (it.term() < Journal.FIRST_TOKEN) {
+                throw new UnavailableException(
+                    group.name() + " has not loaded its restored state yet");
+              }
+            });
   }
 
   private <R> CompletionStage<List<R>> inExtensions(
       Function<GroupSurvey, CompletionStage<R>> request) {
-    return JournalBackup.withRetries(
-        system,
-        () ->
-            groups
-                .surveyor()
-                .survey(List.of())
-                .thenCompose(
-                    survey ->
-                        Concurrently.map(
-                            survey.fullyDeployed().extensions().stream()
-                                .filter(GroupSurvey::exists)
-                                .toList(),
-                            request)));
+    Function<Survey, List<GroupSurvey>> running =
+        it -> it.fullyDeployed().extensions().stream().filter(GroupSurvey::exists).toList();
+    return withRetries(
+        () -> groups.survey().thenApply(running).thenCompose(all -> Stages.all(all, request)));
+  }
+
+  /** Retries an idempotent request, so that an outage does not undo hours of work. */
+  private <R> CompletionStage<R> withRetries(Callable<CompletionStage<R>> request) {
+    return Patterns.retry(
+        request,
+        (reply, failure) ->
+            failure != null && !(Failures.cause(failure) instanceof IllegalArgumentException),
+        RETRIES,
+        Duration.ofSeconds(1),
+        system);
   }
 }

@@ -1,10 +1,12 @@
 package dev.troupe.clusterjournal.runtime;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
 import dev.troupe.clusterjournal.ClusterJournal;
 import dev.troupe.clusterjournal.JournalGroups;
 import dev.troupe.clusterjournal.admin.Resizer;
+import dev.troupe.clusterjournal.admin.Survey;
 import dev.troupe.clusterjournal.admin.Surveyor;
 import dev.troupe.clusterjournal.backup.BackupSettings;
 import dev.troupe.clusterjournal.backup.Exports;
@@ -27,10 +29,16 @@ import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Change;
 import dev.troupe.clusterjournal.protocol.Journal.Claim;
 import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
+import dev.troupe.clusterjournal.protocol.Journal.Highest;
 import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
+import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
 import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.protocol.Split.ReadStanding;
 import dev.troupe.clusterjournal.protocol.Split.Share;
+import dev.troupe.clusterjournal.protocol.Split.Standing;
+import dev.troupe.clusterjournal.protocol.Stages;
+import dev.troupe.clusterjournal.replica.LocalCompaction;
 import dev.troupe.clusterjournal.replica.LocalNode;
 import dev.troupe.clusterjournal.replica.Placement;
 import dev.troupe.clusterjournal.replica.Registrar;
@@ -43,9 +51,9 @@ import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.trace.Trace;
+import dev.troupe.journal.store.ByteSink;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -106,7 +114,9 @@ public final class JournalRuntime {
     this.restore = new StartupRestore(system, this, backups);
     local.use(restore);
     MovableGroups.get(system).use(placement);
-    new Replicas(system, node, settings, placement, clients, local, resizer, maxBytes).start();
+    var compaction = new LocalCompaction(system, clients);
+    new Replicas(system, node, settings, placement, clients, local, compaction, resizer, maxBytes)
+        .start();
     restore.start();
     BackupSchedule.start(system, this, backups);
   }
@@ -181,8 +191,26 @@ public final class JournalRuntime {
     return surveyor;
   }
 
+  /** Surveys every node that this one has heard of. */
+  public CompletionStage<Survey> survey() {
+    return surveyor.survey(List.of());
+  }
+
+  /**
+   * Also makes all groups continue after the same position. The offset of a consumer that has seen
+   * a later event of any group is then beyond the whole backup.
+   */
+  public CompletionStage<Survey> surveyForBackup() {
+    return survey()
+        .thenCompose(
+            it ->
+                it.existingGroups().size() < 2
+                    ? completedStage(it)
+                    : new OrderedStreams(system, timeout()).newest().handle((end, failure) -> it));
+  }
+
   public Exports exports() {
-    return new Exports(system, node, this::uniqueNumber);
+    return new Exports(system, node, surveyor, this::uniqueNumber);
   }
 
   public Resizer resizer() {
@@ -207,20 +235,15 @@ public final class JournalRuntime {
         read(0, new ReadCatalog()).thenApply(Catalog.class::cast), Catalog.NONE);
   }
 
+  /** Returns the state of a group's splits. An older build has none. */
+  public CompletionStage<Standing> standing(int group) {
+    return Failures.orIfOlder(
+        read(group, new ReadStanding()).thenApply(Standing.class::cast), Standing.NONE);
+  }
+
   /** Returns the journal's identity, and records one if it has none. Needs feature level 2. */
   public CompletionStage<Long> identity() {
     return Registrar.register(clients, 0, uniqueNumber(), List.of());
-  }
-
-  /** Runs a request on the first groups, one after the other. */
-  public static CompletionStage<Object> each(
-      int count, IntFunction<CompletionStage<Object>> request) {
-    CompletionStage<Object> done = CompletableFuture.completedStage(null);
-    for (int i = 0; i < count; i++) {
-      int group = i;
-      done = done.thenCompose(any -> request.apply(group));
-    }
-    return done;
   }
 
   /** Returns the number of groups, as {@link Placement#groups} does. */
@@ -246,7 +269,7 @@ public final class JournalRuntime {
             failure ->
                 rest.isPositive() && !isWithdrawn.getAsBoolean()
                     ? firstContact(rest, isWithdrawn)
-                    : CompletableFuture.failedStage(failure));
+                    : failedStage(failure));
   }
 
   private CompletionStage<ActorClaim.Grant> claim(String id, BooleanSupplier isWithdrawn) {
@@ -298,45 +321,49 @@ public final class JournalRuntime {
                 slices
                     .after(it.share().slices())
                     .map(rest -> changeEach(rest, change))
-                    .orElse(CompletableFuture.completedStage(it.answer())));
+                    .orElse(completedStage(it.answer())));
   }
 
   /** Runs a linearizable query in the id's group. */
-  public <R> CompletionStage<R> read(String id, Query question, Class<R> answer) {
-    return ask(id, question).thenApply(it -> answer.cast(it.answer()));
+  public <R> CompletionStage<R> read(String id, Query query, Class<R> answer) {
+    return ask(id, query).thenApply(it -> answer.cast(it.answer()));
   }
 
   /** The same, but also returns which group has replied. */
-  public CompletionStage<Answered> ask(String id, Query question) {
-    return ask(id, group -> read(group, question));
+  public CompletionStage<Answered> ask(String id, Query query) {
+    return ask(id, group -> read(group, query));
+  }
+
+  /** Returns the highest sequence number that the id ever had. */
+  public CompletionStage<Long> highest(String id) {
+    return read(id, new ReadHighest(id), Highest.class).thenApply(Highest::number);
   }
 
   /** Runs a linearizable query in the first slice's group, about the slices that it has. */
-  public CompletionStage<Answered> read(Slices slices, Function<Slices, Query> question) {
-    return ask(slices, share -> read(share.group(), question.apply(share.slices())));
+  public CompletionStage<Answered> read(Slices slices, Function<Slices, Query> query) {
+    return ask(slices, share -> read(share.group(), query.apply(share.slices())));
   }
 
-  public CompletionStage<Object> read(int group, Query question) {
-    return clients.read(group, GroupRequests.LINEARIZABLE, question);
+  public CompletionStage<Object> read(int group, Query query) {
+    return clients.read(group, GroupRequests.LINEARIZABLE, query);
   }
 
   /** Runs a query for a recovering actor. Any member that has applied its claim can answer. */
-  public <R> CompletionStage<R> readClaimed(String id, Query question, Class<R> answer) {
+  public <R> CompletionStage<R> readClaimed(String id, Query query, Class<R> answer) {
     return ask(
             id,
             group ->
                 clients.read(
-                    group, claims.index(id, group).orElse(GroupRequests.LINEARIZABLE), question))
+                    group, claims.index(id, group).orElse(GroupRequests.LINEARIZABLE), query))
         .thenApply(it -> answer.cast(it.answer()));
   }
 
   private CompletionStage<Answered> ask(String id, IntFunction<CompletionStage<Object>> group) {
     if (id.length() > EntityKeys.MAX_ID_LENGTH) {
-      return CompletableFuture.failedStage(
-          new IllegalArgumentException(ClusterJournal.tooLong(id)));
+      return failedStage(new IllegalArgumentException(ClusterJournal.tooLong(id)));
     }
-    if (id.codePoints().anyMatch(it -> Character.getType(it) == Character.SURROGATE)) {
-      return CompletableFuture.failedStage(
+    if (!ByteSink.isWellFormed(id)) {
+      return failedStage(
           new IllegalArgumentException(
               "the persistence id '%s' contains an unpaired surrogate: use valid Unicode"
                   .formatted(id)));
@@ -364,17 +391,13 @@ public final class JournalRuntime {
     /** Either all groups start after the gap, or none, if one is below feature level 2. */
     @Override
     public CompletionStage<?> identify(int count) {
-      return Failures.orIfOlder(
-          identity()
-              .thenCompose(
-                  id ->
-                      each(count, group -> change(group, new Register(id, List.of())))
-                          .thenCompose(
-                              any ->
-                                  each(
-                                      count,
-                                      group -> change(group, new StartAfter(Gap.atStart(id)))))),
-          new Journal.Done());
+      return Failures.orIfOlder(identity().thenCompose(id -> identify(count, id)), null);
+    }
+
+    private CompletionStage<Void> identify(int count, long id) {
+      var start = new StartAfter(Gap.atStart(id));
+      return Stages.inTurn(count, group -> change(group, new Register(id, List.of())))
+          .thenCompose(any -> Stages.inTurn(count, group -> change(group, start)));
     }
 
     /** Uses a claim, which older builds understand too, of an id that no actor has. */

@@ -1,7 +1,8 @@
 package dev.troupe.clusterjournal.runtime;
 
-import dev.troupe.clusterjournal.client.ChunkReader.Owner;
-import dev.troupe.clusterjournal.protocol.Concurrently;
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import dev.troupe.clusterjournal.protocol.ChunkedValue.Owner;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.AdvancePosition;
 import dev.troupe.clusterjournal.protocol.Journal.Ordered;
@@ -10,16 +11,17 @@ import dev.troupe.clusterjournal.protocol.Journal.ReadOrder;
 import dev.troupe.clusterjournal.protocol.Journal.Wanted;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.protocol.Split.Share;
+import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.watch.Wakeups;
 import dev.troupe.clusterjournal.watch.Wakeups.Interest;
 import dev.troupe.journal.query.JournalStreams;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -97,44 +99,30 @@ public final class OrderedStreams {
     if (live) {
       return steps(new At(start, Optional.empty()), kind, wanted);
     }
-    return Source.lazyCompletionStageSource(
-            () ->
-                read(start, kind, wanted)
-                    .thenApply(
-                        parts -> {
-                          long end = parts.stream().mapToLong(Part::newest).max().orElseThrow();
-                          return steps(new At(parts, Optional.of(end)), kind, wanted);
-                        }))
-        .mapMaterializedValue(later -> NotUsed.getInstance());
+    return JournalStreams.lazily(
+        () -> read(start, kind, wanted),
+        parts -> steps(new At(parts, Optional.of(newest(parts))), kind, wanted));
+  }
+
+  private static long newest(List<Part> parts) {
+    return parts.stream().mapToLong(Part::newest).max().orElseThrow();
   }
 
   /** Returns a position after all current events, and makes every group continue after it. */
   public CompletionStage<Long> newest() {
 
-    return newest(Slices.ALL, new ArrayList<>());
-  }
-
-  private CompletionStage<Long> newest(Slices slices, List<Part> known) {
-    return groups
-        .read(
-            slices,
-            some -> new ReadOrder(Journal.Kind.IDS, Long.MAX_VALUE - 1, Wanted.ALL.in(some)))
-        .thenCompose(
-            it -> {
-              known.add(part(it.share(), 0, (OrderedPage) it.answer()));
-              return slices
-                  .after(it.share().slices())
-                  .map(rest -> newest(rest, known))
-                  .orElseGet(() -> passNewest(known));
-            });
+    return readEach(Slices.ALL, 0, ReadOrder::end).thenCompose(this::passNewest);
   }
 
   private CompletionStage<Long> passNewest(List<Part> parts) {
-    long newest = parts.stream().mapToLong(Part::newest).max().orElseThrow();
-    return Concurrently.map(
-            parts.stream().filter(part -> part.newest() < newest).toList(),
-            part -> groups.change(part.share().group(), new AdvancePosition(newest)))
-        .thenApply(passed -> newest);
+    long newest = newest(parts);
+    return advance(parts.stream(), newest).thenApply(passed -> newest);
+  }
+
+  private CompletionStage<?> advance(Stream<Part> parts, long position) {
+    return Stages.all(
+        parts.filter(part -> part.newest() < position).toList(),
+        part -> groups.change(part.share().group(), new AdvancePosition(position)));
   }
 
   private List<Part> start(Wanted wanted, Offset offset) {
@@ -148,7 +136,7 @@ public final class OrderedStreams {
   public CompletionStage<?> requireIssued(long position) {
     int slice = Slices.slice(position);
     return position == 0
-        ? CompletableFuture.completedStage(Done.getInstance())
+        ? completedStage(Done.getInstance())
         : read(new Slices(slice, slice), position, Journal.Kind.EVENTS, Wanted.ALL);
   }
 
@@ -157,8 +145,7 @@ public final class OrderedStreams {
             Optional.of(start),
             (Optional<At> at) ->
                 at.isEmpty()
-                    ? CompletableFuture.completedStage(
-                        Optional.<Pair<Optional<At>, List<Ordered>>>empty())
+                    ? completedStage(Optional.<Pair<Optional<At>, List<Ordered>>>empty())
                     : awaitItems(at.get(), kind, wanted)
                         .thenCompose(any -> read(at.get().parts(), kind, wanted))
                         .thenCompose(parts -> step(new At(parts, at.get().end())))
@@ -171,7 +158,7 @@ public final class OrderedStreams {
   private CompletionStage<Done> awaitItems(At at, Journal.Kind kind, Wanted wanted) {
     return at.isCaughtUp()
         ? await(at.parts().stream().map(part -> part.interest(kind, wanted)).toList())
-        : CompletableFuture.completedStage(Done.getInstance());
+        : completedStage(Done.getInstance());
   }
 
   /** Loads a large value. If it is gone by now, it is skipped as a later query would skip it. */
@@ -187,27 +174,32 @@ public final class OrderedStreams {
 
   /** Reads the next page of each group that has no held items. */
   private CompletionStage<List<Part>> read(List<Part> parts, Journal.Kind kind, Wanted wanted) {
-    return Concurrently.map(
+    return Stages.all(
             parts,
             part ->
                 part.held().isEmpty()
                     ? read(part.share().slices(), part.seenTo(), kind, wanted)
-                    : CompletableFuture.completedStage(List.of(part)))
+                    : completedStage(List.of(part)))
         .thenApply(each -> each.stream().flatMap(List::stream).toList());
   }
 
-  /** Reads one part from each group that now has some of these slices. */
   private CompletionStage<List<Part>> read(
       Slices slices, long after, Journal.Kind kind, Wanted wanted) {
+    return readEach(slices, after, some -> new ReadOrder(kind, after, wanted.in(some)));
+  }
+
+  /** Reads one part from each group that now has some of these slices. */
+  private CompletionStage<List<Part>> readEach(
+      Slices slices, long after, Function<Slices, Journal.Query> query) {
     return groups
-        .read(slices, some -> new ReadOrder(kind, after, wanted.in(some)))
+        .read(slices, query)
         .thenApply(it -> part(it.share(), after, (OrderedPage) it.answer()))
         .thenCompose(
             first ->
                 slices
                     .after(first.share().slices())
-                    .map(rest -> read(rest, after, kind, wanted))
-                    .orElse(CompletableFuture.completedStage(List.of()))
+                    .map(rest -> readEach(rest, after, query))
+                    .orElse(completedStage(List.of()))
                     .thenApply(rest -> Stream.concat(Stream.of(first), rest.stream()).toList()));
   }
 
@@ -232,17 +224,12 @@ public final class OrderedStreams {
             .toList();
     var emitted = held.stream().filter(it -> it.position() <= last).toList();
     if (at.end().isPresent() && seenTo >= at.end().get()) {
-      return CompletableFuture.completedStage(Pair.create(Optional.empty(), emitted));
+      return completedStage(Pair.create(Optional.empty(), emitted));
     }
     var next = new At(parts.stream().map(part -> part.after(last)).toList(), at.end());
     long goal = at.end().orElse(held.isEmpty() ? 0 : held.getLast().position());
-    CompletionStage<?> ready = CompletableFuture.completedStage("at once");
-    if (emitted.isEmpty() && seenTo < goal) {
-      ready =
-          Concurrently.map(
-              parts.stream().filter(part -> part.isAtEnd() && part.newest() < goal).toList(),
-              part -> groups.change(part.share().group(), new AdvancePosition(goal)));
-    }
-    return ready.thenApply(any -> Pair.create(Optional.of(next), emitted));
+    boolean isHeldBack = emitted.isEmpty() && seenTo < goal;
+    return advance(parts.stream().filter(part -> isHeldBack && part.isAtEnd()), goal)
+        .thenApply(any -> Pair.create(Optional.of(next), emitted));
   }
 }

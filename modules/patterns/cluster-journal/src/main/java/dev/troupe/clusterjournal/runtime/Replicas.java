@@ -18,6 +18,7 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -32,6 +33,7 @@ record Replicas(
     Placement placement,
     GroupClients clients,
     LocalNode local,
+    LocalCompaction compaction,
     Resizer resizer,
     int maxBytes) {
 
@@ -59,33 +61,31 @@ record Replicas(
               node.id(),
               hosted.size());
     }
-    var compaction = new LocalCompaction(system, clients);
     var isFirst = new AtomicBoolean(true);
     ObjIntConsumer<ActorRef<NodeAgent.Message>> host =
         (agent, group) -> {
           if (isFirst.getAndSet(false)) {
             Exporter.start(system, node);
           }
-          startReplica(
-              group,
-              new JournalNode.Shared(node, settings, placement, agent, compaction, local, resizer));
+          startReplica(group, agent);
         };
+    Behavior<NodeAgent.Message> behavior =
+        Behaviors.setup(
+            it -> new NodeAgent(it, node.id(), hosted, host, placement, compaction, local).start());
     var agent =
         system.systemActorOf(
-            Behaviors.supervise(
-                    NodeAgent.create(node.id(), hosted, host, placement, compaction, local))
-                .onFailure(SupervisorStrategy.resume()),
+            Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()),
             "cluster-journal-agent",
             Props.empty());
     hosted.forEach(group -> host.accept(agent, group));
   }
 
-  private void startReplica(int group, JournalNode.Shared shared) {
+  private void startReplica(int group, ActorRef<NodeAgent.Message> agent) {
     settings.log(system.settings().config(), group); // rejects bad settings at the node's start
     Failover.hosts(system, node, group);
     var splitter = new Splitter(clients, group, settings.groups(), maxBytes() / 4 * 3);
     String name = ClusterJournalSettings.group(group);
-    var member = JournalNode.create(shared, splitter);
+    var member = JournalNode.create(this, agent, splitter);
     system.systemActorOf(JournalNode.watching(member, name), name + "-watcher", Props.empty());
   }
 }

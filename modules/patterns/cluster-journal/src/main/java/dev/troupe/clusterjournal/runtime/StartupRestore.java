@@ -1,8 +1,10 @@
 package dev.troupe.clusterjournal.runtime;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
+import static java.util.concurrent.CompletableFuture.failedStage;
 
 import dev.troupe.clusterjournal.admin.SingleRunner;
+import dev.troupe.clusterjournal.admin.Survey;
 import dev.troupe.clusterjournal.backup.BackupFolder;
 import dev.troupe.clusterjournal.backup.BackupSettings;
 import dev.troupe.clusterjournal.backup.Blocking;
@@ -12,6 +14,7 @@ import dev.troupe.clusterjournal.protocol.Admin.ReadUse;
 import dev.troupe.clusterjournal.protocol.Admin.Use;
 import dev.troupe.clusterjournal.protocol.Archive.Point;
 import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.replica.LocalNode;
 import dev.troupe.clusterjournal.replica.NodeInfo.Restore;
 import dev.troupe.core.extension.Troupe;
@@ -23,11 +26,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -185,22 +186,17 @@ public final class StartupRestore implements LocalNode.Restores {
     }
     return left.isPositive()
         ? Patterns.after(POLL_INTERVAL, system, () -> await(request, left.minus(POLL_INTERVAL)))
-        : CompletableFuture.failedStage(new IllegalStateException(obstacle.get()));
+        : failedStage(new IllegalStateException(obstacle.get()));
   }
 
   /** Returns whether nothing is left to do. */
   private CompletionStage<Boolean> check() {
     return groups
         .initialGroups()
+        .thenCompose(count -> Stages.all(Stages.range(count), this::use))
         .thenCompose(
-            count -> {
-              var uses = IntStream.range(0, count).mapToObj(this::use).toList();
-              return CompletableFuture.allOf(uses.toArray(CompletableFuture<?>[]::new))
-                  .thenApply(all -> uses.stream().anyMatch(it -> it.join().restoring()));
-            })
-        .thenCompose(
-            isRestoring ->
-                isOpen && !isRestoring
+            uses ->
+                isOpen && uses.stream().noneMatch(Use::restoring)
                     ? groups.catalog().thenApply(this::settle)
                     : restore().thenApply(any -> false));
   }
@@ -210,7 +206,7 @@ public final class StartupRestore implements LocalNode.Restores {
    * group only after all groups have their data, and the others reject requests until it ends
    * there.
    */
-  private CompletableFuture<Use> use(int group) {
+  private CompletionStage<Use> use(int group) {
     return Failures.orIfOlder(groups.read(group, new ReadUse()), new Use(false, true))
         .thenApply(
             reply -> {
@@ -219,8 +215,7 @@ public final class StartupRestore implements LocalNode.Restores {
                 open();
               }
               return use;
-            })
-        .toCompletableFuture();
+            });
   }
 
   private synchronized void open() {
@@ -239,7 +234,7 @@ public final class StartupRestore implements LocalNode.Restores {
     isSkipped = catalog.layout().restored().isEmpty();
     wasNeverRestored =
         isSkipped && catalog.gaps().size() == 1 && catalog.gaps().getFirst().after() == 0;
-    Blocking.call(system, () -> JournalRestore.deleteTemporaryFiles(system));
+    Blocking.run(system, () -> JournalRestore.deleteTemporaryFiles(system));
     return true;
   }
 
@@ -250,21 +245,16 @@ public final class StartupRestore implements LocalNode.Restores {
   private CompletionStage<Done> restore() {
     return Blocking.call(system, this::select)
         .thenCompose(
-            chain ->
-                groups
-                    .surveyor()
-                    .survey(List.of())
-                    .thenCompose(
-                        survey -> {
-                          boolean isNewest =
-                              survey.nodes().keySet().containsAll(survey.members())
-                                  && survey.nodes().values().stream()
-                                      .flatMap(it -> it.restore().stream())
-                                      .allMatch(it -> it.reaches() <= reaches);
-                          return isNewest
-                              ? runner.run(survey, () -> restore(chain))
-                              : completedStage(Done.getInstance());
-                        }));
+            chain -> groups.survey().thenCompose(survey -> restoreIfNewest(chain, survey)));
+  }
+
+  private CompletionStage<Done> restoreIfNewest(Chain chain, Survey survey) {
+    boolean isNewest =
+        survey.nodes().keySet().containsAll(survey.members())
+            && survey.nodes().values().stream()
+                .flatMap(it -> it.restore().stream())
+                .allMatch(it -> it.reaches() <= reaches);
+    return isNewest ? runner.run(survey, () -> restore(chain)) : completedStage(Done.getInstance());
   }
 
   private Chain select() throws IOException {
@@ -290,7 +280,7 @@ public final class StartupRestore implements LocalNode.Restores {
     String what = file.orElseThrow() + chain.target().map(it -> " as of " + it.time()).orElse("");
     var seconds = new AtomicLong();
     system.log().info("Verifying and restoring the backup {}", what);
-    return new JournalRestore(system, file.orElseThrow(), chain)
+    return new JournalRestore(system, groups, file.orElseThrow(), chain)
         .run(
             progress -> {
               if (seconds.incrementAndGet() % SECONDS_PER_PROGRESS_LINE == 0) {

@@ -51,7 +51,7 @@ final class ChunkCollector {
       revision = state.revision();
       ChunkedValue.of(state.bytes()).ifPresent(it -> referenced.add(it.upload()));
     } else if (EntityKeys.isEvent(key)) {
-      addEvent(EntityKeys.eventNumber(key));
+      addEvent(EntityKeys.number(key));
       ChunkedValue.of(value, Long.BYTES).ifPresent(it -> referenced.add(it.upload()));
     }
     return EntityKeys.chunk(key).map(this::isNeeded).orElse(true);

@@ -24,7 +24,7 @@ import org.apiguardian.api.API;
  * compaction reads it first.
  */
 @API(status = API.Status.INTERNAL)
-public final class Consumers {
+public record Consumers(LsmTree tree) {
 
   public static final byte[] KEY = EntityKeys.ofGroup('c');
 
@@ -34,12 +34,6 @@ public final class Consumers {
 
   /** What {@link #needed()} returns without consumers. */
   static final LongPredicate NONE = position -> false;
-
-  private final LsmTree tree;
-
-  public Consumers(LsmTree tree) {
-    this.tree = tree;
-  }
 
   static List<ConsumerOffset> decode(byte[] stored) {
     return ((ConsumerList) Journal.CODEC.message(stored)).all();

@@ -12,18 +12,12 @@ import java.util.stream.Stream;
  * The members of the Pekko cluster that were downed most recently. Stored in the first group, under
  * the key 0, 0, 'w' as {@link Downed}.
  */
-final class DownedMembers {
+record DownedMembers(LsmTree tree) {
 
   /** Earlier decisions are kept up to this many members. Pekko has long removed any before them. */
   private static final int MAX_EARLIER = 64;
 
   private static final byte[] KEY = EntityKeys.ofGroup('w');
-
-  private final LsmTree tree;
-
-  DownedMembers(LsmTree tree) {
-    this.tree = tree;
-  }
 
   Downed read() throws IOException {
     return tree.get(KEY).map(it -> (Downed) Journal.CODEC.message(it)).orElse(Downed.NONE);

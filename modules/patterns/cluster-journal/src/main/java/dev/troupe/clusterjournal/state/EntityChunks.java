@@ -18,19 +18,7 @@ import java.util.Optional;
  * Stores the chunks of each {@link ChunkedValue} in its group's tree. {@link ChunkCollector}
  * removes them.
  */
-final class EntityChunks {
-
-  private final LsmTree tree;
-  private final EntityEvents events;
-  private final EntityStates states;
-  private final Writers writers;
-
-  EntityChunks(LsmTree tree, EntityEvents events, EntityStates states, Writers writers) {
-    this.tree = tree;
-    this.events = events;
-    this.states = states;
-    this.writers = writers;
-  }
+record EntityChunks(LsmTree tree, EntityEvents events, EntityStates states, Writers writers) {
 
   /** Stores a chunk, unless the write that it belongs to would be rejected. Idempotent. */
   Object save(SaveChunk change, boolean isRestoring) throws IOException {

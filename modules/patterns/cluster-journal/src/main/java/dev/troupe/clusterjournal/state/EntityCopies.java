@@ -27,7 +27,12 @@ import java.util.function.LongPredicate;
  * Reads and writes whole entities, for a restore. Nodes of older builds also read their backups
  * this way.
  */
-final class EntityCopies {
+record EntityCopies(
+    LsmTree tree,
+    PositionIndex order,
+    EntityEvents events,
+    EntitySnapshots snapshots,
+    EntityStates states) {
 
   /** The limit of a reply, which must fit into a frame. A larger item is sent alone. */
   private static final int PAGE_BYTES = 100_000;
@@ -58,35 +63,16 @@ final class EntityCopies {
     }
   }
 
-  private final LsmTree tree;
-  private final PositionIndex order;
-  private final EntityEvents events;
-  private final EntitySnapshots snapshots;
-  private final EntityStates states;
-
-  EntityCopies(
-      LsmTree tree,
-      PositionIndex order,
-      EntityEvents events,
-      EntitySnapshots snapshots,
-      EntityStates states) {
-    this.tree = tree;
-    this.order = order;
-    this.events = events;
-    this.snapshots = snapshots;
-    this.states = states;
-  }
-
   /**
    * @param needed see {@link Consumers#needed()}
    */
-  Entities read(ReadEntities question, LongPredicate needed) throws IOException {
+  Entities read(ReadEntities query, LongPredicate needed) throws IOException {
     var page = new Page();
-    var next = Optional.of(question);
+    var next = Optional.of(query);
     for (int ids = 0; next.isPresent() && page.hasSpace() && ids < MAX_IDS; ids++) {
       String id = next.get().id();
       next =
-          question.slices().overlap(Slices.of(id))
+          query.slices().overlap(Slices.of(id))
               ? read(next.get(), needed, page)
               : next(new EntityKeys(id));
     }
@@ -111,7 +97,7 @@ final class EntityCopies {
     long last = Math.max(from.after(), needed == Consumers.NONE ? head.deletedTo() : 0);
     for (Entries at = tree.family(keys.event(last + 1)); at.next(); ) {
       var stored = StoredEvent.of(at.value());
-      long number = keys.number(at.key());
+      long number = EntityKeys.number(at.key());
       if (number <= head.deletedTo() && !needed.test(stored.position())) {
         last = number; // garbage; it counts, to bound the work per page
         if (page.takes(FRAME_BYTES)) {

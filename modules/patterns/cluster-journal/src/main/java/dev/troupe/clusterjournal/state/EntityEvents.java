@@ -14,16 +14,10 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 
 /** Reads the events of persistent actors from their group's tree. */
-final class EntityEvents {
+record EntityEvents(LsmTree tree) {
 
   /** The limit of a reply, which must fit into a frame. A larger event is sent alone. */
   private static final int PAGE_BYTES = 100_000;
-
-  private final LsmTree tree;
-
-  EntityEvents(LsmTree tree) {
-    this.tree = tree;
-  }
 
   Head head(EntityKeys keys) throws IOException {
     return tree.get(keys.head()).map(Head::of).orElse(Head.NONE);
@@ -45,17 +39,17 @@ final class EntityEvents {
         .map(StoredEvent::bytes);
   }
 
-  Page read(ReadEvents question) throws IOException {
-    var keys = new EntityKeys(question.id());
+  Page read(ReadEvents query) throws IOException {
+    var keys = new EntityKeys(query.id());
     var events = new ArrayList<Event>();
     int bytes = 0;
     long position = 0;
-    byte[] first = keys.event(Math.max(question.from(), head(keys).deletedTo() + 1));
+    byte[] first = keys.event(Math.max(query.from(), head(keys).deletedTo() + 1));
     for (Entries at = tree.family(first); at.next(); ) {
-      long number = keys.number(at.key());
+      long number = EntityKeys.number(at.key());
       byte[] value = StoredEvent.of(at.value()).bytes();
       bytes += value.length;
-      if (number > question.to()) {
+      if (number > query.to()) {
         break;
       }
       if (bytes > PAGE_BYTES && !events.isEmpty()) {

@@ -180,8 +180,8 @@ public final class EntityKeys {
   }
 
   /** The number in the key of an event or a snapshot. */
-  public long number(byte[] key) {
-    return ByteBuffer.wrap(key).getLong(id.length + 1);
+  static long number(byte[] key) {
+    return ByteBuffer.wrap(key).getLong(idLength(key) + 1);
   }
 
   /** Accepts any key of the tree. */
@@ -204,10 +204,6 @@ public final class EntityKeys {
 
   static boolean isState(byte[] key) {
     return letter(key) == 'd';
-  }
-
-  static long eventNumber(byte[] key) {
-    return ByteBuffer.wrap(key).getLong(idLength(key) + 1);
   }
 
   /**

@@ -11,16 +11,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Stores the snapshots of persistent actors, in parts, in their group's tree. */
-final class EntitySnapshots {
-
-  private final LsmTree tree;
-
-  EntitySnapshots(LsmTree tree) {
-    this.tree = tree;
-  }
+record EntitySnapshots(LsmTree tree) {
 
   void save(EntityKeys keys, SavePart part) throws IOException {
     Snapshot snapshot = part.snapshot();
@@ -66,7 +60,7 @@ final class EntitySnapshots {
     var all = new ArrayList<Found>();
     byte[] from = keys.snapshot(Math.max(0, range.from()));
     for (Entries at = tree.family(from); at.next(); ) {
-      var found = found(keys.number(at.key()), at.value());
+      var found = found(EntityKeys.number(at.key()), at.value());
       if (range.has(found.snapshot())) {
         all.add(found);
       }
@@ -80,18 +74,12 @@ final class EntitySnapshots {
   }
 
   Part part(EntityKeys keys, Snapshot snapshot, int part) throws IOException {
-    return new Part(
-        find(keys, snapshot, part)
-            .orElseThrow(() -> new IllegalStateException(snapshot + " was deleted")));
-  }
-
-  private Optional<byte[]> find(EntityKeys keys, Snapshot snapshot, int part) throws IOException {
+    Supplier<RuntimeException> deleted = () -> new IllegalStateException(snapshot + " was deleted");
     long number = snapshot.number();
-    var found = tree.get(keys.snapshot(number)).map(value -> found(number, value));
-    if (found.isEmpty() || !found.get().snapshot().equals(snapshot)) {
-      return Optional.empty();
-    }
-    var bytes = tree.get(keys.part(found.get(), part));
-    return bytes.isPresent() ? bytes : tree.get(keys.formerPart(number, part));
+    var stored = tree.get(keys.snapshot(number)).map(value -> found(number, value));
+    Found found = stored.filter(it -> it.snapshot().equals(snapshot)).orElseThrow(deleted);
+    var bytes = tree.get(keys.part(found, part));
+    bytes = bytes.isPresent() ? bytes : tree.get(keys.formerPart(number, part));
+    return new Part(bytes.orElseThrow(deleted));
   }
 }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Stores the latest durable state of each actor in its group's tree. */
-final class EntityStates {
+record EntityStates(LsmTree tree, PositionIndex order) {
 
   /**
    * @param position in the {@link PositionIndex} of the group
@@ -41,14 +41,6 @@ final class EntityStates {
           from.getLong(),
           Arrays.copyOfRange(stored, HEAD, stored.length));
     }
-  }
-
-  private final LsmTree tree;
-  private final PositionIndex order;
-
-  EntityStates(LsmTree tree, PositionIndex order) {
-    this.tree = tree;
-    this.order = order;
   }
 
   private Optional<Stored> find(String id) throws IOException {

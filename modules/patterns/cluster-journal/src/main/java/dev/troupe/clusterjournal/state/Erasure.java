@@ -22,38 +22,22 @@ import org.apiguardian.api.API;
  * events they still have, so a step is a range of sequence numbers and not a number of events.
  */
 @API(status = API.Status.INTERNAL)
-public final class Erasure {
+public record Erasure(
+    LsmTree tree,
+    PositionIndex order,
+    EntityEvents events,
+    EntitySnapshots snapshots,
+    EntityStates states,
+    Writers writers) {
 
   public static final int EVENTS_PER_STEP = 1000;
-
-  private final LsmTree tree;
-  private final PositionIndex order;
-  private final EntityEvents events;
-  private final EntitySnapshots snapshots;
-  private final EntityStates states;
-  private final Writers writers;
-
-  Erasure(
-      LsmTree tree,
-      PositionIndex order,
-      EntityEvents events,
-      EntitySnapshots snapshots,
-      EntityStates states,
-      Writers writers) {
-    this.tree = tree;
-    this.order = order;
-    this.events = events;
-    this.snapshots = snapshots;
-    this.states = states;
-    this.writers = writers;
-  }
 
   ErasureStep plan(PlanErasure query) throws IOException {
     var keys = new EntityKeys(query.id());
     int count = 0;
     for (Entries at = tree.family(keys.event(query.after() + 1)); at.next(); ) {
       if (++count == EVENTS_PER_STEP) {
-        return new ErasureStep(keys.number(at.key()), List.of());
+        return new ErasureStep(EntityKeys.number(at.key()), List.of());
       }
     }
     var unindexed = new ArrayList<Kind>();
@@ -97,8 +81,8 @@ public final class Erasure {
   private void removeEvents(EntityKeys keys, Erase step) throws IOException {
     var positions = new TreeMap<Long, Long>();
     for (Entries at = tree.family(keys.event(step.after() + 1));
-        at.next() && keys.number(at.key()) <= step.upTo(); ) {
-      positions.put(keys.number(at.key()), StoredEvent.position(at.value()));
+        at.next() && EntityKeys.number(at.key()) <= step.upTo(); ) {
+      positions.put(EntityKeys.number(at.key()), StoredEvent.position(at.value()));
     }
     positions.forEach(
         (number, position) -> {

@@ -301,10 +301,7 @@ public final class GroupFiles {
 
   private List<String> readRepair() throws IOException {
     try {
-      ByteBuffer body = ChecksummedFile.read(storage, REPAIR, REPAIR_MAGIC).body();
-      byte[] bytes = new byte[body.remaining()];
-      body.get(bytes);
-      return names(bytes);
+      return names(ChecksummedFile.read(storage, REPAIR, REPAIR_MAGIC).bytes());
     } catch (NoSuchFileException | CorruptFileException e) {
       return List.of(); // if the snapshot's own files are unusable, the member is repaired again
     }

@@ -25,13 +25,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** Answers queries from a group's state. */
-final class GroupQueries {
-
-  private final GroupState state;
-
-  GroupQueries(GroupState state) {
-    this.state = state;
-  }
+record GroupQueries(GroupState state) {
 
   Object answer(Query query) throws IOException {
     if (state.restoring.isInProgress()

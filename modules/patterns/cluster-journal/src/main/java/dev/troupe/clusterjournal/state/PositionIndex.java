@@ -162,8 +162,7 @@ final class PositionIndex {
   void put(Kind kind, long position, String id, long number, List<String> tags) {
     var value = new ByteSink().putLong(number).putText(id);
     tags.forEach(value::putText);
-    ByteBuffer bytes = value.bytes();
-    tree.put(key(kind, position), Arrays.copyOf(bytes.array(), bytes.limit()));
+    tree.put(key(kind, position), value.toArray());
     listener.written(kind, position, id, number, tags);
   }
 
@@ -187,20 +186,20 @@ final class PositionIndex {
     return idAndTags.subList(1, idAndTags.size());
   }
 
-  OrderedPage read(ReadOrder question, Content content) throws IOException {
-    checkOffset(question);
+  OrderedPage read(ReadOrder query, Content content) throws IOException {
+    checkOffset(query);
     var found = new ArrayList<Ordered>();
     int passed = 0;
     int read = 0;
     int bytes = 0;
-    long seenTo = question.after();
-    byte[] first = key(question.kind(), seenTo + 1);
+    long seenTo = query.after();
+    byte[] first = key(query.kind(), seenTo + 1);
     for (Entries at = tree.from(first, Arrays.copyOf(first, 3)); at.next(); ) {
       var value = ByteBuffer.wrap(at.value());
       long number = value.getLong();
       String id = ByteSink.text(value);
       var tags = texts(value);
-      boolean isWanted = question.wanted().has(id, tags);
+      boolean isWanted = query.wanted().has(id, tags);
       if (isWanted ? read++ == MAX_READ : passed++ == MAX_SKIPPED) {
         return new OrderedPage(found, seenTo, newest());
       }
@@ -219,12 +218,12 @@ final class PositionIndex {
   }
 
   /** The lists of ids have no offsets, and a restore lists ids inside a gap. */
-  private void checkOffset(ReadOrder question) throws IOException {
-    boolean hasOffsets = question.kind() == Kind.EVENTS || question.kind() == Kind.STATES;
-    if (hasOffsets && gaps().stream().anyMatch(gap -> gap.contains(question.after()))) {
+  private void checkOffset(ReadOrder query) throws IOException {
+    boolean hasOffsets = query.kind() == Kind.EVENTS || query.kind() == Kind.STATES;
+    if (hasOffsets && gaps().stream().anyMatch(gap -> gap.contains(query.after()))) {
       throw new IllegalArgumentException(
           "offset %d is unknown to this journal. It belongs to another journal, or is newer than the backup that this one was restored from, so continuing could skip events. Rebuild the view from the start: troupe view rebuild NAME --reset"
-              .formatted(question.after()));
+              .formatted(query.after()));
     }
   }
 }

@@ -7,6 +7,7 @@ import dev.troupe.consensus.replicatedlog.Entry;
 import dev.troupe.consensus.replicatedlog.Transcript;
 import dev.troupe.log.lsm.LsmTree;
 import dev.troupe.log.storage.Storage;
+import dev.troupe.log.storage.StorageFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,7 +56,7 @@ public final class ReplayedGroup implements Closeable {
   /** Loads a {@link TreeCopy}, or applies a transcript. */
   public void apply(Section section, InputStream data) throws IOException {
     if (section.whole()) {
-      empty(folder);
+      StorageFiles.delete(folder, any -> true);
       try (var tree = new LsmTree(folder, () -> (key, value) -> true, EntityKeys::family)) {
         tree.limitFileSize(JournalMachine.MAX_FILE_BYTES);
         machine.featureLevelIs(section.featureLevel());
@@ -89,23 +90,14 @@ public final class ReplayedGroup implements Closeable {
   }
 
   /** Answers a query, also about slices that a split has sealed. */
-  public <R> R read(Query question, Class<R> reply) throws IOException {
-    return reply.cast(machine.read(question));
+  public <R> R read(Query query, Class<R> reply) throws IOException {
+    return reply.cast(machine.read(query));
   }
 
   /** Deletes the files. */
   @Override
   public void close() throws IOException {
     machine.close();
-    empty(folder);
-  }
-
-  /** Deletes the files, and returns whether there were any. */
-  public static boolean empty(Storage folder) throws IOException {
-    List<String> files = folder.list();
-    for (String file : files) {
-      folder.delete(file);
-    }
-    return !files.isEmpty();
+    StorageFiles.delete(folder, any -> true);
   }
 }

@@ -144,8 +144,8 @@ final class SliceOwnership {
     return standing.giving().filter(it -> it.share().equals(share)).isPresent();
   }
 
-  Object answer(Look question) throws IOException {
-    return switch (question) {
+  Object answer(Look query) throws IOException {
+    return switch (query) {
       case ReadStanding any -> standing;
       case ReadParcel it when isGiving(it.share()) ->
           parcels.read(it, standing.giving().orElseThrow().sealed());

@@ -22,7 +22,7 @@ import java.util.Optional;
  * <p>The key of such a note is two bytes 0xff, the letter z, the index of the log entry (8 bytes),
  * and the changed key. Its value is the new value followed by a zero byte, or empty for a deletion.
  */
-final class SliceTransfer {
+record SliceTransfer(LsmTree tree, PositionIndex order) {
 
   private static final int NOTE = 3 + Long.BYTES;
 
@@ -33,14 +33,6 @@ final class SliceTransfer {
    * Bounds the data skipped per parcel, in parcel sizes. The member does nothing else meanwhile.
    */
   private static final int MAX_SKIPPED = 8;
-
-  private final LsmTree tree;
-  private final PositionIndex order;
-
-  SliceTransfer(LsmTree tree, PositionIndex order) {
-    this.tree = tree;
-    this.order = order;
-  }
 
   static boolean isNote(byte[] key) {
     return key[0] == -1 && key[1] == -1 && key[2] == 'z';
@@ -56,7 +48,7 @@ final class SliceTransfer {
     byte[] subject = subject(key);
     return EntityKeys.id(subject)
         .map(Slices::slice)
-        .orElseGet(() -> (int) (PositionIndex.position(subject) % Slices.COUNT));
+        .orElseGet(() -> Slices.slice(PositionIndex.position(subject)));
   }
 
   /**
@@ -74,18 +66,18 @@ final class SliceTransfer {
   /**
    * @param isSealed whether the moving slices can no longer change
    */
-  Parcel read(ReadParcel question, boolean isSealed) throws IOException {
+  Parcel read(ReadParcel query, boolean isSealed) throws IOException {
     var pieces = new ArrayList<Piece>();
-    Cursor next = question.from();
-    int remaining = question.bytes();
+    Cursor next = query.from();
+    int remaining = query.bytes();
     int passed = 0;
     Entries at = tree.from(next.key());
     boolean hasMore;
-    while ((hasMore = at.next()) && passed < MAX_SKIPPED * question.bytes()) {
+    while ((hasMore = at.next()) && passed < MAX_SKIPPED * query.bytes()) {
       byte[] key = at.key();
       byte[] value = at.value();
       int frame = FRAME_BYTES + key.length;
-      if (question.share().slices().has(slice(key))) {
+      if (query.share().slices().has(slice(key))) {
         int length = isNote(key) ? value.length - 1 : value.length;
         int from = Arrays.equals(key, next.key()) ? Math.min(next.offset(), value.length) : 0;
         if (frame + length - from > remaining && !pieces.isEmpty()) {

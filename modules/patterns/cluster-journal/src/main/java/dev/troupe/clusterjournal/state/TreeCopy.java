@@ -63,29 +63,17 @@ public final class TreeCopy implements AutoCloseable {
 
   static Entries read(InputStream stored) {
     return new Entries() {
-      private byte[] key;
-      private byte[] value;
 
       @Override
       public boolean next() throws IOException {
-        key = field();
-        value = field();
-        return value != null;
+        byte[] key = field();
+        byte[] value = field();
+        return value != null && moveTo(key, value);
       }
 
       private byte[] field() throws IOException {
         byte[] length = stored.readNBytes(Integer.BYTES);
         return length.length == 0 ? null : stored.readNBytes(ByteBuffer.wrap(length).getInt());
-      }
-
-      @Override
-      public byte[] key() {
-        return key;
-      }
-
-      @Override
-      public byte[] value() {
-        return value;
       }
     };
   }

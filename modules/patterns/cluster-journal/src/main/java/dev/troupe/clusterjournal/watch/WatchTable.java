@@ -4,8 +4,8 @@ import dev.troupe.clusterjournal.protocol.Journal.Kind;
 import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
 import dev.troupe.clusterjournal.protocol.Journal.ReadOrder;
-import dev.troupe.clusterjournal.protocol.Journal.Wanted;
 import dev.troupe.clusterjournal.state.WriteListener;
+import dev.troupe.journal.query.JournalStreams;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -74,7 +74,7 @@ final class WatchTable implements WriteListener {
     }
     var write = new Write(position, id, number, tags);
     fireMatches(new Key(kind, Index.ID, id), write);
-    fireMatches(new Key(kind, Index.TYPE, Wanted.type(id)), write);
+    fireMatches(new Key(kind, Index.TYPE, JournalStreams.entityType(id)), write);
     fireMatches(new Key(kind, Index.ALL, ""), write);
     tags.forEach(tag -> fireMatches(new Key(kind, Index.TAG, tag), write));
   }

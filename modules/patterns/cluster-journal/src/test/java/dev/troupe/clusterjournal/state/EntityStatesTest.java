@@ -29,7 +29,8 @@ class EntityStatesTest {
 
   @BeforeEach
   void open() throws IOException {
-    var tree = new LsmTree(FileStorage.open(folder), () -> new Compaction(warning -> {}));
+    var tree =
+        new LsmTree(FileStorage.open(folder), () -> new Compaction(warning -> {}), key -> key);
     order = new PositionIndex(tree);
     states = new EntityStates(tree, order);
   }

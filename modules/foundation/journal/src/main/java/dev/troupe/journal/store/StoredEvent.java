@@ -1,6 +1,5 @@
-package dev.troupe.journal.tools;
+package dev.troupe.journal.store;
 
-import dev.troupe.journal.store.ByteSink;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -13,8 +12,16 @@ import java.util.TreeSet;
 import org.apiguardian.api.API;
 
 /**
- * An event in the format of {@link dev.troupe.journal.EventCodec}, with its payload left as bytes,
- * so that no ActorSystem or serializer is needed.
+ * An event as the journals store it, with its payload left as bytes, so that no ActorSystem or
+ * serializer is needed.
+ *
+ * <p>Event format, version 1 (big-endian): version (1 byte), event adapter manifest (text), writer
+ * id (text), timestamp (8), payload (object), metadata flag (1), metadata (object); and, only if
+ * the event has tags, their count (4) and the sorted tags (text each). An object is a serializer id
+ * (4), a manifest (text) and bytes. Texts and bytes are preceded by their length (4). The enclosing
+ * record holds the persistence id and the sequence number.
+ *
+ * <p>Tags come last, so that a build without tag support can still read the event.
  *
  * @param manifest the event adapter's manifest
  * @param writer the id of the writer's incarnation
@@ -30,10 +37,17 @@ public record StoredEvent(
     Optional<Content> metadata,
     List<String> tags) {
 
-  private static final int VERSION = 1;
+  public static final int VERSION = 1;
 
   /** A serialized object, and what its serializer needs to read it. */
   public record Content(int serializerId, String manifest, byte[] bytes) {
+    public static Content read(ByteBuffer source) {
+      return new Content(source.getInt(), ByteSink.text(source), ByteSink.bytes(source));
+    }
+
+    public void put(ByteSink sink) {
+      sink.putInt(serializerId).putText(manifest).putBytes(bytes);
+    }
 
     /** Returns the bytes as text if they are UTF-8 without control characters. */
     public Optional<String> text() {
@@ -48,7 +62,7 @@ public record StoredEvent(
   }
 
   public StoredEvent {
-    tags = List.copyOf(new TreeSet<>(tags));
+    tags = List.copyOf(tags.size() < 2 ? tags : new TreeSet<>(tags));
   }
 
   /** Reads the event. */
@@ -61,46 +75,44 @@ public record StoredEvent(
             "an event has format version %d, this build reads version %d: use the build that wrote it"
                 .formatted(version, VERSION));
       }
-      String manifest = ByteSink.text(source);
-      String writer = ByteSink.text(source);
-      long timestamp = source.getLong();
-      Content payload = content(source);
-      Optional<Content> metadata =
-          source.get() == 0 ? Optional.empty() : Optional.of(content(source));
-      List<String> tags = new ArrayList<>();
-      for (int left = source.hasRemaining() ? source.getInt() : 0; left > 0; left--) {
-        tags.add(ByteSink.text(source));
-      }
-      return new StoredEvent(manifest, writer, timestamp, payload, metadata, tags);
-    } catch (BufferUnderflowException | NegativeArraySizeException noEvent) {
+      return read(source);
+    } catch (BufferUnderflowException noEvent) {
       throw new IOException(
           "a record of the log cannot be decoded as a journal event: check that the folder belongs to an event journal",
           noEvent);
     }
   }
 
+  /** Reads the fields that follow the version. */
+  public static StoredEvent read(ByteBuffer source) {
+    String manifest = ByteSink.text(source);
+    String writer = ByteSink.text(source);
+    long timestamp = source.getLong();
+    Content payload = Content.read(source);
+    var metadata = Optional.ofNullable(source.get() == 0 ? null : Content.read(source));
+    return new StoredEvent(manifest, writer, timestamp, payload, metadata, readTags(source));
+  }
+
+  /** Reads the last field. */
+  public static List<String> readTags(ByteBuffer source) {
+    List<String> tags = new ArrayList<>();
+    for (int left = source.hasRemaining() ? source.getInt() : 0; left > 0; left--) {
+      tags.add(ByteSink.text(source));
+    }
+    return tags;
+  }
+
   /** The bytes that the journal keeps. */
   public byte[] encode() {
     ByteSink sink = new ByteSink().putByte(VERSION);
     sink.putText(manifest).putText(writer).putLong(timestamp);
-    put(sink, payload);
+    payload.put(sink);
     sink.putByte(metadata.isPresent() ? 1 : 0);
-    metadata.ifPresent(content -> put(sink, content));
+    metadata.ifPresent(content -> content.put(sink));
     if (!tags.isEmpty()) {
       sink.putInt(tags.size());
       tags.forEach(sink::putText);
     }
-    ByteBuffer bytes = sink.bytes();
-    byte[] array = new byte[bytes.remaining()];
-    bytes.get(array);
-    return array;
-  }
-
-  private static Content content(ByteBuffer source) {
-    return new Content(source.getInt(), ByteSink.text(source), ByteSink.bytes(source));
-  }
-
-  private static void put(ByteSink sink, Content content) {
-    sink.putInt(content.serializerId()).putText(content.manifest()).putBytes(content.bytes());
+    return sink.toArray();
   }
 }
