@@ -3,7 +3,10 @@ package dev.troupe.core;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import org.apiguardian.api.API;
 
 /**
  * A byte array that is compared by content. It carries stored values, and the commands and results
@@ -26,6 +29,16 @@ public record Bytes(@JsonValue byte[] array) {
   /** Decodes the bytes as UTF-8, replacing malformed input. */
   public String text() {
     return new String(array, StandardCharsets.UTF_8);
+  }
+
+  /** Returns the SHA-256 digest. */
+  @API(status = API.Status.INTERNAL)
+  public byte[] sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256").digest(array);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-256", e);
+    }
   }
 
   public int length() {

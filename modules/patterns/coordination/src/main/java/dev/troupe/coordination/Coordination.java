@@ -8,6 +8,7 @@ import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.StateClient;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.coordination.lease.LeaseHolder;
+import dev.troupe.core.Actors;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.node.NodeContext;
 import java.time.Duration;
@@ -45,9 +46,6 @@ public record Coordination(
 
   /** The name of the Raft group. */
   public static final String GROUP = "coordination";
-
-  /** Pekko's scheduler rejects delays of more than 248 days. */
-  private static final Duration MAX_TIMEOUT = Duration.ofDays(200);
 
   /**
    * Starts the service on this node. Call it once, from an actor that lives as long as the node. A
@@ -168,11 +166,10 @@ public record Coordination(
   /**
    * Sends a request to the group. The stage never fails.
    *
-   * @param patience the timeout, capped at 200 days; a query that is still waiting then gets {@code
+   * @param timeout the timeout, capped at 200 days; a query that is still waiting then gets {@code
    *     NotDone}
    */
-  public <R> CompletionStage<Outcome<R>> ask(Ask<R> ask, Duration patience) {
-    return StateGroup.ask(
-        system, group, ask, patience.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : patience);
+  public <R> CompletionStage<Outcome<R>> ask(Ask<R> ask, Duration timeout) {
+    return StateGroup.ask(system, group, ask, Actors.capped(timeout));
   }
 }

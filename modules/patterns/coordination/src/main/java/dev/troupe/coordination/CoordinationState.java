@@ -20,13 +20,11 @@ import dev.troupe.coordination.lock.Locks;
 import dev.troupe.coordination.ratelimit.Limit;
 import dev.troupe.coordination.ratelimit.Limits;
 import dev.troupe.core.Bytes;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.pcollections.TreePMap;
 
@@ -147,18 +145,18 @@ public record CoordinationState(
   public CoordinationState atFeatureLevel(int level) {
     var next =
         level >= FeatureLevel.LEVEL_2 && quota.baseline().isEmpty()
-            ? quota.with(new Quota.Baseline(keys.bytes(), jobs.bytes(), leaseUsage().bytes()))
+            ? quota.with(QuotaCheck.baseline(this))
             : quota;
     return new CoordinationState(leases, locks, keys, jobs, limits, idempotencyKeys, next, level);
   }
 
   @Override
-  public Step<CoordinationState> apply(Change<?> change, long moment) {
+  public Step<CoordinationState> apply(Change<?> change, long time) {
     if (change instanceof Requests.Once once) {
-      return applyOnce(once, moment);
+      return applyOnce(once, time);
     }
     if (change instanceof Requests.WriteAndEnqueue both) {
-      return both.applyTo(this, moment);
+      return both.applyTo(this, time);
     }
     boolean unattached = change instanceof Key.Write write && write.lease() == 0;
     if (change instanceof Lease.Bound bound && !unattached && !leases.has(bound.lease())) {
@@ -166,8 +164,8 @@ public record CoordinationState(
           this,
           "lease %d has ended or never existed: request a new lease".formatted(bound.lease()));
     }
-    var step = execute(change, moment);
-    var violation = violation(step.state()).or(() -> fullQueue(change, step.state()));
+    var step = execute(change, time);
+    var violation = new QuotaCheck(this, step.state()).violation(change);
     // A revocation grows the job pool, because it gives each claimed job a reason for its failure.
     if (violation.isEmpty()
         || change instanceof Lease.Revoke && featureLevel >= FeatureLevel.LEVEL_2) {
@@ -175,9 +173,9 @@ public record CoordinationState(
     }
     // A worker must be able to return its job, however full the queue is.
     return switch (change) {
-      case Job.Fail fail -> execute(withoutReason(fail), moment);
+      case Job.Fail fail -> execute(withoutReason(fail), time);
       case Claims.Return(var fail, var cause) ->
-          execute(new Claims.Return(withoutReason(fail), cause), moment);
+          execute(new Claims.Return(withoutReason(fail), cause), time);
       default -> Step.refused(this, violation.get());
     };
   }
@@ -186,69 +184,24 @@ public record CoordinationState(
     return new Job.Fail(fail.job(), fail.token(), REASON_DROPPED, fail.delay());
   }
 
-  private Optional<String> fullQueue(Change<?> change, CoordinationState next) {
-    if (featureLevel < FeatureLevel.LEVEL_3 || next.jobs.bytes() <= jobs.bytes()) {
-      return Optional.empty();
-    }
-    Optional<String> queue =
-        switch (change) {
-          case Job.Enqueue it -> Optional.of(it.queue());
-          case Job.Fail it -> Optional.of(jobs.items().get(it.job()).queue());
-          case Claims.Return it -> Optional.of(jobs.items().get(it.fail().job()).queue());
-          default -> Optional.empty();
-        };
-    return queue.flatMap(
-        name -> quota.queueViolation(name, jobs.usage(name), jobUsage(), next.jobUsage()));
-  }
-
-  private Step<CoordinationState> execute(Change<?> change, long moment) {
+  private Step<CoordinationState> execute(Change<?> change, long time) {
     return switch (change) {
-      case Lease.Revoke revoke -> revoke(revoke, moment);
-      case Lease.Command<?> it -> then(leases.apply(it, moment), this::with);
-      case Lock.Command<?> it -> then(locks.apply(it, moment), this::with);
+      case Lease.Revoke revoke -> revoke(revoke, time);
+      case Lease.Command<?> it -> then(leases.apply(it, time), this::with);
+      case Lock.Command<?> it -> then(locks.apply(it, time), this::with);
       case Requests.Hold(var acquire) -> then(locks.hold(acquire), this::with);
       case Requests.Withdraw it ->
           then(locks.withdraw(it.name(), it.lease(), it.ticket()), this::with);
-      case Key.Write it -> then(keys.apply(it, moment), this::with);
-      case Job.Command<?> it -> then(jobs.apply(it, moment), this::with);
-      case Claims.Command<?> it -> then(jobs.apply(it, moment), this::with);
+      case Key.Write it -> then(keys.apply(it, time), this::with);
+      case Job.Command<?> it -> then(jobs.apply(it, time), this::with);
+      case Claims.Command<?> it -> then(jobs.apply(it, time), this::with);
       case Limit.Claim it ->
           then(limits.claim(it, featureLevel >= FeatureLevel.LEVEL_3), this::with);
       default -> throw new IllegalArgumentException("not a coordination command: " + change);
     };
   }
 
-  private Optional<String> violation(CoordinationState next) {
-    if (featureLevel < FeatureLevel.LEVEL_1) {
-      return quota.violation(sharedUsage(), next.sharedUsage());
-    }
-    return quota
-        .violation(keyUsage(), next.keyUsage())
-        .or(() -> quota.violation(jobUsage(), next.jobUsage()))
-        .or(() -> quota.violation(leaseUsage(), next.leaseUsage()));
-  }
-
-  private Quota.Usage keyUsage() {
-    return new Quota.Usage(Quota.Pool.KEYS, keys.size(), keys.bytes());
-  }
-
-  private Quota.Usage jobUsage() {
-    return new Quota.Usage(Quota.Pool.JOBS, jobs.size(), jobs.bytes());
-  }
-
-  private Quota.Usage leaseUsage() {
-    return new Quota.Usage(
-        Quota.Pool.LEASES,
-        leases.held().size() + locks.size() + limits.size(),
-        leases.bytes() + locks.bytes() + limits.bytes());
-  }
-
-  private Quota.Usage sharedUsage() {
-    return new Quota.Usage(
-        Quota.Pool.SHARED, leaseUsage().entries() + keys.size() + jobs.size(), 0);
-  }
-
-  private Step<CoordinationState> applyOnce(Requests.Once once, long moment) {
+  private Step<CoordinationState> applyOnce(Requests.Once once, long time) {
     Optional<Change<?>> command = decode(once.command());
     if (command.isEmpty()) {
       return Step.refused(this, "the request under this idempotency key is not a command");
@@ -261,11 +214,11 @@ public record CoordinationState(
               ? CODEC.message(first.reply().array())
               : new Requests.KeyReused());
     }
-    var step = apply(command.get(), moment);
+    var step = apply(command.get(), time);
     if (step.reply() instanceof Ask.Refusal) {
       return step;
     }
-    var recorded = idempotencyKeys.plus(once, new Bytes(CODEC.bytes(step.reply())), moment);
+    var recorded = idempotencyKeys.plus(once, new Bytes(CODEC.bytes(step.reply())), time);
     var violation = quota.violation(idempotencyKeys.usage(), recorded.usage());
     if (violation.isEmpty()) {
       return then(step, next -> next.with(recorded));
@@ -296,10 +249,10 @@ public record CoordinationState(
             && write.then().stream().allMatch(operation -> operation.value().isEmpty());
   }
 
-  private Step<CoordinationState> revoke(Lease.Revoke revoke, long moment) {
+  private Step<CoordinationState> revoke(Lease.Revoke revoke, long time) {
     var over = leases.has(revoke.lease()) ? List.of(revoke.lease()) : List.<Long>of();
-    var step = leases.apply(revoke, moment);
-    var ended = with(step.state()).end(over, moment);
+    var step = leases.apply(revoke, time);
+    var ended = with(step.state()).end(over, time);
     return ended.replying(step.reply());
   }
 
@@ -392,16 +345,14 @@ public record CoordinationState(
   }
 
   @Override
-  public Step<CoordinationState> pass(long moment) {
-    var ended = with(leases.pass(moment).state()).end(leases.over(moment), moment);
-    var touched = new ArrayList<>(ended.touched());
-    var places = ended.state().locks.pass(moment);
-    var work = ended.state().jobs.pass(moment);
-    touched.addAll(places.touched());
-    touched.addAll(work.touched());
-    var next = ended.state().with(places.state()).with(work.state());
-    var events = Stream.concat(ended.events().stream(), work.events().stream()).toList();
-    return new Step<>(next.with(idempotencyKeys.expire(moment)), null, touched, events);
+  public Step<CoordinationState> pass(long time) {
+    var steps = new Steps();
+    var ended = steps.take(with(leases.pass(time).state()).end(leases.over(time), time));
+    return steps.endingIn(
+        ended
+            .with(steps.take(ended.locks.pass(time)))
+            .with(steps.take(ended.jobs.pass(time)))
+            .with(idempotencyKeys.expire(time)));
   }
 
   @Override
@@ -416,50 +367,30 @@ public record CoordinationState(
   public Step<CoordinationState> afterRestore(long firstToken, long time) {
     return with(new Leases(TreePMap.empty(), Timetable.EMPTY, firstToken, time, 0))
         .with(new Locks(TreePMap.empty(), Attached.NONE, Timetable.EMPTY, firstToken, 0))
-        .with(
-            new KeySpace(
-                keys.values(),
-                TreePMap.empty(),
-                keys.leases(),
-                keys.kept(),
-                firstToken,
-                keys.bytes(),
-                0))
-        .with(jobsAfter(firstToken))
+        .with(keys.continuingAfter(firstToken))
+        .with(jobs.continuingAfter(firstToken))
         .end(List.copyOf(leases.held().keySet()), time);
   }
 
   @Override
-  @API(status = API.Status.INTERNAL)
   public CoordinationState skipTokens(long count) {
     long lease = leases.last() + count;
     long token = locks.last() + count;
     return with(new Leases(leases.held(), leases.ends(), lease, leases.now(), leases.bytes()))
         .with(new Locks(locks.entries(), locks.leases(), locks.delayed(), token, locks.bytes()))
-        .with(jobsAfter(jobs.last() + count));
-  }
-
-  private Jobs jobsAfter(long last) {
-    return new Jobs(
-        jobs.items(), jobs.ready(), jobs.leases(), jobs.due(), last, jobs.bytes(), jobs.usages());
+        .with(jobs.continuingAfter(jobs.last() + count));
   }
 
   /** Releases everything that is attached to these leases. */
-  private Step<CoordinationState> end(List<Long> over, long moment) {
-    var touched = new ArrayList<String>();
-    var events = new ArrayList<Step.Event>();
+  private Step<CoordinationState> end(List<Long> over, long time) {
+    var steps = new Steps();
     CoordinationState left = this;
     for (long lease : over) {
-      var places = left.locks.leaseEnded(lease, moment);
-      var values = left.keys.leaseEnded(lease, moment);
-      var work = left.jobs.leaseEnded(lease, moment);
-      var shares = left.limits.leaseEnded(lease, moment);
-      touched.addAll(places.touched());
-      touched.addAll(values.touched());
-      touched.addAll(work.touched());
-      events.addAll(work.events());
-      left = left.with(places.state()).with(values.state()).with(work.state()).with(shares.state());
+      left = left.with(steps.take(left.locks.leaseEnded(lease, time)));
+      left = left.with(steps.take(left.keys.leaseEnded(lease, time)));
+      left = left.with(steps.take(left.jobs.leaseEnded(lease, time)));
+      left = left.with(steps.take(left.limits.leaseEnded(lease, time)));
     }
-    return new Step<>(left, null, touched, events);
+    return steps.endingIn(left);
   }
 }

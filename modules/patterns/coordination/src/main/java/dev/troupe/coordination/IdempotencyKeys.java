@@ -2,8 +2,6 @@ package dev.troupe.coordination;
 
 import dev.troupe.core.Bytes;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import org.apiguardian.api.API;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -29,27 +27,27 @@ public record IdempotencyKeys(PSortedMap<String, Entry> entries, Timetable expir
     }
   }
 
-  IdempotencyKeys plus(Requests.Once request, Bytes reply, long moment) {
+  IdempotencyKeys plus(Requests.Once request, Bytes reply, long time) {
     var entry = new Entry(hash(request.command()), reply);
-    long expiry = Math.ceilDiv(moment + TTL_MILLIS, BATCH_MILLIS) * BATCH_MILLIS;
+    long expiry = Math.ceilDiv(time + TTL_MILLIS, BATCH_MILLIS) * BATCH_MILLIS;
     return new IdempotencyKeys(
         entries.plus(request.key(), entry),
         expiries.plus(expiry, request.key()),
         bytes + bytes(request.key(), entry));
   }
 
-  IdempotencyKeys expire(long moment) {
-    if (expiries.next() > moment) {
+  IdempotencyKeys expire(long time) {
+    if (expiries.next() > time) {
       return this;
     }
     var left = entries;
     long freed = 0;
-    for (String key : expiries.dueAt(moment)) {
+    for (String key : expiries.dueAt(time)) {
       freed += bytes(key, left.get(key));
       left = left.minus(key);
     }
     return new IdempotencyKeys(
-        left, new Timetable(expiries.at().tailMap(moment, false)), bytes - freed);
+        left, new Timetable(expiries.at().tailMap(time, false)), bytes - freed);
   }
 
   Quota.Usage usage() {
@@ -61,11 +59,6 @@ public record IdempotencyKeys(PSortedMap<String, Entry> entries, Timetable expir
   }
 
   private static long hash(Bytes command) {
-    try {
-      return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(command.array()))
-          .getLong();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    return ByteBuffer.wrap(command.sha256()).getLong();
   }
 }

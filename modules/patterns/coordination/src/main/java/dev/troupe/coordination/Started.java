@@ -1,20 +1,13 @@
 package dev.troupe.coordination;
 
+import dev.troupe.core.PerSystem;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
 
 /** Lets objects that Pekko creates, such as a {@code Lease}, find the coordination service. */
-final class Started extends CompletableFuture<Coordination> implements Extension {
+final class Started extends CompletableFuture<Coordination> {
 
-  private static final ExtensionId<Started> ID =
-      new ExtensionId<>() {
-        @Override
-        public Started createExtension(ActorSystem<?> system) {
-          return new Started();
-        }
-      };
+  private static final PerSystem<Started> INSTANCE = new PerSystem<>(system -> new Started());
 
   /** The service as soon as it is started; null before. Guarded by this. */
   Coordination running;
@@ -23,6 +16,6 @@ final class Started extends CompletableFuture<Coordination> implements Extension
   volatile boolean isShared;
 
   static Started in(ActorSystem<?> system) {
-    return system.registerExtension(ID);
+    return INSTANCE.in(system);
   }
 }

@@ -20,30 +20,29 @@ public record Timetable(PSortedMap<Long, PSortedMap<String, Boolean>> at) {
   public static final Timetable EMPTY = new Timetable(TreePMap.empty());
 
   /** Rounds a time up to a multiple of 50 ms. */
-  public static long rounded(long moment) {
-    return Math.ceilDiv(moment, STEP) * STEP;
+  public static long rounded(long time) {
+    return Math.ceilDiv(time, STEP) * STEP;
   }
 
   /** Adds a deadline, which must be {@link #rounded}. */
-  public Timetable plus(long moment, String what) {
-    return new Timetable(
-        at.plus(moment, at.getOrDefault(moment, TreePMap.empty()).plus(what, true)));
+  public Timetable plus(long time, String what) {
+    return new Timetable(at.plus(time, at.getOrDefault(time, TreePMap.empty()).plus(what, true)));
   }
 
   /** Removes a deadline, given the time with which it was added. */
-  public Timetable minus(long moment, String what) {
-    var there = at.get(moment);
+  public Timetable minus(long time, String what) {
+    var there = at.get(time);
     if (there == null) {
       return this;
     }
     var left = there.minus(what);
-    return new Timetable(left.isEmpty() ? at.minus(moment) : at.plus(moment, left));
+    return new Timetable(left.isEmpty() ? at.minus(time) : at.plus(time, left));
   }
 
   /** Returns the names that are due by the given time, earliest first. */
-  public List<String> dueAt(long moment) {
+  public List<String> dueAt(long time) {
     var due = new ArrayList<String>();
-    at.headMap(moment, true).values().forEach(there -> due.addAll(there.keySet()));
+    at.headMap(time, true).values().forEach(there -> due.addAll(there.keySet()));
     return due;
   }
 

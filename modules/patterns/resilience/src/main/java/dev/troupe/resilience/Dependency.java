@@ -1,5 +1,6 @@
 package dev.troupe.resilience;
 
+import dev.troupe.core.PerSystem;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.resilience.Guard.Call;
@@ -20,8 +21,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
 
 /**
  * A service that this node calls, protected by all guards. Its callers share one retry budget,
@@ -31,17 +30,8 @@ import org.apache.pekko.actor.typed.ExtensionId;
 public final class Dependency implements Guard {
 
   /** The dependencies of an actor system. */
-  private static final class All implements Extension {
-    static final ExtensionId<All> ID =
-        new ExtensionId<>() {
-          @Override
-          public All createExtension(ActorSystem<?> system) {
-            return new All();
-          }
-        };
-
-    final Map<String, Dependency> byName = new ConcurrentSkipListMap<>();
-  }
+  private static final PerSystem<Map<String, Dependency>> BY_NAME =
+      new PerSystem<>(system -> new ConcurrentSkipListMap<>());
 
   private final String name;
   private final NodeContext node;
@@ -87,22 +77,18 @@ public final class Dependency implements Guard {
    * @throws dev.troupe.core.settings.SettingsException if a value is invalid
    */
   public static Dependency of(ActorSystem<?> system, NodeContext node, String name) {
-    return all(system)
-        .computeIfAbsent(
-            name,
-            fresh ->
-                new Dependency(
-                    name, ResilienceSettings.from(system.settings().config(), name), system, node));
+    Dependency known = BY_NAME.in(system).get(name);
+    return known != null
+        ? known
+        : of(system, node, name, ResilienceSettings.from(system.settings().config(), name));
   }
 
   /** Returns the actor system's instance with this name. The settings apply only if it is new. */
   public static Dependency of(
       ActorSystem<?> system, NodeContext node, String name, ResilienceSettings settings) {
-    return all(system).computeIfAbsent(name, fresh -> new Dependency(name, settings, system, node));
-  }
-
-  private static Map<String, Dependency> all(ActorSystem<?> system) {
-    return system.registerExtension(All.ID).byName;
+    return BY_NAME
+        .in(system)
+        .computeIfAbsent(name, fresh -> new Dependency(name, settings, system, node));
   }
 
   /**

@@ -41,25 +41,20 @@ public record Exchange<Q, R>(
           var asks = Asks.get(context.getSystem());
           return Behaviors.receiveMessage(
               question -> {
-                guard
-                    .<R>call(
-                        deadline.apply(question),
-                        left ->
-                            targets.call(
-                                target ->
-                                    asks.ask(
-                                        target,
-                                        self -> passedOn.with(question, left, self),
-                                        left.left())))
-                    .whenComplete((answer, failure) -> answer(question, answer, failure));
+                forward(question, targets, guard, asks);
                 return Behaviors.same();
               });
         });
   }
 
-  private void answer(Q question, R answer, Throwable failure) {
-    replyTo
-        .apply(question)
-        .tell(failure == null ? answer : otherwise.apply(question, Guard.cause(failure)));
+  private void forward(Q request, Targets<ActorRef<Q>> targets, Guard guard, Asks asks) {
+    Guard.Call<R> attempt =
+        left ->
+            targets.call(
+                to -> asks.ask(to, self -> passedOn.with(request, left, self), left.left()));
+    guard
+        .call(deadline.apply(request), attempt)
+        .exceptionally(failure -> otherwise.apply(request, Guard.cause(failure)))
+        .thenAccept(reply -> replyTo.apply(request).tell(reply));
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.resilience;
 
+import dev.troupe.core.PerSystem;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.Troupe;
@@ -12,20 +13,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
 import org.apiguardian.api.API;
 
 /** The Pekko extension that guards calls to named {@link Dependency dependencies}. Thread-safe. */
 @API(status = API.Status.EXPERIMENTAL)
 public final class Resilience implements Extension {
 
-  private static final ExtensionId<Resilience> ID =
-      new ExtensionId<>() {
-        @Override
-        public Resilience createExtension(ActorSystem<?> system) {
-          return new Resilience(system);
-        }
-      };
+  private static final PerSystem<Resilience> INSTANCE = new PerSystem<>(Resilience::new);
 
   private final ActorSystem<?> system;
 
@@ -34,7 +28,7 @@ public final class Resilience implements Extension {
   }
 
   public static Resilience get(ActorSystem<?> system) {
-    return ID.apply(system);
+    return INSTANCE.in(system);
   }
 
   /** Returns the guards with this name, configured by {@code troupe.resilience.NAME}. */

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.typesafe.config.Config;
+import dev.troupe.core.Bytes;
 import dev.troupe.core.settings.SettingsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +65,8 @@ public final class Tokens {
       String key = "%s.%s-token-file".formatted(section, role);
       String file = config.getString(key);
       if (!file.isEmpty()) {
-        read(key, Path.of(file)).forEach(token -> grants.add(new Grant(digest(token), role)));
+        read(key, Path.of(file))
+            .forEach(token -> grants.add(new Grant(Bytes.of(token).sha256(), role)));
       }
     }
     return new Tokens(List.copyOf(grants));
@@ -156,7 +157,7 @@ public final class Tokens {
 
   /** Compares with every digest in full, so that the time reveals nothing about a token. */
   private AccessRole roleOf(String token) {
-    byte[] digest = digest(token);
+    byte[] digest = Bytes.of(token).sha256();
     AccessRole role = AccessRole.NONE;
     for (Grant grant : grants) {
       if (MessageDigest.isEqual(digest, grant.digest())) {
@@ -164,13 +165,5 @@ public final class Tokens {
       }
     }
     return role;
-  }
-
-  private static byte[] digest(String token) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(token.getBytes(UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
   }
 }

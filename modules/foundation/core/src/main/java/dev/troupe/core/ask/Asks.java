@@ -1,5 +1,7 @@
 package dev.troupe.core.ask;
 
+import dev.troupe.core.Actors;
+import dev.troupe.core.PerSystem;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -10,23 +12,13 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A restart-safe {@code ask} for local and remote actors. Thread-safe. */
 public final class Asks implements Extension {
 
-  private static final Id ID = new Id();
-
-  private static final class Id extends ExtensionId<Asks> {
-    @Override
-    public Asks createExtension(ActorSystem<?> system) {
-      return new Asks(system);
-    }
-  }
+  private static final PerSystem<Asks> INSTANCE = new PerSystem<>(Asks::new);
 
   /** Sent to the asking actor when no reply arrives in time. */
   private enum Silence {
@@ -42,7 +34,7 @@ public final class Asks implements Extension {
 
   /** Returns the instance for this actor system. */
   public static Asks get(ActorSystem<?> system) {
-    return system.registerExtension(ID);
+    return INSTANCE.in(system);
   }
 
   /**
@@ -57,11 +49,8 @@ public final class Asks implements Extension {
       ActorRef<Q> target, Function<ActorRef<R>, Q> question, Duration timeout) {
     var answer = new CompletableFuture<R>();
     try {
-      system.systemActorOf(
-          Behaviors.supervise(asking(target, question, timeout, answer))
-              .onFailure(SupervisorStrategy.resume()),
-          "ask-" + asked.incrementAndGet(),
-          Props.empty());
+      Actors.start(
+          system, "ask-" + asked.incrementAndGet(), asking(target, question, timeout, answer));
     } catch (IllegalStateException e) { // the actor system is terminating
       answer.completeExceptionally(
           new TimeoutException("the actor system is shutting down: " + e.getMessage()));

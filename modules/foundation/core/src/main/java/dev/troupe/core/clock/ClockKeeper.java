@@ -1,11 +1,13 @@
 package dev.troupe.core.clock;
 
+import dev.troupe.core.Actors;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.time.hybrid.HybridTime;
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -66,13 +68,10 @@ final class ClockKeeper extends PersistentActor<ClockKeeper.Tick, ClockKeeper.Bo
         .narrow();
   }
 
-  private interface Start {
-    Behavior<Object> begin();
-  }
-
-  private static Behavior<Object> waiting(StashBuffer<Object> stash, Start start) {
+  private static Behavior<Object> waiting(
+      StashBuffer<Object> stash, Supplier<Behavior<Object>> start) {
     return Behaviors.receive(Object.class)
-        .onMessageEquals(Ready.READY, () -> stash.unstashAll(start.begin()))
+        .onMessageEquals(Ready.READY, () -> stash.unstashAll(start.get()))
         .onAnyMessage(
             message -> {
               stash.stash(message);
@@ -83,9 +82,8 @@ final class ClockKeeper extends PersistentActor<ClockKeeper.Tick, ClockKeeper.Bo
 
   private static Behavior<Tick> create(
       NodeContext node, HybridClock clock, ActorRef<Object> waiting) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(timers -> new ClockKeeper(context, node, clock, timers, waiting)));
+    return Actors.withTimers(
+        (context, timers) -> new ClockKeeper(context, node, clock, timers, waiting));
   }
 
   private ClockKeeper(

@@ -1,5 +1,6 @@
 package dev.troupe.core.clock;
 
+import dev.troupe.core.PerSystem;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.time.hybrid.HybridTime;
 import java.time.Duration;
@@ -10,8 +11,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
 
 /**
  * The hybrid logical clock of a node. Every event after the receipt of a message has a later
@@ -20,17 +19,8 @@ import org.apache.pekko.actor.typed.ExtensionId;
 public final class HybridClock {
 
   /** Lets the remoting instrument find the clock of its actor system. */
-  private static final class Slot implements Extension {
-    static final ExtensionId<Slot> ID =
-        new ExtensionId<>() {
-          @Override
-          public Slot createExtension(ActorSystem<?> system) {
-            return new Slot();
-          }
-        };
-
-    volatile HybridClock clock;
-  }
+  private static final PerSystem<AtomicReference<HybridClock>> SLOT =
+      new PerSystem<>(system -> new AtomicReference<>());
 
   private final NodeContext node;
   private final long maxOffset;
@@ -67,13 +57,13 @@ public final class HybridClock {
 
   /** Makes the remote messages of this actor system carry this clock's time. */
   void follow(ActorSystem<?> system) {
-    system.registerExtension(Slot.ID).clock = this;
+    SLOT.in(system).set(this);
   }
 
   /** Returns the clock of an actor system, if it has one. */
   public static Optional<HybridClock> of(ActorSystem<?> system) {
-    return system.hasExtension(Slot.ID)
-        ? Optional.ofNullable(system.extension(Slot.ID).clock)
+    return system.hasExtension(SLOT)
+        ? Optional.ofNullable(SLOT.in(system).get())
         : Optional.empty();
   }
 

@@ -44,12 +44,9 @@ final class Skew {
 
   /** Creates a stamp that names one of the nodes that are ahead, in rotation. */
   ClockStamp stamp(HybridTime time, long wall) {
-    if (fast.isEmpty()) { // the usual case
-      return new ClockStamp(time, self, wall, 0, 0);
-    }
     Map.Entry<Integer, Integer> next = fast.higherEntry(named);
     Map.Entry<Integer, Integer> ahead = next == null ? fast.firstEntry() : next;
-    if (ahead == null) {
+    if (ahead == null) { // the usual case
       return new ClockStamp(time, self, wall, 0, 0);
     }
     named = ahead.getKey();

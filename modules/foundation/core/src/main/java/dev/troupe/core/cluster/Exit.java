@@ -1,34 +1,27 @@
 package dev.troupe.core.cluster;
 
+import dev.troupe.core.Actors;
+import dev.troupe.core.PerSystem;
 import dev.troupe.core.trace.Trace;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
 import org.apiguardian.api.API;
 
 /** Shuts down a node that can serve again only as a new member. */
 @API(status = API.Status.INTERNAL)
-public final class Exit implements Extension {
+public final class Exit {
 
   /** Until this member sees itself as down, a shutdown would wait for a graceful handover. */
   private static final Duration UNTIL_DOWN = Duration.ofMillis(300);
 
-  private static final ExtensionId<Exit> ID =
-      new ExtensionId<>() {
-        @Override
-        public Exit createExtension(ActorSystem<?> system) {
-          return new Exit();
-        }
-      };
-
   /** Only the first reason is the cause: the watchdog also notices the downing that follows. */
-  private final AtomicBoolean isReported = new AtomicBoolean();
+  private static final PerSystem<AtomicBoolean> IS_REPORTED =
+      new PerSystem<>(system -> new AtomicBoolean());
 
   private Exit() {}
 
@@ -37,18 +30,14 @@ public final class Exit implements Extension {
     var shutdown = CoordinatedShutdown.get(system);
     var running = shutdown.getShutdownReason();
     if (running.stream().allMatch(CoordinatedShutdown.clusterDowningReason()::equals)
-        && !ID.apply(system).isReported.getAndSet(true)) {
+        && !IS_REPORTED.in(system).getAndSet(true)) {
       trace.emit("node-exiting", "reason", reason);
     }
     if (running.isEmpty()) {
       var cluster = Cluster.get(system);
       cluster.down(cluster.selfAddress());
-      system
-          .scheduler()
-          .scheduleOnce(
-              UNTIL_DOWN,
-              () -> shutdown.runAll(CoordinatedShutdown.clusterDowningReason()),
-              system.executionContext());
+      Actors.schedule(
+          system, UNTIL_DOWN, () -> shutdown.runAll(CoordinatedShutdown.clusterDowningReason()));
     }
     return Behaviors.stopped();
   }

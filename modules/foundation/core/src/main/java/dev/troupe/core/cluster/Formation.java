@@ -1,5 +1,6 @@
 package dev.troupe.core.cluster;
 
+import dev.troupe.core.Actors;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.settings.Keys;
@@ -16,8 +17,6 @@ import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -91,15 +90,12 @@ public final class Formation {
    */
   public static void start(ActorSystem<?> system, List<String> contacts, NodeContext node) {
     Behavior<Wire> behavior =
-        Behaviors.withTimers(
-            timers -> {
+        Actors.withTimers(
+            (context, timers) -> {
               timers.startTimerWithFixedDelay(Round.NEXT, Duration.ZERO, ROUND);
-              return Behaviors.setup(
-                  context ->
-                      Behaviors.receiveMessage(new Formation(context, contacts, node)::receive));
+              return Behaviors.receiveMessage(new Formation(context, contacts, node)::receive);
             });
-    system.systemActorOf(
-        Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()), NAME, Props.empty());
+    Actors.start(system, NAME, behavior);
   }
 
   private Behavior<Wire> receive(Wire message) {
@@ -137,26 +133,19 @@ public final class Formation {
       }
       return Behaviors.same();
     }
-    return switch (state.step(self, reachable(), now())) {
-      case NOTHING -> {
-        logMissingContacts(self);
-        yield Behaviors.same();
-      }
+    switch (state.step(self, reachable(), now())) {
+      case NOTHING -> logMissingContacts(self);
       case FOUND -> {
         log.info("Forming a new cluster with {}", state.waiting());
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
-        yield Behaviors.same();
       }
-      case JOIN -> {
-        join(state.joined());
-        yield Behaviors.same();
+      case JOIN -> join(state.joined());
+      case END -> {
+        String reason = "More of %s are in another cluster".formatted(contacts);
+        return Exit.because(context.getSystem(), node.trace(), reason);
       }
-      case END ->
-          Exit.because(
-              context.getSystem(),
-              node.trace(),
-              "More of %s are in another cluster".formatted(contacts));
-    };
+    }
+    return Behaviors.same();
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.troupe.core.cluster;
 
 import com.typesafe.config.Config;
+import dev.troupe.core.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.settings.Keys;
 import java.time.Duration;
@@ -10,12 +11,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.ActorSelection;
 import org.apache.pekko.actor.FSM;
 import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -109,16 +109,12 @@ public final class Watchdog {
         new Keys(system.settings().config())
             .duration("troupe.cluster.watchdog-timeout", Duration.ofSeconds(1));
     Behavior<Message> behavior =
-        Behaviors.withTimers(
-            timers -> {
+        Actors.withTimers(
+            (context, timers) -> {
               timers.startTimerWithFixedDelay(Check.NOW, timeout.dividedBy(CHECKS_PER_TIMEOUT));
-              return Behaviors.setup(
-                  context -> new Watchdog(context, node, timeout, checksSize).behavior());
+              return new Watchdog(context, node, timeout, checksSize).behavior();
             });
-    system.systemActorOf(
-        Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()),
-        "troupe-watchdog",
-        Props.empty());
+    Actors.start(system, "troupe-watchdog", behavior);
   }
 
   private Behavior<Message> behavior() {
@@ -147,9 +143,7 @@ public final class Watchdog {
       case Check now -> check();
       case ManagerState(var name, var state) -> coordinatorMissing(name, state);
       case CoordinatorStopped stopped -> {
-        Adapter.toClassic(context)
-            .actorSelection(guardian + stopped.type())
-            .tell(new Identify(stopped), identities);
+        select(stopped.type()).tell(new Identify(stopped), identities);
         yield Behaviors.same();
       }
       case Identified(var region)
@@ -194,11 +188,8 @@ public final class Watchdog {
     named.clear();
     coordinating.clear();
     if (isOldest) {
-      var classic = Adapter.toClassic(context);
-      classic.actorSelection(guardian + "*Coordinator").tell(new Identify(""), identities);
-      classic
-          .actorSelection(guardian + "*Coordinator/singleton")
-          .tell(new Identify(""), identities);
+      select("*Coordinator").tell(new Identify(""), identities);
+      select("*Coordinator/singleton").tell(new Identify(""), identities);
     }
     return Behaviors.same();
   }
@@ -209,8 +200,12 @@ public final class Watchdog {
         .contains(member.status());
   }
 
+  private ActorSelection select(String belowGuardian) {
+    return Adapter.toClassic(context).actorSelection(guardian + belowGuardian);
+  }
+
   private void requestState(String name) {
-    var manager = Adapter.toClassic(context).actorSelection(guardian + name);
+    var manager = select(name);
     manager.tell(new FSM.SubscribeTransitionCallBack(states), states);
     manager.tell(new FSM.UnsubscribeTransitionCallBack(states), states);
   }

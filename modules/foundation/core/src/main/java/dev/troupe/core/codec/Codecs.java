@@ -3,6 +3,7 @@ package dev.troupe.core.codec;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigUtil;
+import dev.troupe.core.PerSystem;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.settings.SettingsException;
 import java.util.List;
@@ -10,24 +11,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.serialization.jackson.JacksonMigration;
 import org.apache.pekko.serialization.jackson.JacksonObjectMapperProvider;
 import org.apiguardian.api.API;
 
 /** Creates the codecs of an actor system, and knows the types that are in use. Thread-safe. */
 @API(status = API.Status.INTERNAL)
-public final class Codecs implements Extension {
+public final class Codecs {
   static final String MIGRATIONS = "pekko.serialization.jackson.migrations";
 
-  private static final ExtensionId<Codecs> ID =
-      new ExtensionId<>() {
-        @Override
-        public Codecs createExtension(ActorSystem<?> system) {
-          return new Codecs(system);
-        }
-      };
+  private static final PerSystem<Codecs> INSTANCE = new PerSystem<>(Codecs::new);
 
   private final ActorSystem<?> system;
   private final ObjectMapper mapper;
@@ -41,7 +34,7 @@ public final class Codecs implements Extension {
   }
 
   public static Codecs get(ActorSystem<?> system) {
-    return ID.apply(system);
+    return INSTANCE.in(system);
   }
 
   /** Returns Pekko's {@code jackson-json} mapper, as the application has set it up. */

@@ -3,34 +3,17 @@ package dev.troupe.core.codec;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
-/** A value with the JSON that stores it. Use {@link #replaceWith} to write its successor. */
+/**
+ * A value with the JSON that stores it. Use {@link #replaceWith} to write its successor.
+ *
+ * @param version that of the JSON, before any migration
+ */
 @API(status = API.Status.INTERNAL)
-public final class Decoded<T> {
-  private final Codec<T> codec;
-  private final String json;
-  private final int version;
-  private final T value;
-  final Optional<Mismatch> mismatch;
+public record Decoded<T>(
+    Codec<T> codec, String json, int version, T value, Optional<Mismatch> mismatch) {
 
-  Decoded(Codec<T> codec, String json, int version, T value, Optional<Mismatch> mismatch) {
-    this.codec = codec;
-    this.json = json;
-    this.version = version;
-    this.value = value;
-    this.mismatch = mismatch.filter(it -> it.isLossy() || !it.emptied.isEmpty());
-  }
-
-  public T value() {
-    return value;
-  }
-
-  public String json() {
-    return json;
-  }
-
-  /** The version of the JSON, before any migration. */
-  public int version() {
-    return version;
+  public Decoded {
+    mismatch = mismatch.filter(it -> it.isLossy() || !it.emptied.isEmpty());
   }
 
   /** Describes what the value has lost or invented, if anything. */

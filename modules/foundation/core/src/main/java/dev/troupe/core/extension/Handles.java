@@ -1,29 +1,21 @@
 package dev.troupe.core.extension;
 
+import dev.troupe.core.PerSystem;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
 import org.apiguardian.api.API;
 
 /**
  * The sagas, workers, outboxes and views that this node has started, for operators. Thread-safe.
  */
 @API(status = API.Status.INTERNAL)
-public final class Handles implements Extension {
+public final class Handles {
 
-  private static final ExtensionId<Handles> ID =
-      new ExtensionId<>() {
-        @Override
-        public Handles createExtension(ActorSystem<?> system) {
-          return new Handles();
-        }
-      };
-
-  private final Map<String, SortedMap<String, Object>> byType = new ConcurrentSkipListMap<>();
+  private static final PerSystem<Map<String, SortedMap<String, Object>>> BY_TYPE =
+      new PerSystem<>(system -> new ConcurrentSkipListMap<>());
 
   private Handles() {}
 
@@ -45,8 +37,6 @@ public final class Handles implements Extension {
   }
 
   private static SortedMap<String, Object> of(ActorSystem<?> system, Class<?> type) {
-    return ID.apply(system)
-        .byType
-        .computeIfAbsent(type.getName(), any -> new ConcurrentSkipListMap<>());
+    return BY_TYPE.in(system).computeIfAbsent(type.getName(), any -> new ConcurrentSkipListMap<>());
   }
 }

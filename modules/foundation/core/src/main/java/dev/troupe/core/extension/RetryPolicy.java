@@ -1,6 +1,7 @@
 package dev.troupe.core.extension;
 
 import com.typesafe.config.Config;
+import dev.troupe.core.Actors;
 import dev.troupe.core.settings.Keys;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
@@ -20,8 +21,6 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record RetryPolicy(
     int maxAttempts, Duration initialDelay, double multiplier, Duration maxDelay, double jitter) {
-  /** Pekko's scheduler rejects delays of more than 248 days. */
-  private static final Duration LONGEST = Duration.ofDays(200);
 
   /** 1,500 attempts, with delays that double from a second to a minute: at least 12 hours. */
   public static final RetryPolicy DEFAULT =
@@ -36,8 +35,8 @@ public record RetryPolicy(
     require(multiplier >= 1 && multiplier <= 100, "multiplier", multiplier, "1 to 100");
     require(maxDelay.compareTo(initialDelay) >= 0, "maxDelay", maxDelay, "at least initialDelay");
     require(jitter >= 0 && jitter <= 1, "jitter", jitter, "0 to 1");
-    maxDelay = maxDelay.compareTo(LONGEST) > 0 ? LONGEST : maxDelay;
-    initialDelay = initialDelay.compareTo(LONGEST) > 0 ? LONGEST : initialDelay;
+    maxDelay = Actors.capped(maxDelay);
+    initialDelay = Actors.capped(initialDelay);
   }
 
   /** Reads the policy from a section, such as {@code troupe.outbox}. */

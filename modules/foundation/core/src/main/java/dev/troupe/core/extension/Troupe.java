@@ -2,6 +2,8 @@ package dev.troupe.core.extension;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.core.Actors;
+import dev.troupe.core.PerSystem;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.node.Delegated;
@@ -16,9 +18,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
@@ -33,13 +33,7 @@ public final class Troupe implements Extension {
   private static final String NAME = "troupe.node-name";
   private static final String VOTERS = "troupe.voters";
 
-  private static final ExtensionId<Troupe> ID =
-      new ExtensionId<>() {
-        @Override
-        public Troupe createExtension(ActorSystem<?> system) {
-          return new Troupe(system);
-        }
-      };
+  private static final PerSystem<Troupe> INSTANCE = new PerSystem<>(Troupe::new);
 
   private enum Reason implements CoordinatedShutdown.Reason {
     ESSENTIAL_ACTOR_STOPPED
@@ -89,7 +83,7 @@ public final class Troupe implements Extension {
    * @throws SettingsException if a setting is invalid; the message names the key
    */
   public static Troupe get(ActorSystem<?> system) {
-    return ID.apply(system);
+    return INSTANCE.in(system);
   }
 
   /**
@@ -139,10 +133,7 @@ public final class Troupe implements Extension {
                   .onSignal(Terminated.class, stopped -> shutDownAfter(name))
                   .build();
             });
-    system.systemActorOf(
-        Behaviors.supervise(watcher).onFailure(SupervisorStrategy.resume()),
-        "troupe-watcher-" + name,
-        Props.empty());
+    Actors.start(system, "troupe-watcher-" + name, watcher);
     return actor;
   }
 

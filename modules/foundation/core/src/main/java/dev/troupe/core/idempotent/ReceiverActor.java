@@ -372,8 +372,9 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
   @Override
   public SignalHandler<S> signalHandler() {
     var own = receiver.signalHandler().handler();
-    BiConsumer<S, Signal> passOn =
+    BiConsumer<S, Signal> releaseAndPassOn =
         (state, signal) -> {
+          releaseAll();
           var both = new Tuple2<>(state, signal);
           if (own.isDefinedAt(both)) {
             own.apply(both);
@@ -381,25 +382,16 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
         };
     var signals = newSignalHandlerBuilder();
     retention.ifPresent(it -> it.on(signals, snapshotAdapter(readBack -> {}), verified -> {}));
-    return new SignalHandler<>(
-        signals
-            .onSignal(
-                PreRestart.instance(),
-                state -> {
-                  sessions = new Sessions<>(settings);
-                  isStopping = false;
-                  releaseAll();
-                  passOn.accept(state, PreRestart.instance());
-                })
-            .onSignal(
-                PostStop.instance(),
-                state -> {
-                  releaseAll();
-                  passOn.accept(state, PostStop.instance());
-                })
-            .build()
-            .handler()
-            .orElse(own));
+    signals.onSignal(
+        PreRestart.instance(),
+        state -> {
+          sessions = new Sessions<>(settings);
+          isStopping = false;
+          releaseAndPassOn.accept(state, PreRestart.instance());
+        });
+    signals.onSignal(
+        PostStop.instance(), state -> releaseAndPassOn.accept(state, PostStop.instance()));
+    return new SignalHandler<>(signals.build().handler().orElse(own));
   }
 
   @Override

@@ -81,7 +81,7 @@ public final class Sessions<A> {
     if (session == null) {
       // A rejected request records no time. So after a clock correction one client is admitted
       // beyond the limit: without its timestamp, replies dated by the wrong clock would never age.
-      return !isFull() || mayForgetOne(at) || ages.leavesRun(at) ? new Unseen<>() : new Full<>();
+      return !isFull() || mayEvictOne(at) || ages.leavesRun(at) ? new Unseen<>() : new Full<>();
     }
     A first = session.answers.get(key.sequence());
     if (first != null) {
@@ -94,7 +94,7 @@ public final class Sessions<A> {
     return clients.size() >= settings.maxClients();
   }
 
-  private boolean mayForgetOne(Instant now) {
+  private boolean mayEvictOne(Instant now) {
     var oldest = clients.firstEntry().getValue();
     return oldest.answers.isEmpty() || ages.isExpiredAt(oldest.last, now);
   }

@@ -1,5 +1,7 @@
 package dev.troupe.core.live;
 
+import dev.troupe.core.Actors;
+import dev.troupe.core.PerSystem;
 import dev.troupe.core.node.Discovery;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
@@ -12,10 +14,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
-import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -29,6 +27,8 @@ import org.apache.pekko.actor.typed.receptionist.ServiceKey;
  */
 public final class ClusterDiscovery implements Discovery {
 
+  private static final PerSystem<Watchers> WATCHERS = new PerSystem<>(Watchers::new);
+
   private final ActorSystem<?> system;
   private final NodeId self;
   private final Watchers watchers;
@@ -36,7 +36,7 @@ public final class ClusterDiscovery implements Discovery {
   public ClusterDiscovery(ActorSystem<?> system, NodeId self) {
     this.system = system;
     this.self = self;
-    this.watchers = Watchers.ID.apply(system);
+    this.watchers = WATCHERS.in(system);
   }
 
   /**
@@ -47,11 +47,7 @@ public final class ClusterDiscovery implements Discovery {
     ServiceKey<M> key = serviceKey(protocol, self);
     String name = "announce-%s-%d".formatted(key.id(), actor.path().uid());
     if (watchers.announced.add(name)) {
-      system.systemActorOf(
-          Behaviors.supervise(announcement(key, actor, name))
-              .onFailure(SupervisorStrategy.resume()),
-          name,
-          Props.empty());
+      Actors.start(system, name, announcement(key, actor, name));
     }
   }
 
@@ -69,8 +65,7 @@ public final class ClusterDiscovery implements Discovery {
           receptionist.tell(registration);
           receptionist.tell(Receptionist.subscribe(key, context.getSelf()));
           return Behaviors.receive(Receptionist.Listing.class)
-              .onMessage(
-                  Receptionist.Listing.class,
+              .onAnyMessage(
                   listing -> {
                     if (!listing.getAllServiceInstances(key).contains(actor) && !hasEnded(actor)) {
                       receptionist.tell(registration);
@@ -97,7 +92,7 @@ public final class ClusterDiscovery implements Discovery {
   public <M> Peers<M> peers(ProtocolKey<M> protocol) {
     Map<NodeId, Watcher<M>> known = new ConcurrentHashMap<>(); // read for every message sent
     return node ->
-        known.computeIfAbsent(node, peer -> watchers.of(serviceKey(protocol, peer))).current();
+        known.computeIfAbsent(node, peer -> watchers.of(serviceKey(protocol, peer))).newest;
   }
 
   private static <M> ServiceKey<M> serviceKey(ProtocolKey<M> protocol, NodeId node) {
@@ -105,14 +100,7 @@ public final class ClusterDiscovery implements Discovery {
   }
 
   /** One watcher per key and actor system, shared by all protocols. */
-  private static final class Watchers implements Extension {
-    static final ExtensionId<Watchers> ID =
-        new ExtensionId<>() {
-          @Override
-          public Watchers createExtension(ActorSystem<?> system) {
-            return new Watchers(system);
-          }
-        };
+  private static final class Watchers {
 
     private final ActorSystem<?> system;
     private final Map<String, Watcher<?>> byKey = new ConcurrentHashMap<>();
@@ -131,11 +119,7 @@ public final class ClusterDiscovery implements Discovery {
 
     private <M> Watcher<M> watch(ServiceKey<M> key) {
       var watcher = new Watcher<M>();
-      var listener =
-          system.systemActorOf(
-              Behaviors.supervise(watcher.behavior(key)).onFailure(SupervisorStrategy.resume()),
-              "find-" + key.id(),
-              Props.empty());
+      var listener = Actors.start(system, "find-" + key.id(), watcher.behavior(key));
       system.receptionist().tell(Receptionist.subscribe(key, listener));
       return watcher;
     }
@@ -145,10 +129,6 @@ public final class ClusterDiscovery implements Discovery {
   private static final class Watcher<M> {
     private volatile Optional<ActorRef<M>> newest = Optional.empty();
     private Set<ActorRef<M>> known = Set.of();
-
-    Optional<ActorRef<M>> current() {
-      return newest;
-    }
 
     Behavior<Receptionist.Listing> behavior(ServiceKey<M> key) {
       return Behaviors.receiveMessage(

@@ -13,12 +13,10 @@ public final class LogSetup extends Setup {
   /** Receives the lines that pass the rate limit. */
   @FunctionalInterface
   public interface Sink {
-    void write(Level level, String event, String line);
-
-    /** Receives a line with the failure that it reports, which may be null. */
-    default void write(Level level, String event, String line, Throwable failure) {
-      write(level, event, line);
-    }
+    /**
+     * @param failure the failure that the line reports, or null
+     */
+    void write(Level level, String event, String line, Throwable failure);
   }
 
   private final Sink sink;
@@ -28,23 +26,16 @@ public final class LogSetup extends Setup {
   }
 
   static Sink sink(ActorSystem<?> system) {
-    return system.settings().setup().get(LogSetup.class).map(it -> it.sink).orElseGet(Slf4j::new);
+    var setup = system.settings().setup().get(LogSetup.class);
+    return setup.map(it -> it.sink).orElse(LogSetup::writeToSlf4j);
   }
 
-  private static final class Slf4j implements Sink {
-    @Override
-    public void write(Level level, String event, String line) {
-      write(level, event, line, null);
-    }
-
-    @Override
-    public void write(Level level, String event, String line, Throwable failure) {
-      var logger = LoggerFactory.getLogger("dev.troupe.event." + event);
-      switch (level) { // not atLevel, which applications on SLF4J 1.7 lack
-        case ERROR -> logger.error(line, failure);
-        case WARN -> logger.warn(line, failure);
-        default -> logger.info(line, failure);
-      }
+  private static void writeToSlf4j(Level level, String event, String line, Throwable failure) {
+    var logger = LoggerFactory.getLogger("dev.troupe.event." + event);
+    switch (level) { // not atLevel, which applications on SLF4J 1.7 lack
+      case ERROR -> logger.error(line, failure);
+      case WARN -> logger.warn(line, failure);
+      default -> logger.info(line, failure);
     }
   }
 }

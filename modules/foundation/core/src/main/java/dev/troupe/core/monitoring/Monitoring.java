@@ -1,10 +1,10 @@
 package dev.troupe.core.monitoring;
 
+import dev.troupe.core.PerSystem;
 import dev.troupe.core.live.ClockSetup;
 import dev.troupe.core.trace.Trace;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
 import org.apiguardian.api.API;
 
 /**
@@ -17,13 +17,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public final class Monitoring implements Extension, Trace {
 
-  private static final ExtensionId<Monitoring> ID =
-      new ExtensionId<>() {
-        @Override
-        public Monitoring createExtension(ActorSystem<?> system) {
-          return new Monitoring(system);
-        }
-      };
+  private static final PerSystem<Monitoring> INSTANCE = new PerSystem<>(Monitoring::new);
 
   private final EventLog log;
   private final Meters meters;
@@ -35,7 +29,7 @@ public final class Monitoring implements Extension, Trace {
 
   /** Returns the actor system's instance. */
   public static Monitoring get(ActorSystem<?> system) {
-    return ID.apply(system);
+    return INSTANCE.in(system);
   }
 
   @Override

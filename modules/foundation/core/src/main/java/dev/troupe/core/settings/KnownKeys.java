@@ -138,17 +138,12 @@ public final class KnownKeys {
   }
 
   private static SettingsException unknown(
-      String path, String key, ConfigObject block, Iterable<String> known) {
-    var names = new TreeSet<String>();
-    known.forEach(names::add);
+      String path, String key, ConfigObject block, List<String> known) {
+    String origin = block.get(key).origin().description();
+    String names = String.join(", ", new TreeSet<>(known));
     return new SettingsException(
         "%s.%s (%s) is not a known setting; the keys under %s are %s"
-            .formatted(
-                path,
-                ConfigUtil.joinPath(key),
-                block.get(key).origin().description(),
-                path,
-                String.join(", ", names)));
+            .formatted(path, ConfigUtil.joinPath(key), origin, path, names));
   }
 
   private static ConfigObject known() {

@@ -11,7 +11,7 @@ class EventLogTest {
   private final List<String> lines = new ArrayList<>();
   private long now;
   private final EventLog log =
-      new EventLog(() -> now, (level, event, line) -> lines.add(level + " " + line));
+      new EventLog(() -> now, (level, event, line, failure) -> lines.add(level + " " + line));
 
   private void elected(String group) {
     log.write("leader-elected", new Details("generation", 3L, "group", group));

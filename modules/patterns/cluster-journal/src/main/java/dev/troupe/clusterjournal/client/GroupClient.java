@@ -21,6 +21,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Role;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
 import dev.troupe.consensus.replicatedlog.RoutedRequest;
+import dev.troupe.core.Actors;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
@@ -105,13 +106,10 @@ public final class GroupClient {
 
   public static Behavior<Message> create(
       NodeContext node, ClusterJournalSettings settings, Placement placement, int group) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    Behaviors.receiveMessage(
-                        new GroupClient(node, settings, placement, group, context, timers)
-                            ::receive)));
+    return Actors.withTimers(
+        (context, timers) ->
+            Behaviors.receiveMessage(
+                new GroupClient(node, settings, placement, group, context, timers)::receive));
   }
 
   private GroupClient(

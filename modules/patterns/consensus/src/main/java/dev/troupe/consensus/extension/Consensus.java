@@ -1,6 +1,7 @@
 package dev.troupe.consensus.extension;
 
 import dev.troupe.consensus.state.StateGroup;
+import dev.troupe.core.PerSystem;
 import dev.troupe.core.codec.Codecs;
 import dev.troupe.core.extension.Troupe;
 import java.util.List;
@@ -11,7 +12,6 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
 import org.apiguardian.api.API;
 
 /**
@@ -24,13 +24,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public final class Consensus implements Extension {
 
-  private static final ExtensionId<Consensus> ID =
-      new ExtensionId<>() {
-        @Override
-        public Consensus createExtension(ActorSystem<?> system) {
-          return new Consensus(system);
-        }
-      };
+  private static final PerSystem<Consensus> INSTANCE = new PerSystem<>(Consensus::new);
 
   /** The groups of Troupe's other modules. Two members with one name would share a log. */
   static final String RESERVED = "coordination|transactions|cluster-journal-.*";
@@ -51,7 +45,7 @@ public final class Consensus implements Extension {
 
   /** Returns the extension, and starts it on first use. */
   public static Consensus get(ActorSystem<?> system) {
-    return ID.apply(system);
+    return INSTANCE.in(system);
   }
 
   /**

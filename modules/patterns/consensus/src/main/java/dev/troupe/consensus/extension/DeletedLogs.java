@@ -1,6 +1,7 @@
 package dev.troupe.consensus.extension;
 
 import dev.troupe.consensus.replicatedlog.Incarnation;
+import dev.troupe.core.Actors;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.pekko.PluginAccess;
 import java.time.Duration;
@@ -11,8 +12,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.DeleteMessagesSuccess;
 import org.apache.pekko.persistence.DeleteSnapshotsSuccess;
@@ -45,10 +44,7 @@ final class DeletedLogs {
     for (int number = count(current.group()); number < current.number(); number++) {
       var former = new Incarnation(current.group(), number);
       counts.put(current.group(), number + 1);
-      system.systemActorOf(
-          Behaviors.supervise(eraser(former)).onFailure(SupervisorStrategy.resume()),
-          "troupe-erase-" + former.id(),
-          Props.empty());
+      Actors.start(system, "troupe-erase-" + former.id(), eraser(former));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.troupe.consensus.extension;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leadership;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leading;
+import dev.troupe.core.Actors;
 import dev.troupe.core.node.MonotonicClock;
 import java.time.Duration;
 import java.util.function.Function;
@@ -39,16 +40,14 @@ final class LeaderRunner {
       ActorRef<ReplicatedLog.Command> member,
       Function<LeaderLease, Behavior<?>> work) {
     var runner = new LeaderRunner(clock, work);
-    return Behaviors.setup(
-        context -> {
+    return Actors.withTimers(
+        (context, timers) -> {
           member.tell(new ReplicatedLog.Subscribe(context.getSelf()));
-          return Behaviors.withTimers(
-              timers ->
-                  Behaviors.receive(Leadership.class)
-                      .onAnyMessage(view -> runner.update(context, timers, view))
-                      .onSignal(Terminated.class, runner::childStopped)
-                      .onSignal(PostStop.class, stop -> runner.endLease())
-                      .build());
+          return Behaviors.receive(Leadership.class)
+              .onAnyMessage(view -> runner.update(context, timers, view))
+              .onSignal(Terminated.class, runner::childStopped)
+              .onSignal(PostStop.class, stop -> runner.endLease())
+              .build();
         });
   }
 

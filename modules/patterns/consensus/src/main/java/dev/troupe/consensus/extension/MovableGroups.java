@@ -6,6 +6,8 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import dev.troupe.core.Actors;
+import dev.troupe.core.PerSystem;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
@@ -20,10 +22,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
-import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
 
@@ -33,7 +31,7 @@ import org.apiguardian.api.API;
  * {@code troupe.voters}, if the journal is on the same nodes. Thread-safe.
  */
 @API(status = API.Status.INTERNAL)
-public final class MovableGroups implements Extension {
+public final class MovableGroups {
 
   /** What the journal knows about the groups. Thread-safe. */
   public interface Directory {
@@ -51,13 +49,7 @@ public final class MovableGroups implements Extension {
   private static final String JOURNAL = "troupe.cluster-journal";
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-  private static final ExtensionId<MovableGroups> ID =
-      new ExtensionId<>() {
-        @Override
-        public MovableGroups createExtension(ActorSystem<?> system) {
-          return new MovableGroups(system);
-        }
-      };
+  private static final PerSystem<MovableGroups> INSTANCE = new PerSystem<>(MovableGroups::new);
 
   private final ActorSystem<?> system;
   private final Map<String, CompletableFuture<Incarnation>> hosted = new ConcurrentSkipListMap<>();
@@ -76,7 +68,7 @@ public final class MovableGroups implements Extension {
   }
 
   public static MovableGroups get(ActorSystem<?> system) {
-    return ID.apply(system);
+    return INSTANCE.in(system);
   }
 
   public void use(Directory journal) {
@@ -189,10 +181,7 @@ public final class MovableGroups implements Extension {
     var incarnation =
         isDeletable(group) ? opened.thenApply(now -> newest(group)) : Incarnation.first(group);
     hosted.put(group, incarnation);
-    system.systemActorOf(
-        Behaviors.supervise(awaitCommit(node, group)).onFailure(SupervisorStrategy.resume()),
-        "troupe-first-commit-" + group,
-        Props.empty());
+    Actors.start(system, "troupe-first-commit-" + group, awaitCommit(node, group));
     return incarnation;
   }
 

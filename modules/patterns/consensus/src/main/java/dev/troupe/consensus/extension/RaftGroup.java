@@ -128,7 +128,7 @@ public final class RaftGroup {
   private static StateGroup.Hosting hosting(ActorSystem<?> system, NodeContext node, String name) {
     var movable = MovableGroups.get(system);
     if (Troupe.get(system).isStartingRole()) { // The logs of roles are in the default journal.
-      return new StateGroup.Hosting(new Plugins("", ""), name);
+      return StateGroup.Hosting.standard(name);
     } else if (!movable.includes(node, name)) {
       return new StateGroup.Hosting(PLUGINS, () -> true, movable.hostUnoperated(name));
     }

@@ -74,6 +74,9 @@ final class RecordBatch<S extends Record> {
   private S state;
   private boolean hasChanged;
 
+  /** The envelope of the current item, which decides the format of its reply. */
+  private Object call;
+
   /**
    * @param discovered the voters that seem to be running
    * @param cache the result of an earlier batch, which saves decoding the same document again
@@ -127,28 +130,24 @@ final class RecordBatch<S extends Record> {
     hasChanged = false;
     document.ifPresent(this::load);
     for (Item item : items) {
-      Object call =
+      call =
           Callbacks.call(() -> RecordCodec.ENVELOPES.message(item.request.bytes().array()), e -> e);
-      Callbacks.<Optional<Answered>>call(
-              () ->
-                  item.verdict
-                      .map(it -> failure(item, call, it))
-                      .or(() -> Optional.of(run(item, call, encodesEach))),
-              thrown -> {
-                if (thrown instanceof NotHereException
-                    || thrown instanceof Codec.IncompatibleException) {
-                  skipped.put(item, thrown.getMessage());
-                  return Optional.empty();
-                }
-                return Optional.of(
-                    failure(item, call, Kind.INVALID, "nothing was changed: " + thrown));
-              })
+      Callbacks.call(() -> Optional.of(run(item, encodesEach)), thrown -> failed(item, thrown))
           .ifPresent(reply -> replies.put(item, reply));
     }
     if (hasChanged && !encodesEach) {
       store(state);
     }
     return true;
+  }
+
+  /** Returns no reply if another voter should try. */
+  private Optional<Answered> failed(Item item, Throwable thrown) {
+    if (thrown instanceof NotHereException || thrown instanceof Codec.IncompatibleException) {
+      skipped.put(item, thrown.getMessage());
+      return Optional.empty();
+    }
+    return Optional.of(failure(item, Kind.INVALID, "nothing was changed: " + thrown));
   }
 
   private void load(Bytes json) {
@@ -165,7 +164,10 @@ final class RecordBatch<S extends Record> {
   }
 
   @SuppressWarnings("unchecked") // only the requests of this state are registered
-  private Answered run(Item item, Object call, boolean encodes) {
+  private Answered run(Item item, boolean encodes) {
+    if (item.verdict.isPresent()) {
+      return failure(item, item.verdict.get());
+    }
     Optional<String> key =
         call instanceof Submit it ? it.key().map(own -> it.name() + "/" + own) : Optional.empty();
     var byKey = view.state().replies().byKey();
@@ -175,18 +177,16 @@ final class RecordBatch<S extends Record> {
     } else if (key.isPresent() && byKey.bytes() >= view.sizes().sessionBytes()) {
       return failure(
           item,
-          call,
           Kind.UNAVAILABLE,
           "the idempotency keys have reached %d bytes: shorten %s"
               .formatted(byKey.bytes(), RecordExecutor.KEY_WINDOW));
     }
-    var request = (RecordMachine.Request<S, ?>) decode(call);
+    var request = (RecordMachine.Request<S, ?>) decode();
     String name = request.getClass().getSimpleName();
     var lacking = votersWhere(build -> writes() && !build.commands().contains(name));
     if (!lacking.isEmpty()) {
       return failure(
           item,
-          call,
           Kind.UNAVAILABLE,
           "the voters %s do not know the command '%s': retry when the deploy is complete"
               .formatted(lacking, name));
@@ -207,10 +207,10 @@ final class RecordBatch<S extends Record> {
         defects.put(name, thrown);
       }
       return failure(
-          item, call, isMeant ? Kind.REFUSED : Kind.INVALID, RecordState.refusal(thrown).why());
+          item, isMeant ? Kind.REFUSED : Kind.INVALID, RecordState.refusal(thrown).why());
     }
     var next = (RecordMachine.Result<S, ?>) result;
-    Bytes reply = encode(call, name, next.reply());
+    Bytes reply = encode(name, next.reply());
     if (writes()) {
       state = encodes ? store(next.state()) : next.state();
       hasChanged = true;
@@ -219,7 +219,7 @@ final class RecordBatch<S extends Record> {
     return answered(item, key, reply);
   }
 
-  private Object decode(Object call) {
+  private Object decode() {
     try {
       return switch (call) {
         case Submit it -> codec.types.named(it.name()).request().decode(it.json()).exactValue();
@@ -239,7 +239,7 @@ final class RecordBatch<S extends Record> {
         : new RecordMachine.Result<>(state, ((RecordMachine.Query<S, ?>) request).answer(state));
   }
 
-  private Bytes encode(Object call, String name, Object value) {
+  private Bytes encode(String name, Object value) {
     byte[] reply =
         codec.bytes(
             call instanceof RecordCodec.Call
@@ -292,11 +292,11 @@ final class RecordBatch<S extends Record> {
         .toList();
   }
 
-  private Answered failure(Item item, Object call, Kind kind, String reason) {
-    return failure(item, call, Answer.failure(kind, reason));
+  private Answered failure(Item item, Kind kind, String reason) {
+    return failure(item, Answer.failure(kind, reason));
   }
 
-  private Answered failure(Item item, Object call, Answer answer) {
+  private Answered failure(Item item, Answer answer) {
     Object reply = call instanceof RecordCodec.Call ? new Ask.Refusal(answer.text()) : answer;
     return answered(item, Optional.empty(), new Bytes(codec.bytes(reply)));
   }

@@ -6,19 +6,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.consensus.extension.RecordMachine.Request;
 import dev.troupe.consensus.outcome.OutcomeLog;
-import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.CborRecords;
+import dev.troupe.consensus.state.Host;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.codec.Mappers;
 import dev.troupe.core.extension.Callbacks;
-import dev.troupe.core.node.NodeContext;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
  * Serializes the messages of a state machine. The nested records, whose names are stored, carry the
@@ -50,13 +48,8 @@ final class RecordCodec<S extends Record> implements StateGroup.OwnMachine<Recor
   }
 
   @Override
-  public StateMachine machine(
-      ActorContext<?> parent,
-      NodeContext node,
-      StateGroup<RecordState<S>> group,
-      ReplicatedLogSettings settings,
-      BooleanSupplier allowsBootstrap) {
-    return RecordExecutor.withReplica(parent, node, group, this, settings, allowsBootstrap);
+  public StateMachine machine(Host<RecordState<S>> host, BooleanSupplier allowsBootstrap) {
+    return RecordExecutor.withReplica(host, this, allowsBootstrap);
   }
 
   @Override

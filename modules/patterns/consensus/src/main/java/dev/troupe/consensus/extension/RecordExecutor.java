@@ -13,7 +13,8 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.StateMachine;
-import dev.troupe.consensus.state.StateGroup;
+import dev.troupe.consensus.state.Host;
+import dev.troupe.core.Actors;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.node.NodeContext;
@@ -110,50 +111,38 @@ final class RecordExecutor<S extends Record> {
 
   /** Starts an executor, and returns the replica that it works for. */
   static <S extends Record> StateMachine withReplica(
-      ActorContext<?> parent,
-      NodeContext node,
-      StateGroup<RecordState<S>> group,
-      RecordCodec<S> codec,
-      ReplicatedLogSettings settings,
-      BooleanSupplier allowsBootstrap) {
+      Host<RecordState<S>> host, RecordCodec<S> codec, BooleanSupplier allowsBootstrap) {
     var changes = new AtomicReference<View<S>>();
     Behavior<Message> behavior =
-        Behaviors.setup(
-            context ->
-                Behaviors.withTimers(
-                    timers ->
-                        Behaviors.receiveMessage(
-                            new RecordExecutor<>(
-                                    context, timers, node, group.name(), codec, settings, changes)
-                                ::receive)));
-    var executor = parent.spawn(behavior, "executor");
-    parent.watch(executor);
+        Actors.withTimers(
+            (context, timers) ->
+                Behaviors.receiveMessage(
+                    new RecordExecutor<>(context, timers, host, codec, changes)::receive));
+    var executor = host.context().spawn(behavior, "executor");
+    host.context().watch(executor);
     Consumer<View<S>> observer =
         next -> {
           if (changes.getAndSet(next) == null) { // A replay must not fill the mailbox with states.
             executor.tell(Signal.CHANGED);
           }
         };
-    return new RecordReplica<>(
-        group, codec.types.state, node.trace(), allowsBootstrap, observer, executor::tell);
+    return new RecordReplica<>(host, codec.types.state, allowsBootstrap, observer, executor::tell);
   }
 
   private RecordExecutor(
       ActorContext<Message> context,
       TimerScheduler<Message> timers,
-      NodeContext node,
-      String group,
+      Host<?> host,
       RecordCodec<S> codec,
-      ReplicatedLogSettings settings,
       AtomicReference<View<S>> changes) {
-    var key = new ProtocolKey<>("executor-" + group, Message.class);
+    var key = new ProtocolKey<>("executor-" + host.group().name(), Message.class);
     var config = context.getSystem().settings().config();
     this.context = context;
     this.timers = timers;
-    this.node = node;
-    this.group = group;
+    this.node = host.node();
+    this.group = host.group().name();
     this.codec = codec;
-    this.limits = settings.waiting();
+    this.limits = host.settings().waiting();
     this.changes = changes;
     this.executors = node.discovery().peers(key);
     this.forwarders = node.discovery().peers(Forwarder.key(group));
@@ -163,7 +152,7 @@ final class RecordExecutor<S extends Record> {
     this.keyWindow = new Keys(config).duration(KEY_WINDOW, TICK);
     this.seed = new RecordSeed<>(codec, group, node.trace());
     node.discovery().announce(key, context.getSelf());
-    settings.founders().all().forEach(executors::find); // starts the lookups
+    host.settings().founders().all().forEach(executors::find); // starts the lookups
     forwarders.find(node.id());
   }
 
@@ -250,12 +239,10 @@ final class RecordExecutor<S extends Record> {
         abandonIfHung(lane);
       }
       for (Item late : lane.queue.values().stream().filter(it -> it.deadline() <= now).toList()) {
-        lane.queue.remove(late.request());
-        late.request()
-            .replyTo()
-            .tell(
-                new ReplicatedLog.Unknown(
-                    late.request().id(), node.id() + " did not complete the request in time"));
+        var request = late.request();
+        String reason = node.id() + " did not complete the request in time";
+        lane.queue.remove(request);
+        request.replyTo().tell(new ReplicatedLog.Unknown(request.id(), reason));
       }
     }
   }

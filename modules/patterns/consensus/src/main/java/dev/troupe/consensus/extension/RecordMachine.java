@@ -4,6 +4,7 @@ import dev.troupe.consensus.extension.RecordCalls.Answer;
 import dev.troupe.consensus.extension.RecordCalls.Submit;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.StateClient;
+import dev.troupe.consensus.state.StateClient.Withdrawable;
 import dev.troupe.core.codec.Codec;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.OutcomeUnknownException;
@@ -14,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -110,11 +110,9 @@ public final class RecordMachine<S extends Record> {
     return Stages.cancellable(
         call -> {
           String json = encode(request);
+          var ask = message.apply(request.getClass().getSimpleName(), json);
           return group
-              .ask(
-                  client,
-                  withdrawable(message.apply(request.getClass().getSimpleName(), json), call),
-                  timeout)
+              .ask(client, Withdrawable.of(ask, call), timeout)
               .<CompletionStage<R>>handle(
                   (answer, failure) -> {
                     if (failure == null) {
@@ -125,15 +123,11 @@ public final class RecordMachine<S extends Record> {
                       throw RejectedException.byTroupe(Callbacks.cause(failure).getMessage());
                     }
                     return group
-                        .ask(client, withdrawable(former, call), timeout)
+                        .ask(client, Withdrawable.of(former, call), timeout)
                         .thenApply(it -> decode(request, () -> codec.reply(request, it)));
                   })
               .thenCompose(stage -> stage);
         });
-  }
-
-  private static <R> Ask<R> withdrawable(Ask<R> ask, Future<?> call) {
-    return ask instanceof Ask.Change<R> change ? new StateClient.Withdrawable<>(change, call) : ask;
   }
 
   private String encode(Request<S, ?> request) {

@@ -1,7 +1,5 @@
 package dev.troupe.consensus.extension;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.troupe.consensus.outcome.OutcomeLog;
 import dev.troupe.consensus.outcome.OutcomeState;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
@@ -11,10 +9,9 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
 import dev.troupe.consensus.replicatedlog.SizeLimits;
 import dev.troupe.consensus.state.CborRecords;
-import dev.troupe.consensus.state.StateGroup;
+import dev.troupe.consensus.state.Host;
 import dev.troupe.consensus.state.TypedMachine;
 import dev.troupe.core.Bytes;
-import dev.troupe.core.MapEntries;
 import dev.troupe.core.codec.Codec;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.FailureReporter;
@@ -42,11 +39,6 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
   /** Each commit copies the document, so its size bounds how many a restart should replay. */
   private static final long MAX_REPLAY_BYTES = 2L << 30;
 
-  private static final ObjectMapper CBOR =
-      CborRecords.mapper()
-          .addModule(new SimpleModule().setSerializerModifier(new MapEntries.Writing()))
-          .build();
-
   /**
    * What the executor sees of its replica.
    *
@@ -55,7 +47,7 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
   record View<S>(
       OutcomeState state, Optional<S> seed, List<NodeId> voters, SizeLimits sizes, long index) {}
 
-  private final StateGroup<RecordState<S>> group;
+  private final String group;
   private final Codec<S> states;
   private final Trace trace;
   private final BooleanSupplier allowsBootstrap;
@@ -76,16 +68,15 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
   private boolean holdsLevel;
 
   RecordReplica(
-      StateGroup<RecordState<S>> group,
+      Host<RecordState<S>> host,
       Codec<S> states,
-      Trace trace,
       BooleanSupplier allowsBootstrap,
       Consumer<View<S>> observer,
       Consumer<RecordRequest> executor) {
-    super(group, trace);
-    this.group = group;
+    super(host.group(), host.node().trace());
+    this.group = host.group().name();
     this.states = states;
-    this.trace = trace;
+    this.trace = host.node().trace();
     this.allowsBootstrap = allowsBootstrap;
     this.observer = observer;
     this.executor = executor;
@@ -118,7 +109,7 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
             () -> states.encode(appliedState().value()) != null,
             failure -> {
               holdsLevel = true;
-              trace.emit("state-unstorable", "group", group.name(), "reason", failure.toString());
+              trace.emit("state-unstorable", "group", group, "reason", failure.toString());
               return false;
             });
   }
@@ -213,8 +204,7 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
 
   private void become(OutcomeState next) {
     if (next.hasDiverged() != outcomes.hasDiverged()) {
-      trace.emit(
-          next.hasDiverged() ? "replica-diverged" : "replica-rebuilt", "group", group.name());
+      trace.emit(next.hasDiverged() ? "replica-diverged" : "replica-rebuilt", "group", group);
       replayBytes = MAX_REPLAY_BYTES; // The damage may be in the last snapshot.
     }
     outcomes = next;
@@ -227,8 +217,7 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
         () -> Optional.of(read.call()),
         failure -> {
           hasSeed = false;
-          trace.emit(
-              "state-unreadable", "group", group.name(), "reason", FailureReporter.reason(failure));
+          trace.emit("state-unreadable", "group", group, "reason", FailureReporter.reason(failure));
           return Optional.empty();
         });
   }
@@ -249,7 +238,7 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
       @Override
       public void writeTo(OutputStream to) throws IOException {
         to.write(FORMAT);
-        CBOR.writeValue(to, image);
+        CborRecords.WITH_ENTRIES.writeValue(to, image);
       }
 
       @Override
@@ -262,7 +251,7 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
   }
 
   private static OutcomeState read(InputStream snapshot) throws IOException {
-    return CBOR.readValue(snapshot, OutcomeState.class).verified();
+    return CborRecords.WITH_ENTRIES.readValue(snapshot, OutcomeState.class).verified();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.troupe.consensus.extension;
 
+import dev.troupe.core.Actors;
 import dev.troupe.core.extension.Handles;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,8 +14,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
@@ -45,7 +44,7 @@ public final class Tasks {
       if (!closed) {
         var stopped = new CompletableFuture<Done>();
         String actor = "troupe-" + name + "-task-" + ++started;
-        var parent = system.systemActorOf(parent(behavior, stopped), actor, Props.empty());
+        var parent = Actors.start(system, actor, parent(behavior, stopped));
         var task = new Task(parent, drain, stopped);
         running.add(task);
         stopped.thenRun(() -> remove(task));
@@ -84,22 +83,20 @@ public final class Tasks {
   }
 
   private static Behavior<Done> parent(Behavior<?> child, CompletableFuture<Done> stopped) {
-    Behavior<Done> parent =
-        Behaviors.setup(
-            context -> {
-              context.watch(context.spawn(child, "task"));
-              return Behaviors.receive(Done.class)
-                  .onAnyMessage(stop -> Behaviors.stopped())
-                  .onSignal(Terminated.class, signal -> Behaviors.stopped())
-                  .onSignal(
-                      PostStop.class,
-                      signal -> {
-                        stopped.complete(Done.done());
-                        return Behaviors.same();
-                      })
-                  .build();
-            });
-    return Behaviors.supervise(parent).onFailure(SupervisorStrategy.resume());
+    return Behaviors.setup(
+        context -> {
+          context.watch(context.spawn(child, "task"));
+          return Behaviors.receive(Done.class)
+              .onAnyMessage(stop -> Behaviors.stopped())
+              .onSignal(Terminated.class, signal -> Behaviors.stopped())
+              .onSignal(
+                  PostStop.class,
+                  signal -> {
+                    stopped.complete(Done.done());
+                    return Behaviors.same();
+                  })
+              .build();
+        });
   }
 
   private record Task(

@@ -48,15 +48,7 @@ public record OutcomeState(
    */
   public OutcomeState apply(OutcomeLog.Entry entry, long time, long maxBytes) {
     return switch (entry) {
-      case Build build ->
-          new OutcomeState(
-              revision,
-              document,
-              checksum,
-              needsWhole,
-              replies,
-              builds.plus(build.voter(), build),
-              uploads);
+      case Build build -> with(replies, builds.plus(build.voter(), build), uploads);
       case Diverged diverged ->
           new OutcomeState(revision, document, checksum, true, replies, builds, uploads);
       case Part part -> receive(part, time, maxBytes);
@@ -65,14 +57,12 @@ public record OutcomeState(
 
   /** Returns this state without the replies that have expired. */
   public OutcomeState at(long time) {
-    return new OutcomeState(
-        revision,
-        document,
-        checksum,
-        needsWhole,
-        replies.evict(time, Long.MAX_VALUE),
-        builds,
-        uploads);
+    return with(replies.evict(time, Long.MAX_VALUE), builds, uploads);
+  }
+
+  private OutcomeState with(
+      Replies replies, PSortedMap<String, Build> builds, PSortedMap<Long, List<Bytes>> uploads) {
+    return new OutcomeState(revision, document, checksum, needsWhole, replies, builds, uploads);
   }
 
   private OutcomeState receive(Part part, long time, long maxBytes) {
@@ -82,14 +72,7 @@ public record OutcomeState(
     }
     parts.add(part.bytes());
     if (parts.size() < part.count()) {
-      return new OutcomeState(
-          revision,
-          document,
-          checksum,
-          needsWhole,
-          replies,
-          builds,
-          uploads.plus(part.upload(), parts));
+      return with(replies, builds, uploads.plus(part.upload(), parts));
     }
     var whole = new ByteArrayOutputStream();
     parts.forEach(it -> whole.writeBytes(it.array()));

@@ -32,18 +32,12 @@ record Learner(SortedMap<NodeId, Proposal> newest) {
    */
   Optional<String> learned(Quorum quorum) {
     for (Proposal proposal : newest.values()) {
-      var voters = new TreeSet<NodeId>();
-      newest.forEach((voter, accepted) -> addIf(accepted.equals(proposal), voter, voters));
+      var voters = new TreeSet<>(newest.keySet());
+      voters.removeIf(voter -> !newest.get(voter).equals(proposal));
       if (quorum.isMetBy(voters)) {
         return Optional.of(proposal.value());
       }
     }
     return Optional.empty();
-  }
-
-  private static void addIf(boolean same, NodeId voter, TreeSet<NodeId> voters) {
-    if (same) {
-      voters.add(voter);
-    }
   }
 }

@@ -12,6 +12,7 @@ import dev.troupe.consensus.paxos.Paxos.Status;
 import dev.troupe.consensus.paxos.Paxos.Unknown;
 import dev.troupe.consensus.paxos.Paxos.VoterMessage;
 import dev.troupe.consensus.paxos.Paxos.Wakeup;
+import dev.troupe.core.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.retention.PersistentActor;
@@ -22,7 +23,6 @@ import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
@@ -53,9 +53,7 @@ public final class PaxosKeeper extends PersistentActor<Command, Event, Acceptors
    * it terminates.
    */
   public static Behavior<Command> create(NodeContext node, PaxosSettings settings) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(timers -> new PaxosKeeper(node, settings, context, timers)));
+    return Actors.withTimers((context, timers) -> new PaxosKeeper(node, settings, context, timers));
   }
 
   private PaxosKeeper(
@@ -103,17 +101,18 @@ public final class PaxosKeeper extends PersistentActor<Command, Event, Acceptors
   private Effect<Event, Acceptors> handle(Acceptors remembered, Command command) {
     long now = node.monotonic().nanos();
     PaxosState state = state(remembered, command.decree());
-    boolean room = remembered.knows(command.decree()) || remembered.size() < settings.maxDecrees();
+    boolean hasCapacity =
+        remembered.knows(command.decree()) || remembered.size() < settings.maxDecrees();
     return switch (command) {
       case Propose(var decree, var value, var replyTo) ->
-          room && clients.admit(decree, replyTo, now)
+          hasCapacity && clients.admit(decree, replyTo, now)
               ? carryOut(state.propose(value, now, random))
               : overloaded(decree, replyTo);
       case Ask(var decree, var replyTo) ->
           clients.admit(decree, replyTo, now)
               ? carryOut(state.ask(now, random))
               : overloaded(decree, replyTo);
-      case VoterMessage message when room -> carryOut(state.receive(message, now, random));
+      case VoterMessage message when hasCapacity -> carryOut(state.receive(message, now, random));
       case VoterMessage message -> {
         node.trace().emit("decree-refused", "decree", message.decree());
         yield Effect().none();

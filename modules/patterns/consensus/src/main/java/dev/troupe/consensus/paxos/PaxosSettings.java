@@ -47,15 +47,15 @@ public record PaxosSettings(
           PATH + "exponential-max-wait-duration",
           "make it at least twice wait-duration, or duelling proposers keep colliding");
     }
-    Duration patience = keys.duration(PATH + "timeout", Duration.ofMillis(1));
-    if (patience.compareTo(longest) < 0) {
+    Duration timeout = keys.duration(PATH + "timeout", Duration.ofMillis(1));
+    if (timeout.compareTo(longest) < 0) {
       throw keys.refuse(
           PATH + "timeout",
           "make it at least exponential-max-wait-duration, or a request times out before the first retry");
     }
     return new PaxosSettings(
         QuorumSettings.from(config, PATH + "quorum"),
-        patience,
+        timeout,
         shortest,
         longest,
         keys.integer(PATH + "max-decrees", 1, 10_000_000),

@@ -127,17 +127,14 @@ record PaxosState(
   /** Responds with the chosen value, once it is known. */
   private Decision receiveWhenChosen(VoterMessage message, String chosen) {
     return switch (message) {
-      case Request asked -> tellDecided(asked.from(), chosen);
+      case Request asked ->
+          Decision.of(this, new Send(asked.from(), new Decided(self, decree, chosen)));
       case Decided(var from, var name, var value) when !value.equals(chosen) ->
           // Impossible while promises are durable and quorums intersect, but it must be visible if
           // it happens.
           Decision.of(this, new Report("two-values-chosen", "decree", decree, "from", from.name()));
       case Statement late -> Decision.of(this);
     };
-  }
-
-  private Decision tellDecided(NodeId to, String chosen) {
-    return Decision.of(this, new Send(to, new Decided(self, decree, chosen)));
   }
 
   // Acceptor (§2.2, P1a)

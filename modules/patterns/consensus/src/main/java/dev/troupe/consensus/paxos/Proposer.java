@@ -15,18 +15,40 @@ import java.util.TreeMap;
 sealed interface Proposer {
   Proposer IDLE = new Idle();
 
-  Phase phase();
+  default Phase phase() {
+    return switch (this) {
+      case Idle it -> Phase.IDLE;
+      case Asking it -> Phase.ASKING;
+      case BackingOff it -> Phase.BACKING_OFF;
+      case Preparing it -> Phase.PREPARING;
+      case Accepting it -> Phase.ACCEPTING;
+    };
+  }
 
   /** Returns the state that carries over from one ballot to the next. */
   Attempt attempt();
 
   /** Returns the current ballot. */
   default Optional<Ballot> ballot() {
-    return Optional.empty();
+    return switch (this) {
+      case Preparing it -> Optional.of(it.asked);
+      case Accepting it -> Optional.of(it.proposal.ballot());
+      default -> Optional.empty();
+    };
   }
 
   /** Returns this proposer with another deadline. */
-  Proposer with(Attempt attempt);
+  default Proposer with(Attempt other) {
+    return switch (this) {
+      case Idle it ->
+          throw new IllegalStateException(
+              "an idle proposer cannot have an attempt, but was given " + other);
+      case Asking it -> new Asking(other);
+      case BackingOff it -> new BackingOff(other);
+      case Preparing it -> new Preparing(other, it.asked, it.promises);
+      case Accepting it -> new Accepting(other, it.proposal);
+    };
+  }
 
   /**
    * The goal and the progress of a proposer.
@@ -66,48 +88,18 @@ sealed interface Proposer {
   }
 
   record Idle() implements Proposer {
-    @Override
-    public Phase phase() {
-      return Phase.IDLE;
-    }
 
     @Override
     public Attempt attempt() {
       return Attempt.NONE;
     }
-
-    @Override
-    public Proposer with(Attempt attempt) {
-      throw new IllegalStateException(
-          "an idle proposer cannot have an attempt, but was given " + attempt);
-    }
   }
 
   /** Queries the acceptors without proposing. */
-  record Asking(Attempt attempt) implements Proposer {
-    @Override
-    public Phase phase() {
-      return Phase.ASKING;
-    }
-
-    @Override
-    public Proposer with(Attempt other) {
-      return new Asking(other);
-    }
-  }
+  record Asking(Attempt attempt) implements Proposer {}
 
   /** Backs off after a rejection. */
-  record BackingOff(Attempt attempt) implements Proposer {
-    @Override
-    public Phase phase() {
-      return Phase.BACKING_OFF;
-    }
-
-    @Override
-    public Proposer with(Attempt other) {
-      return new BackingOff(other);
-    }
-  }
+  record BackingOff(Attempt attempt) implements Proposer {}
 
   /**
    * @param promises for each voter that has promised, the proposal that it had accepted
@@ -136,37 +128,7 @@ sealed interface Proposer {
           .map(Proposal::value)
           .orElseGet(attempt.wish()::orElseThrow);
     }
-
-    @Override
-    public Phase phase() {
-      return Phase.PREPARING;
-    }
-
-    @Override
-    public Optional<Ballot> ballot() {
-      return Optional.of(asked);
-    }
-
-    @Override
-    public Proposer with(Attempt other) {
-      return new Preparing(other, asked, promises);
-    }
   }
 
-  record Accepting(Attempt attempt, Proposal proposal) implements Proposer {
-    @Override
-    public Phase phase() {
-      return Phase.ACCEPTING;
-    }
-
-    @Override
-    public Optional<Ballot> ballot() {
-      return Optional.of(proposal.ballot());
-    }
-
-    @Override
-    public Proposer with(Attempt other) {
-      return new Accepting(other, proposal);
-    }
-  }
+  record Accepting(Attempt attempt, Proposal proposal) implements Proposer {}
 }

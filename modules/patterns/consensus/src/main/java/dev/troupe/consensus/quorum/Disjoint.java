@@ -10,22 +10,22 @@ import java.util.TreeSet;
 record Disjoint(SortedSet<NodeId> one, SortedSet<NodeId> other) {
 
   /** The search is exponential, and no practical group has more voters. */
-  static final int MOST_VOTERS = 15;
+  static final int MAX_VOTERS = 15;
 
   /**
    * Searches all ways to split the voters in two, pruning the splits that cannot be quorums.
    *
    * @return a minimal pair, from which no voter can be removed; empty if every quorum of one rule
    *     intersects every quorum of the other
-   * @throws IllegalArgumentException if there are more than {@value #MOST_VOTERS} voters
+   * @throws IllegalArgumentException if there are more than {@value #MAX_VOTERS} voters
    */
   static Optional<Disjoint> find(Quorum rule, Quorum otherRule) {
     var voters = new TreeSet<>(rule.voters());
     voters.addAll(otherRule.voters());
-    if (voters.size() > MOST_VOTERS) {
+    if (voters.size() > MAX_VOTERS) {
       throw new IllegalArgumentException(
           "%d voters are too many to check that their quorums intersect: use %d at most"
-              .formatted(voters.size(), MOST_VOTERS));
+              .formatted(voters.size(), MAX_VOTERS));
     }
     return find(rule, new TreeSet<>(), otherRule, new TreeSet<>(), List.copyOf(voters));
   }

@@ -72,25 +72,19 @@ public final class QuorumSettings {
         only(kind);
         yield QuorumRule.MAJORITY;
       }
-      case "weighted" -> {
-        only(kind, "weights");
-        yield letting(founders, "weights", () -> QuorumRule.weighted(weights()));
-      }
-      case "zones" -> {
-        only(kind, "zones");
-        yield letting(founders, "zones", () -> QuorumRule.zoned(zones()));
-      }
-      case "flexible" -> {
-        only(kind, "second");
-        int commits = keys.integer(path + "second", 1, founders.size());
-        yield letting(founders, "second", () -> QuorumRule.flexible(commits));
-      }
+      case "weighted" -> letting(founders, "weights", () -> QuorumRule.weighted(weights()));
+      case "zones" -> letting(founders, "zones", () -> QuorumRule.zoned(zones()));
+      case "flexible" ->
+          letting(
+              founders,
+              "second",
+              () -> QuorumRule.flexible(keys.integer(path + "second", 1, founders.size())));
       default -> throw keys.refuse(path + "kind", "use majority, weighted, zones or flexible");
     };
   }
 
   private QuorumRule letting(SortedSet<NodeId> founders, String part, Supplier<QuorumRule> given) {
-    return valid(
+    return fromOnly(
         part,
         () -> {
           QuorumRule rule = given.get();
@@ -102,18 +96,12 @@ public final class QuorumSettings {
   private Flexible read() {
     String kind = keys.text(path + "kind");
     return switch (kind) {
-      case "majority" -> {
-        only(kind, "voters");
-        yield valid("voters", () -> Flexible.of(Majority.of(voters())));
-      }
-      case "weighted" -> {
-        only(kind, "weights");
-        yield valid("weights", () -> Flexible.of(Weighted.majority(weights())));
-      }
-      case "zones" -> {
-        only(kind, "zones");
-        yield valid("zones", () -> Flexible.of(Zoned.majority(zones())));
-      }
+      case "majority" -> fromOnly("voters", () -> Flexible.of(Majority.of(voters())));
+
+      case "weighted" -> fromOnly("weights", () -> Flexible.of(Weighted.majority(weights())));
+
+      case "zones" -> fromOnly("zones", () -> Flexible.of(Zoned.majority(zones())));
+
       case "flexible" -> {
         only(kind, "voters", "first", "second");
         var first = valid("first", () -> counted("first"));
@@ -122,6 +110,12 @@ public final class QuorumSettings {
       }
       default -> throw keys.refuse(path + "kind", "use majority, weighted, zones or flexible");
     };
+  }
+
+  /** Reads a rule whose kind uses only this part. */
+  private <T> T fromOnly(String part, Supplier<T> rule) {
+    only(keys.text(path + "kind"), part);
+    return valid(part, rule);
   }
 
   /** Rejects values that this kind would silently ignore. An empty value counts as unset. */

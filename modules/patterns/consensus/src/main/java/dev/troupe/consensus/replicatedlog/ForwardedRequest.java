@@ -17,6 +17,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.TransferLeadership;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Unknown;
+import dev.troupe.core.Actors;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import java.time.Duration;
@@ -65,12 +66,10 @@ final class ForwardedRequest extends RoutedRequest<ForwardedRequest.Step> {
       Optional<LeaderTracker<ActorRef<Command>>> tracker) {}
 
   static Behavior<Step> create(Request request, FrameLimit frame, Route route) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    Behaviors.receiveMessage(
-                        new ForwardedRequest(request, frame, route, context, timers)::receive)));
+    return Actors.withTimers(
+        (context, timers) ->
+            Behaviors.receiveMessage(
+                new ForwardedRequest(request, frame, route, context, timers)::receive));
   }
 
   private ForwardedRequest(

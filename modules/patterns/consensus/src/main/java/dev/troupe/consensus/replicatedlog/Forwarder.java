@@ -5,6 +5,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
+import dev.troupe.core.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
@@ -16,10 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
 
@@ -57,10 +58,7 @@ public final class Forwarder {
    */
   public static Behavior<Request> create(
       NodeContext node, String group, ActorRef<Command> member, Duration timeout) {
-    return create(
-        node,
-        group,
-        members -> routing(() -> Optional.of(member), members, timeout, Optional.empty()));
+    return create(node, group, members -> routing(() -> Optional.of(member), members, timeout));
   }
 
   /**
@@ -70,8 +68,7 @@ public final class Forwarder {
    */
   public static Behavior<Request> create(
       NodeContext node, String group, List<NodeId> known, Duration timeout) {
-    return create(
-        node, group, members -> routing(members.inTurn(known), members, timeout, Optional.empty()));
+    return create(node, group, members -> routing(members.inTurn(known), members, timeout));
   }
 
   /**
@@ -87,11 +84,7 @@ public final class Forwarder {
         node,
         group,
         members ->
-            nearFirst(
-                node,
-                members,
-                settings,
-                routing(members.inTurn(known), members, timeout, Optional.empty())));
+            nearFirst(node, members, settings, routing(members.inTurn(known), members, timeout)));
   }
 
   /**
@@ -107,22 +100,17 @@ public final class Forwarder {
       Optional<ActorRef<Command>> own,
       ReplicatedLogSettings settings) {
     var known = List.copyOf(settings.founders().all());
-    Duration timeout = settings.waiting().patience();
-    Duration silence = settings.pipeline().resendAfter();
+
     return create(
         node,
         group,
         members -> {
           if (own.isPresent()) {
-            var tracker = new LeaderTracker<ActorRef<Command>>(silence, () -> List.of(own.get()));
-            return routing(() -> own, members, timeout, Optional.of(tracker));
+            return withFailover(members, settings, () -> List.of(own.get()), leader -> own);
           }
-          var tracker =
-              new LeaderTracker<ActorRef<Command>>(
-                  silence, () -> known.stream().flatMap(it -> members.find(it).stream()).toList());
           var inTurn = members.inTurn(known);
           var toLeader =
-              routing(() -> tracker.leader().or(inTurn), members, timeout, Optional.of(tracker));
+              withFailover(members, settings, () -> found(members, known), it -> it.or(inTurn));
           return nearFirst(node, members, settings, toLeader);
         });
   }
@@ -142,29 +130,38 @@ public final class Forwarder {
         node,
         group,
         members -> {
-          Supplier<List<ActorRef<Command>>> found =
-              () -> contacts.get().stream().flatMap(it -> members.find(it).stream()).toList();
-          var tracker =
-              new LeaderTracker<ActorRef<Command>>(settings.pipeline().resendAfter(), found);
+          Supplier<List<ActorRef<Command>>> found = () -> found(members, contacts.get());
           var inTurn = members.inTurnOf(contacts);
           var toLeader =
-              routing(
-                  () -> tracker.leader().filter(found.get()::contains).or(inTurn),
-                  members,
-                  settings.waiting().patience(),
-                  Optional.of(tracker));
+              withFailover(
+                  members, settings, found, it -> it.filter(found.get()::contains).or(inTurn));
           return settings.founders().contains(node.id())
               ? toLeader
               : nearFirst(node, members, settings, toLeader);
         });
   }
 
+  private static List<ActorRef<Command>> found(Peers<Command> members, List<NodeId> nodes) {
+    return nodes.stream().flatMap(it -> members.find(it).stream()).toList();
+  }
+
   private static Routing routing(
-      Supplier<Optional<ActorRef<Command>>> firstContact,
+      Supplier<Optional<ActorRef<Command>>> contact, Peers<Command> members, Duration timeout) {
+    return request -> new Route(contact, members, timeout, Optional.empty(), Optional.empty());
+  }
+
+  /**
+   * @param contact chooses the first contact, given the presumed leader
+   */
+  private static Routing withFailover(
       Peers<Command> members,
-      Duration timeout,
-      Optional<LeaderTracker<ActorRef<Command>>> tracker) {
-    return request -> new Route(firstContact, members, timeout, Optional.empty(), tracker);
+      ReplicatedLogSettings settings,
+      Supplier<List<ActorRef<Command>>> witnesses,
+      UnaryOperator<Optional<ActorRef<Command>>> contact) {
+    var tracker = new LeaderTracker<>(settings.pipeline().resendAfter(), witnesses);
+    Supplier<Optional<ActorRef<Command>>> first = () -> contact.apply(tracker.leader());
+    Duration timeout = settings.waiting().patience();
+    return request -> new Route(first, members, timeout, Optional.empty(), Optional.of(tracker));
   }
 
   /** Routes reads to this node's zone first, if there are zones, and the rest as {@code others}. */
@@ -200,21 +197,16 @@ public final class Forwarder {
           node.discovery().announce(key(group), context.getSelf());
           return Behaviors.receiveMessage(
               request -> {
-                frame
-                    .checkRequest(ForwardedRequest.payloadBytes(request))
-                    .ifPresentOrElse(
-                        reason -> request.replyTo().tell(new Refused(request.id(), reason, true)),
-                        () ->
-                            context.spawnAnonymous(
-                                resuming(
-                                    ForwardedRequest.create(request, frame, routing.on(request)))));
+                var tooLarge = frame.checkRequest(ForwardedRequest.payloadBytes(request));
+                if (tooLarge.isPresent()) {
+                  request.replyTo().tell(new Refused(request.id(), tooLarge.get(), true));
+                } else {
+                  // After an exception the request's timeout still answers the caller.
+                  var forwarded = ForwardedRequest.create(request, frame, routing.on(request));
+                  context.spawnAnonymous(Actors.resuming(forwarded));
+                }
                 return Behaviors.same();
               });
         });
-  }
-
-  /** After an exception the request's timeout still answers the caller. */
-  private static Behavior<ForwardedRequest.Step> resuming(Behavior<ForwardedRequest.Step> request) {
-    return Behaviors.supervise(request).onFailure(SupervisorStrategy.resume());
   }
 }

@@ -6,11 +6,10 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.SessionExpired;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Unknown;
+import dev.troupe.core.PerSystem;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
 import org.apiguardian.api.API;
 
 /**
@@ -18,15 +17,10 @@ import org.apiguardian.api.API;
  * for, so that a client can name them even if its request got no reply. Thread-safe.
  */
 @API(status = API.Status.INTERNAL)
-public final class GroupErrors implements Extension {
+public final class GroupErrors {
 
-  private static final ExtensionId<GroupErrors> ID =
-      new ExtensionId<>() {
-        @Override
-        public GroupErrors createExtension(ActorSystem<?> system) {
-          return new GroupErrors();
-        }
-      };
+  private static final PerSystem<GroupErrors> INSTANCE =
+      new PerSystem<>(system -> new GroupErrors());
 
   /** The voters that each group without a quorum waits for. */
   public final Map<String, String> missing = new ConcurrentSkipListMap<>();
@@ -34,7 +28,7 @@ public final class GroupErrors implements Extension {
   private GroupErrors() {}
 
   public static GroupErrors get(ActorSystem<?> system) {
-    return ID.apply(system);
+    return INSTANCE.in(system);
   }
 
   /** Returns the reason in a reply that reports no success. */

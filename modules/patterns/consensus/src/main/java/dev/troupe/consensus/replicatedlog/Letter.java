@@ -60,14 +60,9 @@ public record Letter(
     return new Letter(group, from, term, message, identity, level, added);
   }
 
-  /** Creates a message from a member that predates feature levels. */
-  public Letter(String group, NodeId from, long term, Message message, long identity) {
-    this(group, from, term, message, identity, FeatureLevel.INITIAL);
-  }
-
   /** Creates a message from a journal that predates identities. */
   public Letter(String group, NodeId from, long term, Message message) {
-    this(group, from, term, message, 0);
+    this(group, from, term, message, 0, FeatureLevel.INITIAL);
   }
 
   @Override

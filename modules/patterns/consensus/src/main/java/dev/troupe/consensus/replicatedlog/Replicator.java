@@ -22,7 +22,6 @@ import dev.troupe.consensus.replicatedlog.storage.LogStore;
 import dev.troupe.consensus.replicatedlog.storage.LogStore.Store;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.Peers;
-import dev.troupe.core.node.ProtocolKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -126,7 +125,7 @@ public final class Replicator {
         settings.protocolTrace()
             ? new ProtocolTrace(line -> trace.emit("protocol-step", "line", line, "group", group))
             : Observer.NONE;
-    return create(node, group, machine, settings, plugins, incarnation, observer);
+    return new Startup(node, group, machine, settings, incarnation, observer).behavior(plugins);
   }
 
   @API(status = API.Status.INTERNAL)
@@ -136,65 +135,65 @@ public final class Replicator {
       Supplier<StateMachine> machine,
       ReplicatedLogSettings settings,
       Observer observer) {
-    return create(
-        node, group, machine, settings, Plugins.OF_THE_SYSTEM, Incarnation.first(group), observer);
+    return new Startup(node, group, machine, settings, Incarnation.first(group), observer)
+        .behavior(Plugins.OF_THE_SYSTEM);
   }
 
-  private static Behavior<Command> create(
+  /** The member until its log is recovered. */
+  private record Startup(
       NodeContext node,
       String group,
       Supplier<StateMachine> machine,
       ReplicatedLogSettings settings,
-      Plugins plugins,
       CompletableFuture<Incarnation> incarnation,
       Observer observer) {
-    var key = ReplicatedLog.key(group);
-    return Behaviors.setup(
-        context -> {
-          requireFrameFor(settings.waiting().commandBytes(), context);
-          var store =
-              context.spawn(
-                  LogStore.create(
-                      incarnation,
-                      node.id().name(),
-                      plugins.journal(),
-                      plugins.snapshots(),
-                      context.getSelf()),
-                  "store",
-                  DispatcherSelector.sameAsParent());
-          context.watchWith(store, new StoreEnded());
-          return Behaviors.withStash(
-              MAX_BEFORE_RECOVERY,
-              early ->
-                  Behaviors.receiveMessage(
-                      message ->
-                          switch (message) {
-                            case Recovered recovered -> {
-                              var protocol =
-                                  new ReplicatedLogState(
-                                      group,
-                                      node.id(),
-                                      settings,
-                                      machine.get(),
-                                      recovered.stored(),
-                                      node.monotonic().nanos(),
-                                      node.random("replicated-log-" + group));
-                              long run = node.random("run-" + group).nextLong();
-                              protocol.server().provenance.started(run, recovered.sequenceNr());
-                              protocol.server().journal.recovered(recovered.loss());
-                              protocol.server().belongTo(incarnation.resultNow());
-                              node.discovery().announce(key, context.getSelf());
-                              yield begin(node, context, key, store, protocol, observer, early);
-                            }
-                            case StoreEnded ended -> end(node, group);
-                            default -> {
-                              if (!early.isFull()) {
-                                early.stash(message);
-                              }
-                              yield Behaviors.same();
-                            }
-                          }));
-        });
+
+    Behavior<Command> behavior(Plugins plugins) {
+      ReplicatedLog.key(group); // rejects an invalid name before the actor starts
+      return Behaviors.setup(
+          context -> {
+            requireFrameFor(settings.waiting().commandBytes(), context);
+            var self = context.getSelf();
+            var log =
+                LogStore.create(
+                    incarnation, node.id().name(), plugins.journal(), plugins.snapshots(), self);
+            var store = context.spawn(log, "store", DispatcherSelector.sameAsParent());
+            context.watchWith(store, new StoreEnded());
+            return Behaviors.withStash(MAX_BEFORE_RECOVERY, early -> recovering(store, early));
+          });
+    }
+
+    private Behavior<Command> recovering(
+        ActorRef<LogStore.Message> store, StashBuffer<Command> early) {
+      return Behaviors.receive(
+          (context, message) -> {
+            if (message instanceof Recovered recovered) {
+              var protocol = protocol(recovered);
+              node.discovery().announce(ReplicatedLog.key(group), context.getSelf());
+              return Behaviors.withTimers(
+                  timers -> new Replicator(this, context, timers, store, protocol).begin(early));
+            } else if (message instanceof StoreEnded) {
+              return end(node, group);
+            } else if (!early.isFull()) {
+              early.stash(message);
+            }
+            return Behaviors.same();
+          });
+    }
+
+    private ReplicatedLogState protocol(Recovered recovered) {
+      var empty = machine.get();
+      long now = node.monotonic().nanos();
+      var random = node.random("replicated-log-" + group);
+      var protocol =
+          new ReplicatedLogState(
+              group, node.id(), settings, empty, recovered.stored(), now, random);
+      long run = node.random("run-" + group).nextLong();
+      protocol.server().provenance.started(run, recovered.sequenceNr());
+      protocol.server().journal.recovered(recovered.loss());
+      protocol.server().belongTo(incarnation.resultNow());
+      return protocol;
+    }
   }
 
   /** The settings cannot check this: whether large frames apply depends on this actor's path. */
@@ -213,54 +212,40 @@ public final class Replicator {
     }
   }
 
-  private static Behavior<Command> begin(
-      NodeContext node,
-      ActorContext<Command> context,
-      ProtocolKey<Command> key,
-      ActorRef<LogStore.Message> store,
-      ReplicatedLogState protocol,
-      Observer observer,
-      StashBuffer<Command> early) {
-    return Behaviors.withTimers(
-        timers -> {
-          Peers<Command> peers = node.discovery().peers(key);
-          // Start discovery now, so that the first message can be delivered.
-          protocol.server().members().all().forEach(peers::find);
-          var replicator = new Replicator(node, context, timers, store, peers, observer, protocol);
-          protocol.server().bootstrap().ignoredSettings().forEach(context.getLog()::warn);
-          replicator.enact();
-          return early.unstashAll(
-              Behaviors.receive(Command.class)
-                  .onAnyMessage(replicator::receive)
-                  .onSignal(PostStop.class, stop -> replicator.stopped())
-                  .onSignal(PreRestart.class, restart -> replicator.stopped())
-                  .build());
-        });
-  }
-
   private static Behavior<Command> end(NodeContext node, String group) {
     node.trace().emit("log-store-ended", "group", group);
     return Behaviors.stopped();
   }
 
   private Replicator(
-      NodeContext node,
+      Startup startup,
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       ActorRef<LogStore.Message> store,
-      Peers<Command> peers,
-      Observer observer,
       ReplicatedLogState protocol) {
-    this.node = node;
+    this.node = startup.node;
     this.context = context;
     this.timers = timers;
     this.store = store;
-    this.peers = peers;
-    this.observer = observer;
+    this.peers = node.discovery().peers(ReplicatedLog.key(startup.group));
+    this.observer = startup.observer;
     this.frame = FrameLimit.of(context.getSystem().settings().config());
     this.protocol = protocol;
     this.monitor = new GroupMonitor(protocol, node.trace(), GroupErrors.get(context.getSystem()));
     this.leadership = new Following(protocol.server().term(), Optional.empty());
+  }
+
+  private Behavior<Command> begin(StashBuffer<Command> early) {
+    // Start discovery now, so that the first message can be delivered.
+    protocol.server().members().all().forEach(peers::find);
+    protocol.server().bootstrap().ignoredSettings().forEach(context.getLog()::warn);
+    enact();
+    return early.unstashAll(
+        Behaviors.receive(Command.class)
+            .onAnyMessage(this::receive)
+            .onSignal(PostStop.class, stop -> stopped())
+            .onSignal(PreRestart.class, restart -> stopped())
+            .build());
   }
 
   private Behavior<Command> receive(Command command) {
@@ -379,7 +364,7 @@ public final class Replicator {
    * Followers keep entries for a lagging member too, because one of them may lead when it returns.
    */
   private void retain() {
-    long maxBytes = protocol.server().machine.maxCatchUpBytes();
+    long maxBytes = protocol.server().machine.user.maxCatchUpBytes();
     var next =
         maxBytes == 0
             ? LogStore.Retain.NOTHING

@@ -1,9 +1,6 @@
 package dev.troupe.consensus.state;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
-import dev.troupe.core.MapEntries;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,12 +18,6 @@ import java.util.Optional;
  * must accept both encodings.
  */
 public final class CborForm<S extends ReplicatedState<S>> implements StateForm<S> {
-
-  private static final ObjectMapper WITH_ENTRIES =
-      CborRecords.mapper()
-          .addModule(
-              new SimpleModule("write-entries").setSerializerModifier(new MapEntries.Writing()))
-          .build();
 
   private final Class<?> image;
   private final CborRecords records;
@@ -65,7 +56,8 @@ public final class CborForm<S extends ReplicatedState<S>> implements StateForm<S
   @Override
   public void write(Object image, OutputStream to, int featureLevel) throws IOException {
     to.write(CborRecords.VERSION);
-    (featureLevel >= FeatureLevel.LEVEL_2 ? WITH_ENTRIES : CborRecords.CBOR).writeValue(to, image);
+    (featureLevel >= FeatureLevel.LEVEL_2 ? CborRecords.WITH_ENTRIES : CborRecords.CBOR)
+        .writeValue(to, image);
   }
 
   @Override

@@ -48,6 +48,12 @@ public final class CborRecords {
 
   static final ObjectMapper CBOR = mapper().build();
 
+  /** Writes maps as {@link MapEntries}. */
+  public static final ObjectMapper WITH_ENTRIES =
+      mapper()
+          .addModule(new SimpleModule().setSerializerModifier(new MapEntries.Writing()))
+          .build();
+
   /** Returns the configuration of {@link #CBOR}. */
   public static CBORMapper.Builder mapper() {
     return CBORMapper.builder(Cbor.factory())
@@ -137,21 +143,16 @@ public final class CborRecords {
 
     @Override
     public void write(int one) throws IOException {
-      reserve(1);
-      buffer.write(one);
+      write(new byte[] {(byte) one}, 0, 1);
     }
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-      reserve(length);
-      buffer.write(bytes, offset, length);
-    }
-
-    private void reserve(int length) throws IOException {
       overflowed |= length > maxBytes - buffer.size();
       if (overflowed) {
         throw new IOException("more than " + maxBytes + " bytes");
       }
+      buffer.write(bytes, offset, length);
     }
   }
 

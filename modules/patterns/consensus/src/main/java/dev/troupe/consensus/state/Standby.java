@@ -5,6 +5,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import dev.troupe.core.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
@@ -72,30 +73,28 @@ final class Standby {
   Behavior<?> poller(Optional<ActorRef<Command>> own, Runnable onLoss) {
     var contacts = members.inTurnOf(this::contacts);
     var others = members.inTurnOf(candidates);
-    return Behaviors.<Message>setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  var request = new GetStatus(0, context.messageAdapter(Reply.class, Replied::new));
-                  timers.startTimerWithFixedDelay(new Poll(), POLL_INTERVAL);
-                  return Behaviors.receiveMessage(
-                      message -> {
-                        if (message instanceof Replied(Status status)) {
-                          List<NodeId> before = contacts();
-                          learn(status);
-                          if (!contacts().containsAll(before)) {
-                            onLoss.run();
-                          }
-                        } else if (message instanceof Poll) {
-                          own.ifPresent(member -> member.tell(request));
-                          if (!isMember) {
-                            contacts.get().ifPresent(member -> member.tell(request));
-                            others.get().ifPresent(member -> member.tell(request));
-                          }
-                        }
-                        return Behaviors.same();
-                      });
-                }));
+    return Actors.<Message>withTimers(
+        (context, timers) -> {
+          var request = new GetStatus(0, context.messageAdapter(Reply.class, Replied::new));
+          timers.startTimerWithFixedDelay(new Poll(), POLL_INTERVAL);
+          return Behaviors.receiveMessage(
+              message -> {
+                if (message instanceof Replied(Status status)) {
+                  List<NodeId> before = contacts();
+                  learn(status);
+                  if (!contacts().containsAll(before)) {
+                    onLoss.run();
+                  }
+                } else if (message instanceof Poll) {
+                  own.ifPresent(member -> member.tell(request));
+                  if (!isMember) {
+                    contacts.get().ifPresent(member -> member.tell(request));
+                    others.get().ifPresent(member -> member.tell(request));
+                  }
+                }
+                return Behaviors.same();
+              });
+        });
   }
 
   private void learn(Status status) {

@@ -15,7 +15,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.SessionExpired;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.SessionOpened;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
-import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.state.Ask.Awaited;
 import dev.troupe.consensus.state.Ask.Change;
 import dev.troupe.consensus.state.Ask.Refusal;
@@ -43,7 +42,6 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -94,7 +92,13 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
 
   /** A change that is no longer sent, or sent again, once its caller has cancelled the future. */
   @API(status = API.Status.INTERNAL)
-  public record Withdrawable<R>(Change<R> change, Future<?> call) implements Change<R> {}
+  public record Withdrawable<R>(Change<R> change, Future<?> call) implements Change<R> {
+
+    /** Wraps a change, and returns a query as it is. */
+    public static <R> Ask<R> of(Ask<R> request, Future<?> call) {
+      return request instanceof Change<R> change ? new Withdrawable<>(change, call) : request;
+    }
+  }
 
   private record Replied(ReplicatedLog.Reply reply) implements Message {}
 
@@ -147,43 +151,24 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
    * @param member this node's member, if it has one
    * @param waiters finds an actor that holds waiting queries; round-robin if this node has none
    */
-  static Behavior<Message> create(
-      NodeContext node,
-      String name,
-      StateForm<?> form,
-      ActorRef<Request> group,
-      Optional<ActorRef<Command>> member,
-      Supplier<Optional<ActorRef<StateKeeper.Message>>> waiters,
-      ReplicatedLogSettings settings) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new StateClient(
-                        context, timers, node, name, form, group, member, waiters, settings)));
-  }
-
-  private StateClient(
-      ActorContext<Message> context,
+  StateClient(
+      Host<?> host,
       TimerScheduler<Message> timers,
-      NodeContext node,
-      String name,
-      StateForm<?> form,
       ActorRef<Request> group,
       Optional<ActorRef<Command>> member,
-      Supplier<Optional<ActorRef<StateKeeper.Message>>> waiters,
-      ReplicatedLogSettings settings) {
-    super(context);
-    this.node = node;
-    this.name = name;
-    this.form = form;
+      Supplier<Optional<ActorRef<StateKeeper.Message>>> waiters) {
+    super(host.context());
+    var context = host.context();
+    this.node = host.node();
+    this.name = host.group().name();
+    this.form = host.group().form();
     this.frame = FrameLimit.of(context.getSystem().settings().config());
     this.timers = timers;
     this.group = group;
     this.member = member;
     this.waiters = waiters;
-    this.window = Math.max(1, settings.clients().answersEach() / 2);
-    this.attemptTimeout = settings.waiting().patience();
+    this.window = Math.max(1, host.settings().clients().answersEach() / 2);
+    this.attemptTimeout = host.settings().waiting().patience();
     this.replies = context.messageAdapter(ReplicatedLog.Reply.class, Replied::new);
     this.answers = context.messageAdapter(StateKeeper.Reply.class, WaiterReplied::new);
   }
@@ -246,14 +231,14 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     if (!(call.ask() instanceof Change<?> change)) {
       lastOther += 2;
       questions.put(lastOther, pending);
-      timers.startSingleTimer(new TimedOut(lastOther), new TimedOut(lastOther), call.timeout());
+      timers.startSingleTimer(new TimedOut(lastOther), call.timeout());
       again(lastOther);
     } else if (hasFreeSlot()) {
       admit(pending, call.timeout());
       send();
     } else if (backlog.offer(lastOther + 2, change.queueClass(), pending)) {
       lastOther += 2;
-      timers.startSingleTimer(new TimedOut(lastOther), new TimedOut(lastOther), call.timeout());
+      timers.startSingleTimer(new TimedOut(lastOther), call.timeout());
     } else {
       String reason = Backlog.CAPACITY + " changes are already pending on this node: retry later";
       finish(pending, new NotDone<>(reason));
@@ -269,7 +254,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     lastChange += 2;
     changes.put(lastChange, change);
     unsent.add(lastChange);
-    timers.startSingleTimer(new TimedOut(lastChange), new TimedOut(lastChange), timeout);
+    timers.startSingleTimer(new TimedOut(lastChange), timeout);
   }
 
   /** Fills the window and sends its unsent changes, opening a session first if necessary. */
@@ -304,7 +289,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     } else if (pending == null) {
       return; // it has timed out or been answered
     } else if (pending.isWithdrawn.getAsBoolean()) {
-      timers.startSingleTimer(new TimedOut(id), new TimedOut(id), Duration.ZERO);
+      timers.startSingleTimer(new TimedOut(id), Duration.ZERO);
     } else if (pending.call.ask() instanceof Change<?>) {
       submit(pending, new Propose(pending.session, id, pending.bytes, replies));
     } else if (pending.call.ask() instanceof Awaited<?>) {
@@ -369,7 +354,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   }
 
   private void later(long id, Duration pause) {
-    timers.startSingleTimer(new Retry(id), new Retry(id), pause);
+    timers.startSingleTimer(new Retry(id), pause);
   }
 
   private void replied(ReplicatedLog.Reply reply) {

@@ -5,12 +5,14 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.SizeLimits;
 import dev.troupe.consensus.state.Ask.Awaited;
 import dev.troupe.consensus.state.TypedMachine.Changed;
+import dev.troupe.core.Actors;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.ProtocolKey;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,13 +21,11 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apiguardian.api.API;
 
 /**
@@ -33,8 +33,7 @@ import org.apiguardian.api.API;
  * publishes, so even a hundred thousand of them do not slow the group down.
  */
 @API(status = API.Status.INTERNAL)
-public final class StateKeeper<S extends ReplicatedState<S>>
-    extends AbstractBehavior<StateKeeper.Message> {
+public final class StateKeeper<S extends ReplicatedState<S>> {
 
   /**
    * The maximum time that a query is held. The client must then repeat it, to show that it is
@@ -56,7 +55,8 @@ public final class StateKeeper<S extends ReplicatedState<S>>
   public record Await(long id, Bytes question, long millis, ActorRef<Reply> replyTo)
       implements Message, Wire {}
 
-  private record News<S>(Changed<S> changed) implements Message {}
+  /** A change that the member's state machine publishes. */
+  record News<S>(Changed<S> changed) implements Message {}
 
   private record Sweep() implements Message {}
 
@@ -92,33 +92,20 @@ public final class StateKeeper<S extends ReplicatedState<S>>
   }
 
   static <S extends ReplicatedState<S>> Behavior<Message> create(
-      NodeContext node, String group, S empty, StateForm<S> form) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  node.discovery().announce(key(group), context.getSelf());
-                  timers.startTimerWithFixedDelay(new Sweep(), SWEEP);
-                  return new StateKeeper<>(context, node, empty, form);
-                }));
+      NodeContext node, StateGroup<S> group) {
+    return Actors.withTimers(
+        (context, timers) -> {
+          node.discovery().announce(key(group.name()), context.getSelf());
+          timers.startTimerWithFixedDelay(new Sweep(), SWEEP);
+          return Behaviors.receiveMessage(new StateKeeper<>(context, node, group)::receive);
+        });
   }
 
-  /** Returns the message with which the member's state machine publishes a change. */
-  static <S> Message news(Changed<S> changed) {
-    return new News<>(changed);
-  }
-
-  private StateKeeper(ActorContext<Message> context, NodeContext node, S empty, StateForm<S> form) {
-    super(context);
+  private StateKeeper(ActorContext<Message> context, NodeContext node, StateGroup<S> group) {
     this.node = node;
-    this.form = form;
+    this.form = group.form();
     this.frame = FrameLimit.of(context.getSystem().settings().config());
-    this.state = empty;
-  }
-
-  @Override
-  public Receive<Message> createReceive() {
-    return newReceiveBuilder().onMessage(Message.class, this::receive).build();
+    this.state = group.empty();
   }
 
   private Behavior<Message> receive(Message message) {
@@ -127,7 +114,7 @@ public final class StateKeeper<S extends ReplicatedState<S>>
       case News<?> news -> follow(news);
       case Sweep sweep -> sweep();
     }
-    return this;
+    return Behaviors.same();
   }
 
   private void await(Await asked) {
@@ -142,7 +129,7 @@ public final class StateKeeper<S extends ReplicatedState<S>>
     var one =
         new Waiting(
             asked, question, node.monotonic().nanos() + TimeUnit.MILLISECONDS.toNanos(hold));
-    if (!answer(one, () -> state.answer(question))) {
+    if (!answer(one, state::answer)) {
       waiting.computeIfAbsent(question.topic(), topic -> new LinkedHashSet<>()).add(one);
       held.add(one);
     }
@@ -151,10 +138,10 @@ public final class StateKeeper<S extends ReplicatedState<S>>
   /**
    * Replies if there is a result, and returns whether it did. A failure affects only this query.
    */
-  private boolean answer(Waiting one, Supplier<Optional<?>> result) {
+  private boolean answer(Waiting one, Function<Awaited<?>, Optional<?>> result) {
     Optional<Reply> reply;
     try {
-      reply = result.get().map(it -> encode(one.asked(), it));
+      reply = result.apply(one.question()).map(it -> encode(one.asked(), it));
     } catch (RuntimeException e) {
       reply = Optional.of(new Refused(one.asked().id(), "the query failed: " + e.getMessage()));
     }
@@ -180,18 +167,11 @@ public final class StateKeeper<S extends ReplicatedState<S>>
     state = (S) news.changed().state();
     sizes = news.changed().sizes();
     for (String touched : news.changed().touched()) {
-      boolean anew = touched.equals(Changed.ALL); // the intermediate states are unknown
-      for (String topic : anew ? List.copyOf(waiting.keySet()) : prefixes(touched)) {
-        waiting
-            .get(topic)
-            .removeIf(
-                one ->
-                    answer(
-                        one,
-                        () ->
-                            anew
-                                ? state.answer(one.question())
-                                : state.answerAfter(before, one.question())));
+      boolean isReplaced = touched.equals(Changed.ALL); // the intermediate states are unknown
+      Function<Awaited<?>, Optional<?>> result =
+          query -> isReplaced ? state.answer(query) : state.answerAfter(before, query);
+      for (String topic : isReplaced ? List.copyOf(waiting.keySet()) : prefixes(touched)) {
+        waiting.get(topic).removeIf(one -> answer(one, result));
         waiting.computeIfPresent(topic, (same, left) -> left.isEmpty() ? null : left);
       }
     }
@@ -206,19 +186,11 @@ public final class StateKeeper<S extends ReplicatedState<S>>
         found.add(next);
         next = waiting.lowerKey(next);
       } else {
-        next = waiting.floorKey(common(next, touched));
+        int common = Arrays.mismatch(next.toCharArray(), touched.toCharArray());
+        next = waiting.floorKey(next.substring(0, common));
       }
     }
     return found;
-  }
-
-  private static String common(String one, String other) {
-    int length = 0;
-    while (length < Math.min(one.length(), other.length())
-        && one.charAt(length) == other.charAt(length)) {
-      length++;
-    }
-    return one.substring(0, length);
   }
 
   private void sweep() {
@@ -227,7 +199,7 @@ public final class StateKeeper<S extends ReplicatedState<S>>
       Waiting old = held.remove();
       Set<Waiting> here = waiting.get(old.question().topic());
       if (here != null && here.remove(old)) {
-        if (!answer(old, () -> state.soFar(old.question()))) {
+        if (!answer(old, state::soFar)) {
           old.asked().replyTo().tell(new NotYet(old.asked().id()));
         }
         waiting.computeIfPresent(

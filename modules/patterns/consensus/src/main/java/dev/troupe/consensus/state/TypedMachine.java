@@ -124,13 +124,12 @@ public class TypedMachine<S extends ReplicatedState<S>> implements StateMachine 
     }
     // Builds at the initial level apply a change whatever its reply, so this one must too.
     boolean mayReject = featureLevel >= FeatureLevel.LEVEL_1 || step.state() == state;
-    return refusal(tooLarge(SizeLimits.MAX_REPLY_BYTES, sizes.replyBytes()))
-        .filter(bytes -> mayReject)
-        .orElseGet(
-            () -> {
-              take(step);
-              return form.bytes(step.reply());
-            });
+    var refusal = refusal(tooLarge(SizeLimits.MAX_REPLY_BYTES, sizes.replyBytes()));
+    if (mayReject && refusal.isPresent()) {
+      return refusal.get();
+    }
+    take(step);
+    return form.bytes(step.reply());
   }
 
   /** Returns empty if the group's protocol has no encoding for a {@link Refusal}. */
@@ -200,18 +199,13 @@ public class TypedMachine<S extends ReplicatedState<S>> implements StateMachine 
 
   @Override
   public byte[] query(byte[] query) {
-    Object reply =
-        state
-            .answer((Ask<?>) form.message(query))
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "this query has no result yet: submit it as an Awaited"));
-    return form.bytesWithin(reply, sizes.readBytes())
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    tooLarge(SizeLimits.MAX_READ_BYTES, sizes.readBytes())));
+    Optional<?> reply = state.answer((Ask<?>) form.message(query));
+    if (reply.isEmpty()) {
+      throw new IllegalArgumentException("this query has no result yet: submit it as an Awaited");
+    }
+    int max = sizes.readBytes();
+    return form.bytesWithin(reply.get(), max)
+        .orElseThrow(() -> new IllegalArgumentException(tooLarge(SizeLimits.MAX_READ_BYTES, max)));
   }
 
   @Override

@@ -8,14 +8,13 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.consensus.extension.RecordMachine.Command;
 import dev.troupe.consensus.extension.RecordMachine.Query;
 import dev.troupe.consensus.extension.RecordMachine.Result;
-import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.StateMachine;
+import dev.troupe.consensus.state.Host;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.core.codec.Codecs;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
-import dev.troupe.core.node.NodeContext;
 import dev.troupe.simulation.Release;
 import dev.troupe.simulation.Simulation;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +36,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -291,14 +289,8 @@ class RecordMachineTest {
     }
 
     @Override
-    public StateMachine machine(
-        ActorContext<?> parent,
-        NodeContext node,
-        StateGroup<RecordState<Names>> group,
-        ReplicatedLogSettings settings,
-        BooleanSupplier isNew) {
-      return replicas.computeIfAbsent(
-          node.id().name(), it -> codec.machine(parent, node, group, settings, isNew));
+    public StateMachine machine(Host<RecordState<Names>> host, BooleanSupplier isNew) {
+      return replicas.computeIfAbsent(host.node().id().name(), it -> codec.machine(host, isNew));
     }
   }
 

@@ -83,13 +83,13 @@ class FlexibleTest {
 
   @Test
   void maximumNumberOfVotersCanBeChecked() {
-    var most = Sets.nodes(Disjoint.MOST_VOTERS);
-    assertThat(Flexible.of(Majority.of(most)).first().voters()).hasSize(Disjoint.MOST_VOTERS);
+    var most = Sets.nodes(Disjoint.MAX_VOTERS);
+    assertThat(Flexible.of(Majority.of(most)).first().voters()).hasSize(Disjoint.MAX_VOTERS);
   }
 
   @Test
   void moreVotersThanCanBeCheckedAreRefused() {
-    var many = Majority.of(Sets.nodes(Disjoint.MOST_VOTERS + 1));
+    var many = Majority.of(Sets.nodes(Disjoint.MAX_VOTERS + 1));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Flexible.of(many))
         .withMessageContaining("use 15 at most");

@@ -2,9 +2,9 @@ package dev.troupe.coordination.config;
 
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Ask.Change;
+import dev.troupe.consensus.state.ReplicatedState;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.coordination.Attached;
-import dev.troupe.coordination.Part;
 import dev.troupe.coordination.ReplyBudget;
 import dev.troupe.coordination.Sizes;
 import dev.troupe.coordination.config.Key.Browse;
@@ -46,7 +46,7 @@ public record KeySpace(
     long revision,
     long bytes,
     long historyBytes)
-    implements Part<KeySpace> {
+    implements ReplicatedState<KeySpace> {
 
   /** The heap that a key or an event uses, apart from its characters. */
   private static final int ENTRY_BYTES = 200;
@@ -83,6 +83,11 @@ public record KeySpace(
     return trimmed;
   }
 
+  /** Continues after a higher revision, which makes all watchers read their keys again. */
+  public KeySpace continuingAfter(long used) {
+    return new KeySpace(values, TreePMap.empty(), leases, kept, used, bytes, 0);
+  }
+
   private KeySpace withoutOldestRevision() {
     long oldest = history.firstKey();
     return new KeySpace(
@@ -95,7 +100,7 @@ public record KeySpace(
         historyBytes - bytes(history.get(oldest)));
   }
 
-  @Override
+  /** Returns this state with {@link #bytes} computed from its content, for older snapshots. */
   public KeySpace recounted() {
     return new KeySpace(
         values,
@@ -119,13 +124,13 @@ public record KeySpace(
     return Sizes.of(event.key(), event.value().orElse(""));
   }
 
-  @Override
+  /** Returns the number of entries that count towards {@code max-entries}. */
   public int size() {
     return values.size();
   }
 
   @Override
-  public Step<KeySpace> apply(Change<?> change, long moment) {
+  public Step<KeySpace> apply(Change<?> change, long time) {
     var write = (Write) change;
     var budget = new ReplyBudget();
     List<Entry> different =
@@ -258,8 +263,8 @@ public record KeySpace(
     return events.isEmpty() ? Optional.empty() : Optional.of(new Events(events, revision));
   }
 
-  @Override
-  public Step<KeySpace> leaseEnded(long lease, long moment) {
+  /** Releases everything that is attached to a lease that has ended. */
+  public Step<KeySpace> leaseEnded(long lease, long time) {
     List<Operation> gone = leases.names(lease).stream().map(Operation::delete).toList();
     return gone.isEmpty() ? Step.of(this, null) : write(gone, 0);
   }

@@ -38,7 +38,7 @@ public final class Watcher extends AbstractBehavior<Watcher.Heard> {
   public record Heard(Outcome<?> outcome) {}
 
   private final Coordination coordination;
-  private final String beginning;
+  private final String prefix;
   private final Consumer<SortedMap<String, String>> listener;
 
   /** By key without the prefix. */
@@ -58,23 +58,23 @@ public final class Watcher extends AbstractBehavior<Watcher.Heard> {
   /**
    * Creates a watcher.
    *
-   * @param beginning the prefix
+   * @param prefix of the keys
    * @param listener is called in the actor with all keys, without their prefix: once at the start,
    *     and after each batch of changes
    */
   public static Behavior<Heard> all(
-      Coordination coordination, String beginning, Consumer<SortedMap<String, String>> listener) {
-    return Behaviors.setup(context -> new Watcher(context, coordination, beginning, listener));
+      Coordination coordination, String prefix, Consumer<SortedMap<String, String>> listener) {
+    return Behaviors.setup(context -> new Watcher(context, coordination, prefix, listener));
   }
 
   private Watcher(
       ActorContext<Heard> context,
       Coordination coordination,
-      String beginning,
+      String prefix,
       Consumer<SortedMap<String, String>> listener) {
     super(context);
     this.coordination = coordination;
-    this.beginning = beginning;
+    this.prefix = prefix;
     this.listener = listener;
     reread();
   }
@@ -130,7 +130,7 @@ public final class Watcher extends AbstractBehavior<Watcher.Heard> {
   }
 
   private void requestNext() {
-    Ask<?> next = reading ? new Browse(beginning, after, PAGE) : new Watch(beginning, seen, PAGE);
+    Ask<?> next = reading ? new Browse(prefix, after, PAGE) : new Watch(prefix, seen, PAGE);
     getContext()
         .pipeToSelf(coordination.ask(next, POLL_TIMEOUT), (outcome, failure) -> expected(outcome));
   }
@@ -146,7 +146,7 @@ public final class Watcher extends AbstractBehavior<Watcher.Heard> {
   private void read(Page page) {
     readAt.put(after, page.revision());
     for (Entry entry : page.entries()) {
-      values.put(entry.key().substring(beginning.length()), entry.value().orElseThrow());
+      values.put(entry.key().substring(prefix.length()), entry.value().orElseThrow());
       after = entry.key();
     }
     seen = Math.min(seen, page.revision());
@@ -162,7 +162,7 @@ public final class Watcher extends AbstractBehavior<Watcher.Heard> {
     if (event.revision() <= page.getValue()) {
       return; // the page was read after this write
     }
-    String key = event.key().substring(beginning.length());
+    String key = event.key().substring(prefix.length());
     event.value().ifPresentOrElse(value -> values.put(key, value), () -> values.remove(key));
   }
 

@@ -11,6 +11,7 @@ import dev.troupe.coordination.jobs.WorkerSettings;
 import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.coordination.lock.Exclusive;
 import dev.troupe.coordination.ratelimit.RateLimiter;
+import dev.troupe.core.Actors;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues;
@@ -27,9 +28,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
-import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
 
 /**
@@ -91,8 +89,7 @@ public final class CoordinationService implements Extension {
     clockDrift = group.settings().timing().drift();
     // Its own lease holder, because singletons and shards need their leases in later phases.
     var holder = LeaseHolder.create(node, client, settings.lease(), clockDrift);
-    var resuming = Behaviors.supervise(holder).onFailure(SupervisorStrategy.resume());
-    var leases = system.systemActorOf(resuming, "troupe-extension-leases", Props.empty());
+    var leases = Actors.start(system, "troupe-extension-leases", holder);
     protocol = new Coordination(system, node, client, leases, settings.timeout());
     CoordinatedShutdown.get(system)
         .addTask(CoordinatedShutdown.PhaseServiceRequestsDone(), "troupe-jobs", workers::stopAll);
@@ -168,11 +165,7 @@ public final class CoordinationService implements Extension {
     if (request == null) {
       throw RejectedException.byTroupe("The request must not be null");
     }
-    return ask(
-        request instanceof Ask.Change<R> change
-            ? new StateClient.Withdrawable<>(change, call)
-            : request,
-        settings.timeout());
+    return ask(StateClient.Withdrawable.of(request, call), settings.timeout());
   }
 
   /** This group runs none of the application's code, so each rejection is Troupe's own. */

@@ -3,6 +3,7 @@ package dev.troupe.coordination.extension;
 import dev.troupe.consensus.extension.Stages;
 import dev.troupe.coordination.lock.Exclusive;
 import dev.troupe.coordination.lock.Lock;
+import dev.troupe.core.Actors;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
@@ -22,9 +23,6 @@ final class LockedCall implements HeldLock {
 
   private static final Duration LOOK_TIMEOUT = Duration.ofSeconds(1);
 
-  /** Pekko's scheduler rejects delays of more than 248 days. */
-  private static final Duration MAX_TIMEOUT = Duration.ofDays(200);
-
   private final CoordinationService service;
   private final String name;
 
@@ -43,7 +41,7 @@ final class LockedCall implements HeldLock {
 
   <T> CompletionStage<T> run(
       Duration timeout, Function<HeldLock, ? extends CompletionStage<T>> work) {
-    if (timeout.isNegative() || timeout.compareTo(MAX_TIMEOUT) > 0) {
+    if (timeout.isNegative() || timeout.compareTo(Actors.MAX_DELAY) > 0) {
       throw RejectedException.byTroupe(
           "invalid lock timeout %s: use a duration from zero to 200 days".formatted(timeout));
     }
@@ -60,7 +58,7 @@ final class LockedCall implements HeldLock {
     // Even a free lock takes two log entries.
     Duration limit = timeout.isZero() ? service.settings.timeout() : timeout;
     Runnable onQueued = timeout.isZero() ? giveUp : () -> {};
-    var timer = system.scheduler().scheduleOnce(limit, giveUp, system.executionContext());
+    var timer = Actors.schedule(system, limit, giveUp);
     var task = service.tasks.start(service.exclusive(name, this::hold, onQueued), this::drain);
     acquired.handle((held, failure) -> timer.cancel());
     finished.thenRun(task::cancel);

@@ -74,7 +74,7 @@ final class LedgerState implements ReplicatedState<LedgerState> {
   }
 
   @Override
-  public Step<LedgerState> apply(Ask.Change<?> order, long moment) {
+  public Step<LedgerState> apply(Ask.Change<?> order, long time) {
     var step = Step.of(this, null);
     if (order instanceof Fenced<?> fenced) { // the fence comes first
       switch (fence.pass(fenced.token(), fenced.by())) {
@@ -196,8 +196,8 @@ final class LedgerState implements ReplicatedState<LedgerState> {
         List.copyOf(entries.subList((int) from, (int) to)));
   }
 
-  private List<Invoice> oldestDue(int most) {
-    return due.values().stream().limit(limit(most)).toList();
+  private List<Invoice> oldestDue(int max) {
+    return due.values().stream().limit(limit(max)).toList();
   }
 
   private static int limit(int wanted) {

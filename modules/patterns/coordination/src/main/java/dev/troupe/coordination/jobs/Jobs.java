@@ -2,11 +2,12 @@ package dev.troupe.coordination.jobs;
 
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Ask.Change;
+import dev.troupe.consensus.state.ReplicatedState;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.coordination.Attached;
-import dev.troupe.coordination.Part;
 import dev.troupe.coordination.ReplyBudget;
 import dev.troupe.coordination.Sizes;
+import dev.troupe.coordination.Steps;
 import dev.troupe.coordination.Timetable;
 import dev.troupe.coordination.jobs.Claims.Lane;
 import dev.troupe.coordination.jobs.Item.State;
@@ -56,7 +57,7 @@ public record Jobs(
     long last,
     long bytes,
     Optional<Usages> usages)
-    implements Part<Jobs> {
+    implements ReplicatedState<Jobs> {
 
   private static final long MAX_MILLIS = 365L * 24 * 3600 * 1000;
 
@@ -73,20 +74,19 @@ public record Jobs(
   /** The heap that a job and its index entries use, apart from the characters of its strings. */
   private static final int JOB_BYTES = 400;
 
-  @Override
+  /** Returns this state with {@link #bytes} computed from its content, for older snapshots. */
   public Jobs recounted() {
     var counted = Usages.NONE;
     for (Item item : items.values()) {
       counted = counted.plus(1, item);
     }
-    return new Jobs(
-        items,
-        ready,
-        leases,
-        due,
-        last,
-        items.values().stream().mapToLong(Jobs::bytes).sum(),
-        Optional.of(counted));
+    long total = items.values().stream().mapToLong(Jobs::bytes).sum();
+    return new Jobs(items, ready, leases, due, last, total, Optional.of(counted));
+  }
+
+  /** Returns these jobs with the ids and tokens up to this one used. */
+  public Jobs continuingAfter(long used) {
+    return new Jobs(items, ready, leases, due, used, bytes, usages);
   }
 
   public Claims.Usage usage(String queue) {
@@ -97,30 +97,27 @@ public record Jobs(
     return item == null ? 0 : JOB_BYTES + Sizes.of(item.queue(), item.payload(), item.why());
   }
 
-  @Override
+  /** Returns the number of entries that count towards {@code max-entries}. */
   public int size() {
     return items.size();
   }
 
   @Override
-  public Step<Jobs> apply(Change<?> change, long moment) {
+  public Step<Jobs> apply(Change<?> change, long time) {
     if (change instanceof Claims.Command<?> command) {
-      return applyClaim(command, moment);
+      return applyClaim(command, time);
     }
     return switch ((Command<?>) change) {
-      case Enqueue wanted -> enqueue(wanted, moment);
+      case Enqueue wanted -> enqueue(wanted, time);
       case Take take ->
           next(take.queue(), List.of(Lane.values()))
-              .map(job -> take(job, items.get(job), take, moment))
+              .map(job -> take(job, items.get(job), take, time))
               .orElseGet(() -> Step.of(this, new Empty()));
       case Extend(long job, long token, long millis) ->
-          own(job, token, item -> item.until(moment + Math.clamp(millis, 1, MAX_MILLIS)));
+          own(job, token, item -> item.until(time + Math.clamp(millis, 1, MAX_MILLIS)));
       case Complete(long job, long token) -> own(job, token, item -> null);
       case Fail(long job, long token, String why, long delay) ->
-          own(
-              job,
-              token,
-              item -> item.failed(why, moment + Math.clamp(delay, 0, MAX_MILLIS), moment));
+          own(job, token, item -> item.failed(why, time + Math.clamp(delay, 0, MAX_MILLIS), time));
       case Discard(long job) ->
           items.containsKey(job) && items.get(job).state() != State.TAKEN
               ? replaced(job, null, new Done())
@@ -134,22 +131,21 @@ public record Jobs(
     };
   }
 
-  private Step<Jobs> applyClaim(Claims.Command<?> command, long moment) {
+  private Step<Jobs> applyClaim(Claims.Command<?> command, long time) {
     return switch (command) {
       case Claims.Claim claim ->
           next(claim.take().queue(), claim.lanes())
-              .map(job -> claim(job, claim, moment))
+              .map(job -> claim(job, claim, time))
               .orElseGet(() -> Step.of(this, new Claims.Claimed(Optional.empty(), Lane.NEW)));
       case Claims.Return(Fail(long job, long token, String reason, long delay), var cause) ->
           own(
               job,
               token,
-              item ->
-                  item.returned(cause, reason, moment + Math.clamp(delay, 0, MAX_MILLIS), moment));
+              item -> item.returned(cause, reason, time + Math.clamp(delay, 0, MAX_MILLIS), time));
     };
   }
 
-  private Step<Jobs> enqueue(Enqueue wanted, long moment) {
+  private Step<Jobs> enqueue(Enqueue wanted, long time) {
     if (wanted.priority() < 0 || wanted.priority() > 9) {
       return Step.refused(this, "invalid priority %d: use 0 to 9".formatted(wanted.priority()));
     }
@@ -160,9 +156,8 @@ public record Jobs(
               .formatted(wanted.attempts(), wanted.delay()));
     }
     long job = last + 1;
-    var item = Item.of(wanted, wanted.delay() == 0 ? 0 : moment + wanted.delay());
-    return new Jobs(items, ready, leases, due, job, bytes, usages)
-        .replaced(job, item, new Enqueued(job));
+    var item = Item.of(wanted, wanted.delay() == 0 ? 0 : time + wanted.delay());
+    return continuingAfter(job).replaced(job, item, new Enqueued(job));
   }
 
   /** Returns the first ready job of these lanes. */
@@ -175,16 +170,16 @@ public record Jobs(
         .min(Comparator.comparingLong(job -> items.get(job).rank(job)));
   }
 
-  private Step<Jobs> claim(long job, Claims.Claim claim, long moment) {
+  private Step<Jobs> claim(long job, Claims.Claim claim, long time) {
     Item item = items.get(job).retainedFor(Math.clamp(claim.retention(), 0, Long.MAX_VALUE / 2));
-    var step = take(job, item, claim.take(), moment);
+    var step = take(job, item, claim.take(), time);
     return step.replying(new Claims.Claimed(Optional.of((Taken) step.reply()), item.lane()));
   }
 
-  private Step<Jobs> take(long job, Item item, Take take, long moment) {
+  private Step<Jobs> take(long job, Item item, Take take, long time) {
     Item taken =
-        item.taken(take.lease(), last + 1, moment + Math.clamp(take.millis(), 1, MAX_MILLIS));
-    return new Jobs(items, ready, leases, due, last + 1, bytes, usages)
+        item.taken(take.lease(), last + 1, time + Math.clamp(take.millis(), 1, MAX_MILLIS));
+    return continuingAfter(last + 1)
         .replaced(job, taken, new Taken(job, last + 1, taken.payload(), taken.attempt()));
   }
 
@@ -266,26 +261,25 @@ public record Jobs(
     return new Page(found, false);
   }
 
-  @Override
-  public Step<Jobs> leaseEnded(long lease, long moment) {
-    return changeAll(leases.names(lease).stream().toList(), item -> item.workerLost(moment));
+  /** Releases everything that is attached to a lease that has ended. */
+  public Step<Jobs> leaseEnded(long lease, long time) {
+    return changeAll(leases.names(lease).stream().toList(), item -> item.workerLost(time));
   }
 
   @Override
-  public Step<Jobs> pass(long moment) {
+  public Step<Jobs> pass(long time) {
     return changeAll(
-        due.dueAt(moment),
+        due.dueAt(time),
         item ->
             switch (item.state()) {
               case DELAYED -> item.ready();
               case DEAD -> null;
-              case READY, TAKEN -> item.failed("its worker took too long", 0, moment);
+              case READY, TAKEN -> item.failed("its worker took too long", 0, time);
             });
   }
 
   private Step<Jobs> changeAll(List<String> jobs, UnaryOperator<Item> change) {
-    var touched = new ArrayList<String>();
-    var events = new ArrayList<Step.Event>();
+    var steps = new Steps();
     Jobs left = this;
     for (String job : jobs) {
       long number = Long.parseLong(job);
@@ -293,11 +287,9 @@ public record Jobs(
       if (!step.state().items.containsKey(number)) {
         step = step.telling("job-expired", "job", number, "queue", items.get(number).queue());
       }
-      left = step.state();
-      touched.addAll(step.touched());
-      events.addAll(step.events());
+      left = steps.take(step);
     }
-    return new Step<>(left, null, touched, events);
+    return steps.endingIn(left);
   }
 
   @Override

@@ -13,10 +13,12 @@ import dev.troupe.coordination.jobs.Job.Taken;
 import dev.troupe.coordination.lease.HeldLease;
 import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.coordination.lease.LeaseHolder.News;
+import dev.troupe.core.Actors;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.extension.Ownership;
 import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.core.trace.Trace;
 import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,6 +97,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
 
   private final TimerScheduler<Message> timers;
   private final Coordination coordination;
+  private final Trace trace;
   private final QueueClient client;
   private final Reader reader;
   private final FailureReporter failures;
@@ -156,9 +159,8 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
       double drift,
       Reader reader) {
     var client = new QueueClient(coordination, queue, settings);
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(timers -> new Worker(context, timers, client, drift, reader)));
+    return Actors.withTimers(
+        (context, timers) -> new Worker(context, timers, client, drift, reader));
   }
 
   /**
@@ -189,6 +191,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
     super(context);
     this.timers = timers;
     this.coordination = client.coordination();
+    this.trace = coordination.node().trace();
     this.client = client;
     this.reader = reader;
     this.failures =
@@ -340,10 +343,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   private void run(RunningJob attempt, Function<Ownership, CompletionStage<?>> work) {
     running.put(attempt.token(), attempt);
     extend(attempt, attempt.claimedAt);
-    coordination
-        .node()
-        .trace()
-        .emit("job-taken", "job", attempt.job.job(), "token", attempt.token());
+    trace.emit("job-taken", "job", attempt.job.job(), "token", attempt.token());
     timers.startSingleTimer(new TimedOut(attempt.token()), client.settings().timeout());
     var self = getContext().getSelf();
     Callbacks.stage(
@@ -374,7 +374,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   private void finish(RunningJob attempt, Optional<Throwable> failure) {
     attempt.end();
     if (failure.isEmpty()) {
-      coordination.node().trace().measure("job-finished", "outcome", "completed");
+      trace.measure("job-finished", "outcome", "completed");
       report(attempt, coordination.ask(new Complete(attempt.job.job(), attempt.token())));
     } else if (RetryPolicy.isFinal(failure.get())) {
       fail(attempt, Cause.REJECTED, failure.get());
@@ -385,7 +385,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   }
 
   private void fail(RunningJob attempt, Cause cause, Throwable failure) {
-    coordination.node().trace().measure("job-finished", "outcome", "failed");
+    trace.measure("job-finished", "outcome", "failed");
     failures.attemptFailed(attempt.job.job(), failure);
     permits.returned(attempt, cause, now());
     Duration delay = client.settings().retry().delay(attempt.job.attempt(), jitter);
@@ -408,7 +408,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
         reply,
         outcome -> {
           if (outcome instanceof Answered<?>(Lost lost)) {
-            coordination.node().trace().emit("job-lost", "job", attempt.job.job());
+            trace.emit("job-lost", "job", attempt.job.job());
           }
           return Signal.REPORTED;
         });

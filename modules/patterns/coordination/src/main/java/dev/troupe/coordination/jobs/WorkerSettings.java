@@ -2,6 +2,7 @@ package dev.troupe.coordination.jobs;
 
 import com.typesafe.config.Config;
 import dev.troupe.coordination.CoordinationSettings;
+import dev.troupe.core.Actors;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.settings.Keys;
 import java.time.Duration;
@@ -19,9 +20,6 @@ public record WorkerSettings(
   private static final String PATH = "troupe.coordination.jobs";
   private static final int MAX_CONCURRENCY = 1_000;
 
-  /** Pekko's scheduler rejects delays of more than 248 days. */
-  private static final Duration MAX_TIMEOUT = Duration.ofDays(200);
-
   public WorkerSettings {
     if (!timeout.isPositive()) {
       throw new IllegalArgumentException(
@@ -31,7 +29,7 @@ public record WorkerSettings(
       throw new IllegalArgumentException(
           "invalid concurrency %d: use 1 to %d".formatted(concurrency, MAX_CONCURRENCY));
     }
-    timeout = timeout.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : timeout;
+    timeout = Actors.capped(timeout);
   }
 
   public static WorkerSettings from(Config config) {

@@ -11,6 +11,7 @@ import dev.troupe.coordination.lease.Lease.Granted;
 import dev.troupe.coordination.lease.Lease.Renew;
 import dev.troupe.coordination.lease.Lease.Renewed;
 import dev.troupe.coordination.lease.Lease.Revoke;
+import dev.troupe.core.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.text.Texts;
 import java.time.Duration;
@@ -25,7 +26,6 @@ import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -85,7 +85,7 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
 
   private final NodeContext node;
   private final ActorRef<StateClient.Message> group;
-  private final Duration length;
+  private final Duration ttl;
   private final Duration renewalInterval;
 
   /** For how many nanoseconds after its request a lease is certain to be valid. */
@@ -106,12 +106,12 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
   /**
    * Creates a lease holder.
    *
-   * @param length the TTL of each lease
+   * @param ttl the TTL of each lease
    * @param drift the fraction by which this node's clock may run slower than another node's
    */
   public static Behavior<Message> create(
-      NodeContext node, ActorRef<StateClient.Message> group, Duration length, double drift) {
-    return create(node, group, length, length.dividedBy(3), drift);
+      NodeContext node, ActorRef<StateClient.Message> group, Duration ttl, double drift) {
+    return create(node, group, ttl, ttl.dividedBy(3), drift);
   }
 
   /** Creates a holder that renews its leases at the given interval. */
@@ -119,14 +119,12 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
   public static Behavior<Message> create(
       NodeContext node,
       ActorRef<StateClient.Message> group,
-      Duration length,
+      Duration ttl,
       Duration renewalInterval,
       double drift) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new LeaseHolder(context, timers, node, group, length, renewalInterval, drift)));
+    return Actors.withTimers(
+        (context, timers) ->
+            new LeaseHolder(context, timers, node, group, ttl, renewalInterval, drift));
   }
 
   /**
@@ -145,9 +143,7 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
               to.tell(wrap.apply(context.getSelf(), news));
               return Behaviors.same();
             });
-    ActorRef<News> child =
-        parent.spawnAnonymous(
-            Behaviors.supervise(forwarder).onFailure(SupervisorStrategy.resume()));
+    ActorRef<News> child = parent.spawnAnonymous(Actors.resuming(forwarder));
     holder.tell(new Subscribe(child));
     return child;
   }
@@ -157,16 +153,16 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
       TimerScheduler<Message> timers,
       NodeContext node,
       ActorRef<StateClient.Message> group,
-      Duration length,
+      Duration ttl,
       Duration renewalInterval,
       double drift) {
     super(context);
     this.node = node;
     this.group = group;
-    this.length = length;
+    this.ttl = ttl;
     this.renewalInterval = renewalInterval;
-    this.validityNanos = (long) (length.toNanos() * (1 - drift));
-    timers.startTimerWithFixedDelay(new Tick(), length.dividedBy(60));
+    this.validityNanos = (long) (ttl.toNanos() * (1 - drift));
+    timers.startTimerWithFixedDelay(new Tick(), ttl.dividedBy(60));
   }
 
   @Override
@@ -229,7 +225,7 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
 
   private void grant(ActorRef<News> subscriber, long now) {
     ask(
-        new Grant(node.id().name(), length.toMillis()),
+        new Grant(node.id().name(), ttl.toMillis()),
         outcome -> new GrantReply(subscriber, now, outcome));
   }
 
@@ -293,7 +289,7 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
 
   /** Revokes a lease, so that others need not wait for it to expire. */
   private void revoke(long lease) {
-    var outcome = StateGroup.ask(getContext().getSystem(), group, new Revoke(lease), length);
+    var outcome = StateGroup.ask(getContext().getSystem(), group, new Revoke(lease), ttl);
     getContext().pipeToSelf(outcome, (done, never) -> new Tick());
     revoked = CompletableFuture.allOf(revoked, outcome.toCompletableFuture());
   }
@@ -311,7 +307,7 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
   private <R> void ask(Ask<R> ask, Function<Outcome<R>, Message> then) {
     getContext()
         .pipeToSelf(
-            StateGroup.ask(getContext().getSystem(), group, ask, length),
+            StateGroup.ask(getContext().getSystem(), group, ask, ttl),
             (outcome, never) -> then.apply(outcome));
   }
 }

@@ -67,17 +67,17 @@ public record Leases(PSortedMap<Long, Held> held, Timetable ends, long last, lon
   }
 
   @Override
-  public Step<Leases> apply(Change<?> change, long moment) {
+  public Step<Leases> apply(Change<?> change, long time) {
     return switch ((Command<?>) change) {
       case Grant(String owner, long millis) when millis < MIN_TTL || millis > MAX_TTL ->
           Step.refused(
               this, "invalid lease TTL of %d ms: use %d ms to one year".formatted(millis, MIN_TTL));
       case Grant(String owner, long millis) -> {
         long lease = last + 1;
-        var granted = new Leases(held, ends, lease, moment, bytes).with(lease, owner, millis);
+        var granted = new Leases(held, ends, lease, time, bytes).with(lease, owner, millis);
         yield Step.of(granted, new Granted(lease));
       }
-      case Renew(List<Long> leases) -> renew(leases, moment);
+      case Renew(List<Long> leases) -> renew(leases, time);
       case Revoke(long lease) -> Step.of(without(lease), new Revoked(has(lease)));
     };
   }
@@ -103,14 +103,14 @@ public record Leases(PSortedMap<Long, Held> held, Timetable ends, long last, lon
         : this;
   }
 
-  private Step<Leases> renew(List<Long> leases, long moment) {
+  private Step<Leases> renew(List<Long> leases, long time) {
     var ended = new ArrayList<Long>();
-    var renewed = new Leases(held, ends, last, moment, bytes);
+    var renewed = new Leases(held, ends, last, time, bytes);
     for (long lease : leases) {
       Held one = held.get(lease);
       if (one == null) {
         ended.add(lease);
-      } else if (one.until() != Timetable.rounded(moment + one.millis())) {
+      } else if (one.until() != Timetable.rounded(time + one.millis())) {
         renewed = renewed.without(lease).with(lease, one.owner(), one.millis());
       }
     }
@@ -138,14 +138,14 @@ public record Leases(PSortedMap<Long, Held> held, Timetable ends, long last, lon
   }
 
   /** Returns the leases that have expired by this time and have not been removed yet. */
-  public List<Long> over(long moment) {
-    return ends.dueAt(moment).stream().map(Long::valueOf).toList();
+  public List<Long> over(long time) {
+    return ends.dueAt(time).stream().map(Long::valueOf).toList();
   }
 
   @Override
-  public Step<Leases> pass(long moment) {
-    Leases left = new Leases(held, ends, last, moment, bytes);
-    for (long lease : over(moment)) {
+  public Step<Leases> pass(long time) {
+    Leases left = new Leases(held, ends, last, time, bytes);
+    for (long lease : over(time)) {
       left = left.without(lease);
     }
     return Step.of(left, null);

@@ -77,14 +77,14 @@ public record LockEntry(
     return new LockEntry(places, holders.minus(lease), queue.minus(ticket), emptyUntil);
   }
 
-  LockEntry withDelayUntil(long moment) {
+  LockEntry withDelayUntil(long time) {
     var more = new ArrayList<>(emptyUntil);
-    more.add(moment);
+    more.add(time);
     return new LockEntry(places, holders, queue, more);
   }
 
-  LockEntry withoutExpiredDelays(long moment) {
+  LockEntry withoutExpiredDelays(long time) {
     return new LockEntry(
-        places, holders, queue, emptyUntil.stream().filter(until -> until > moment).toList());
+        places, holders, queue, emptyUntil.stream().filter(until -> until > time).toList());
   }
 }

@@ -2,11 +2,12 @@ package dev.troupe.coordination.lock;
 
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Ask.Change;
+import dev.troupe.consensus.state.ReplicatedState;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.coordination.Attached;
-import dev.troupe.coordination.Part;
 import dev.troupe.coordination.ReplyBudget;
 import dev.troupe.coordination.Sizes;
+import dev.troupe.coordination.Steps;
 import dev.troupe.coordination.Timetable;
 import dev.troupe.coordination.lease.Leases;
 import dev.troupe.coordination.lock.Lock.Acquire;
@@ -50,7 +51,7 @@ public record Locks(
     Timetable delayed,
     long last,
     long bytes)
-    implements Part<Locks> {
+    implements ReplicatedState<Locks> {
 
   private static final int MAX_ACQUISITIONS = 1_000;
   private static final long MAX_DELAY = 24L * 3600 * 1000;
@@ -61,7 +62,7 @@ public record Locks(
   /** The heap that a holder, a waiter or a delayed permit uses, apart from its characters. */
   private static final int CLAIM_BYTES = 400;
 
-  @Override
+  /** Returns this state with {@link #bytes} computed from its content, for older snapshots. */
   public Locks recounted() {
     long total = 0;
     for (var lock : entries.entrySet()) {
@@ -78,13 +79,13 @@ public record Locks(
     return CLAIM_BYTES + Sizes.of(name, note);
   }
 
-  @Override
+  /** Returns the number of entries that count towards {@code max-entries}. */
   public int size() {
     return entries.size() + leases.to().size();
   }
 
   @Override
-  public Step<Locks> apply(Change<?> change, long moment) {
+  public Step<Locks> apply(Change<?> change, long time) {
     return switch ((Command<?>) change) {
       case Acquire acquire -> acquire(acquire, true);
       case Release(String name, long lease) -> release(name, lease);
@@ -130,20 +131,23 @@ public record Locks(
     } else if (entry.hasFreePermit()) {
       var place = new Place(last + 1, 0, 1, wanted.note(), wanted.delay());
       return Step.of(
-              withNextNumber(wanted.lease(), name)
-                  .plusBytes(bytes(name, wanted.note()))
-                  .with(name, entry.withHolder(wanted.lease(), place)),
-              new Acquired(last + 1))
+              withClaim(wanted, entry.withHolder(wanted.lease(), place)), new Acquired(last + 1))
           .touching(Lock.holdersTopic(name));
     } else if (wanted.queue()) {
       var waiter = new Waiter(wanted.lease(), wanted.note(), wanted.delay());
       return Step.of(
-          withNextNumber(wanted.lease(), name)
-              .plusBytes(bytes(name, wanted.note()))
-              .with(name, entry.withWaiter(last + 1, waiter)),
+          withClaim(wanted, entry.withWaiter(last + 1, waiter)),
           new Queued(last + 1, entry.queue().size()));
     }
     return Step.of(this, new Busy(entry.view(new ReplyBudget())));
+  }
+
+  /** Records a new holder or waiter, which the entry already has. */
+  private Locks withClaim(Acquire wanted, LockEntry entry) {
+    String name = wanted.name();
+    return withNextNumber(wanted.lease(), name)
+        .plusBytes(bytes(name, wanted.note()))
+        .with(name, entry);
   }
 
   private Step<Locks> release(String name, long lease) {
@@ -300,24 +304,22 @@ public record Locks(
 
   // Time
 
-  @Override
-  public Step<Locks> leaseEnded(long lease, long moment) {
-    var touched = new ArrayList<String>();
+  /** Releases everything that is attached to a lease that has ended. */
+  public Step<Locks> leaseEnded(long lease, long time) {
+    var steps = new Steps();
     Locks left = this;
     for (String name : leases.names(lease)) {
-      var step = left.leave(name, lease, moment);
-      left = step.state();
-      touched.addAll(step.touched());
+      left = steps.take(left.leave(name, lease, time));
     }
-    return Step.of(left, null).touching(touched);
+    return steps.endingIn(left);
   }
 
   /** Ends the lock delays that are due. */
   @Override
-  public Step<Locks> pass(long moment) {
-    var touched = new ArrayList<String>();
+  public Step<Locks> pass(long time) {
+    var steps = new Steps();
     Locks left = this;
-    for (long due = delayed.next(); due <= moment; due = left.delayed.next()) {
+    for (long due = delayed.next(); due <= time; due = left.delayed.next()) {
       for (String name : left.delayed.dueAt(due)) {
         LockEntry before = left.entries.get(name);
         LockEntry after = before.withoutExpiredDelays(due);
@@ -325,11 +327,10 @@ public record Locks(
             left.withDelays(left.delayed.minus(due, name))
                 .plusBytes((after.size() - before.size()) * bytes(name, ""))
                 .serveWaiters(name, after);
-        left = step.state();
-        touched.addAll(step.touched());
+        left = steps.take(step);
       }
     }
-    return Step.of(left, null).touching(touched);
+    return steps.endingIn(left);
   }
 
   @Override

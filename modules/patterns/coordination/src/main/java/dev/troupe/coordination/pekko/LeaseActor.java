@@ -2,7 +2,6 @@ package dev.troupe.coordination.pekko;
 
 import com.typesafe.config.Config;
 import dev.troupe.consensus.extension.RaftGroup;
-import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.Outcome.Answered;
 import dev.troupe.coordination.Coordination;
@@ -16,6 +15,7 @@ import dev.troupe.coordination.lock.Lock;
 import dev.troupe.coordination.lock.Lock.Acquire;
 import dev.troupe.coordination.lock.Lock.Acquired;
 import dev.troupe.coordination.lock.Lock.Busy;
+import dev.troupe.core.Actors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,20 +25,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.coordination.lease.LeaseException;
 import org.apache.pekko.coordination.lease.LeaseSettings;
 
 /** Holds one of Pekko's leases as a lock without a queue. */
-final class LeaseActor extends AbstractBehavior<LeaseActor.Message> {
+final class LeaseActor {
 
   sealed interface Message {}
 
@@ -56,14 +53,7 @@ final class LeaseActor extends AbstractBehavior<LeaseActor.Message> {
   private record LockReply(HeldLease lease, Outcome<Lock.Reply> outcome) implements Message {}
 
   /** The actor's interface. Thread-safe. */
-  static final class Handle {
-    private final ActorRef<Message> actor;
-    private final Shared shared;
-
-    private Handle(ActorRef<Message> actor, Shared shared) {
-      this.actor = actor;
-      this.shared = shared;
-    }
+  record Handle(ActorRef<Message> actor, AtomicReference<Held> current) {
 
     CompletableFuture<Boolean> acquire(Consumer<Optional<Throwable>> lost) {
       var answer = new CompletableFuture<Boolean>();
@@ -79,17 +69,15 @@ final class LeaseActor extends AbstractBehavior<LeaseActor.Message> {
 
     /** Checks the clock, so it is correct even before the actor has been notified of a loss. */
     Optional<Held> held() {
-      return Optional.ofNullable(shared.held).filter(held -> held.lease().isValid());
+      return Optional.ofNullable(current.get()).filter(held -> held.lease().isValid());
     }
   }
 
-  private static final class Shared {
-    volatile Held held;
-  }
+  private final ActorContext<Message> context;
 
   private final Coordination coordination;
   private final LeaseSettings settings;
-  private final Shared shared;
+  private final AtomicReference<Held> held;
   private final ActorRef<LeaseHolder.Message> holder;
   private final List<AcquireRequest> waiting = new ArrayList<>();
   private Optional<ActorRef<News>> subscriber = Optional.empty();
@@ -99,48 +87,39 @@ final class LeaseActor extends AbstractBehavior<LeaseActor.Message> {
   /** Leases that were given up, and whose revocation the group has not confirmed. */
   private final Set<Long> unconfirmed = new TreeSet<>();
 
-  static Handle start(
-      Function<Behavior<Message>, ActorRef<Message>> spawn,
-      Coordination coordination,
-      LeaseSettings settings) {
-    var shared = new Shared();
-    var actor =
-        spawn.apply(
-            // Resumed, because the user's callback for a lost lease may throw.
-            Behaviors.supervise(
-                    Behaviors.<Message>setup(
-                        context -> new LeaseActor(context, coordination, settings, shared)))
-                .onFailure(SupervisorStrategy.resume()));
-    return new Handle(actor, shared);
+  static Handle start(String name, Coordination coordination, LeaseSettings settings) {
+    var held = new AtomicReference<Held>();
+    Behavior<Message> actor =
+        Behaviors.setup(
+            context ->
+                Behaviors.receiveMessage(
+                    new LeaseActor(context, coordination, settings, held)::receive));
+    // It must be resumed, because the user's callback for a lost lease may throw.
+    return new Handle(Actors.start(coordination.system(), name, actor), held);
   }
 
   private LeaseActor(
       ActorContext<Message> context,
       Coordination coordination,
       LeaseSettings settings,
-      Shared shared) {
-    super(context);
+      AtomicReference<Held> held) {
+    this.context = context;
     this.coordination = coordination;
     this.settings = settings;
-    this.shared = shared;
+    this.held = held;
     this.holder = holder();
-  }
-
-  @Override
-  public Receive<Message> createReceive() {
-    return newReceiveBuilder().onMessage(Message.class, this::receive).build();
   }
 
   private Behavior<Message> receive(Message message) {
     switch (message) {
-      case AcquireRequest wanted when shared.held != null && shared.held.lease().isValid() -> {
+      case AcquireRequest wanted when held.get() != null && held.get().isValid() -> {
         onLoss = wanted.lost();
         wanted.answer().complete(true);
       }
       case AcquireRequest wanted -> {
         waiting.add(wanted);
         if (subscriber.isEmpty()) {
-          subscribe();
+          subscriber = Optional.of(LeaseHolder.subscribe(context, holder, LeaseNews::new));
         } else if (waiting.size() == 1) {
           acquire();
         }
@@ -171,11 +150,7 @@ final class LeaseActor extends AbstractBehavior<LeaseActor.Message> {
         // It belongs to a lease that was lost or released since.
       }
     }
-    return this;
-  }
-
-  private void subscribe() {
-    subscriber = Optional.of(LeaseHolder.subscribe(getContext(), holder, LeaseNews::new));
+    return Behaviors.same();
   }
 
   /** Returns the node's lease holder, or one of its own if Pekko's heartbeat settings are used. */
@@ -192,8 +167,7 @@ final class LeaseActor extends AbstractBehavior<LeaseActor.Message> {
     Duration interval = Collections.min(List.of(timeouts.getHeartbeatInterval(), ttl.dividedBy(3)));
     double drift = RaftGroup.settings(coordination.system(), Coordination.GROUP).timing().drift();
     var own = LeaseHolder.create(coordination.node(), coordination.group(), ttl, interval, drift);
-    return getContext()
-        .spawn(Behaviors.supervise(own).onFailure(SupervisorStrategy.resume()), "holder");
+    return context.spawn(Actors.resuming(own), "holder");
   }
 
   /** Pekko requires defaults for these keys, so only the origin tells whether the user set one. */
@@ -201,28 +175,21 @@ final class LeaseActor extends AbstractBehavior<LeaseActor.Message> {
     return !"reference.conf".equals(settings.leaseConfig().getValue(key).origin().resource());
   }
 
-  private String name() {
-    return "pekko/" + settings.leaseName();
-  }
-
   private void acquire() {
-    if (!waiting.isEmpty()) {
-      lease.ifPresent(
-          it -> ask(it, new Acquire(name(), it.number(), settings.ownerName(), 1, false, 0)));
+    if (!waiting.isEmpty() && lease.isPresent()) {
+      HeldLease of = lease.get();
+      String lock = "pekko/" + settings.leaseName();
+      var request = new Acquire(lock, of.number(), settings.ownerName(), 1, false, 0);
+      context.pipeToSelf(
+          coordination.ask(request, settings.timeoutSettings().getOperationTimeout()),
+          (outcome, never) -> new LockReply(of, outcome));
     }
-  }
-
-  private void ask(HeldLease of, Ask<Lock.Reply> ask) {
-    getContext()
-        .pipeToSelf(
-            coordination.ask(ask, settings.timeoutSettings().getOperationTimeout()),
-            (outcome, never) -> new LockReply(of, outcome));
   }
 
   private void onReply(HeldLease of, Outcome<Lock.Reply> outcome) {
     switch (outcome) {
       case Answered<Lock.Reply>(Acquired(long token)) when of.isValid() -> {
-        shared.held = new Held(token, of);
+        held.set(new Held(token, of));
         waiting.forEach(wanted -> onLoss = wanted.lost());
         answer(wanted -> wanted.complete(true));
       }
@@ -246,8 +213,7 @@ final class LeaseActor extends AbstractBehavior<LeaseActor.Message> {
 
   private void lose() {
     lease = Optional.empty();
-    if (shared.held != null) {
-      shared.held = null;
+    if (held.getAndSet(null) != null) {
       onLoss.accept(Optional.empty());
     }
   }
@@ -257,9 +223,9 @@ final class LeaseActor extends AbstractBehavior<LeaseActor.Message> {
    * revocation is lost, the lease expires, because it is no longer renewed.
    */
   private void release(CompletableFuture<Boolean> answer) {
-    shared.held = null;
+    held.set(null);
     answer(wanted -> wanted.complete(false));
-    subscriber.ifPresent(getContext()::stop);
+    subscriber.ifPresent(context::stop);
     subscriber = Optional.empty();
     lease.ifPresent(it -> unconfirmed.add(it.number()));
     lease = Optional.empty();
@@ -271,6 +237,6 @@ final class LeaseActor extends AbstractBehavior<LeaseActor.Message> {
               coordination.ask(new Revoke(number)),
               (others, outcome) -> others && outcome instanceof Answered);
     }
-    getContext().pipeToSelf(confirmed, (all, never) -> new Revoked(leases, all, answer));
+    context.pipeToSelf(confirmed, (all, never) -> new Revoked(leases, all, answer));
   }
 }

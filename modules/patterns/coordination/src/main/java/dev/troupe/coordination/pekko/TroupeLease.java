@@ -13,7 +13,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.coordination.lease.LeaseSettings;
 import org.apache.pekko.coordination.lease.LeaseTimeoutException;
@@ -39,15 +38,10 @@ public final class TroupeLease extends Lease {
   public TroupeLease(LeaseSettings settings, ExtendedActorSystem system) {
     this.settings = settings;
     this.system = system;
-    var typed = Adapter.toTyped(system);
+
     this.actor =
-        Coordination.of(typed)
-            .thenApply(
-                coordination ->
-                    LeaseActor.start(
-                        behavior -> typed.systemActorOf(behavior, name(settings), Props.empty()),
-                        coordination,
-                        settings))
+        Coordination.of(Adapter.toTyped(system))
+            .thenApply(coordination -> LeaseActor.start(name(settings), coordination, settings))
             .toCompletableFuture();
   }
 
@@ -110,15 +104,12 @@ public final class TroupeLease extends Lease {
 
   private CompletionStage<Boolean> withTimeout(CompletableFuture<Boolean> answer) {
     Duration limit = settings.timeoutSettings().getOperationTimeout();
+    String reason =
+        "%s: the coordination group did not answer within %d ms (troupe.lease.lease-operation-timeout)"
+            .formatted(settings.leaseName(), limit.toMillis());
     CompletionStage<Boolean> late =
         Patterns.after(
-            limit,
-            system,
-            () ->
-                CompletableFuture.failedFuture(
-                    new LeaseTimeoutException(
-                        "%s: the coordination group did not answer within %d ms (troupe.lease.lease-operation-timeout)"
-                            .formatted(settings.leaseName(), limit.toMillis()))));
+            limit, system, () -> CompletableFuture.failedFuture(new LeaseTimeoutException(reason)));
     return answer.applyToEither(late, Function.identity());
   }
 

@@ -2,6 +2,8 @@ package dev.troupe.coordination.ratelimit;
 
 import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.lease.HeldLease;
+import dev.troupe.core.Actors;
+import dev.troupe.core.PerSystem;
 import dev.troupe.core.node.MonotonicClock;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,11 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
-import org.apache.pekko.actor.typed.Props;
 
 /**
  * The token buckets of one node. Thread-safe.
@@ -25,17 +24,8 @@ final class Buckets {
 
   private static final int MAX_BUCKETS = 10_000;
 
-  private static final class Holder implements Extension {
-    static final ExtensionId<Holder> ID =
-        new ExtensionId<>() {
-          @Override
-          public Holder createExtension(ActorSystem<?> system) {
-            return new Holder();
-          }
-        };
-
-    Buckets buckets;
-  }
+  private static final PerSystem<AtomicReference<Buckets>> INSTANCE =
+      new PerSystem<>(system -> new AtomicReference<>());
 
   /** What to claim for one limit. */
   record Demand(long perSecond, long wanted) {}
@@ -50,18 +40,15 @@ final class Buckets {
   }
 
   static Buckets of(Coordination coordination) {
-    var holder = coordination.system().registerExtension(Holder.ID);
-    synchronized (holder) {
-      if (holder.buckets == null) {
+    var instance = INSTANCE.in(coordination.system());
+    synchronized (instance) {
+      if (instance.get() == null) {
         var buckets = new Buckets(coordination.node().monotonic());
-        buckets.claimer =
-            coordination
-                .system()
-                .systemActorOf(
-                    ShareClaimer.create(coordination, buckets), "rate-limits", Props.empty());
-        holder.buckets = buckets;
+        var claimer = ShareClaimer.create(coordination, buckets);
+        buckets.claimer = Actors.start(coordination.system(), "rate-limits", claimer);
+        instance.set(buckets);
       }
-      return holder.buckets;
+      return instance.get();
     }
   }
 

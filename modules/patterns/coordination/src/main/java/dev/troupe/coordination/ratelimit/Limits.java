@@ -2,16 +2,16 @@ package dev.troupe.coordination.ratelimit;
 
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Ask.Change;
+import dev.troupe.consensus.state.ReplicatedState;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.coordination.Attached;
-import dev.troupe.coordination.Part;
 import dev.troupe.coordination.ReplyBudget;
 import dev.troupe.coordination.Sizes;
 import dev.troupe.coordination.ratelimit.Limit.Claim;
 import dev.troupe.coordination.ratelimit.Limit.Look;
 import dev.troupe.coordination.ratelimit.Limit.Share;
 import dev.troupe.coordination.ratelimit.Limit.View;
-import java.util.List;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.apiguardian.api.API;
@@ -21,7 +21,7 @@ import org.pcollections.TreePMap;
 /** The shares of all rate limits. */
 @API(status = API.Status.INTERNAL)
 public record Limits(PSortedMap<String, Entry> entries, Attached leases, long bytes)
-    implements Part<Limits> {
+    implements ReplicatedState<Limits> {
 
   /**
    * One rate limit.
@@ -47,7 +47,7 @@ public record Limits(PSortedMap<String, Entry> entries, Attached leases, long by
   /** The heap that a share uses, apart from the characters of its limit's name. */
   private static final int SHARE_BYTES = 300;
 
-  @Override
+  /** Returns this state with {@link #bytes} computed from its content, for older snapshots. */
   public Limits recounted() {
     return new Limits(
         entries,
@@ -66,13 +66,13 @@ public record Limits(PSortedMap<String, Entry> entries, Attached leases, long by
     return leases.number(lease, name) == 0 ? bytes : bytes - bytes(name);
   }
 
-  @Override
+  /** Returns the number of entries that count towards {@code max-entries}. */
   public int size() {
     return leases.to().size();
   }
 
   @Override
-  public Step<Limits> apply(Change<?> change, long moment) {
+  public Step<Limits> apply(Change<?> change, long time) {
     return claim((Claim) change, false);
   }
 
@@ -118,13 +118,13 @@ public record Limits(PSortedMap<String, Entry> entries, Attached leases, long by
 
   /** Max-min fairness: a node that wants less than an equal part leaves the rest to the others. */
   private static long fair(Claim claim, PSortedMap<Long, Claimed> others) {
-    long most = claim.perSecond();
-    long own = WHOLE * Math.min(claim.wanted(), most);
-    long left = WHOLE * most;
+    long limit = claim.perSecond();
+    long own = WHOLE * Math.min(claim.wanted(), limit);
+    long left = WHOLE * limit;
     int sharing = others.size() + 1;
     for (long wanted :
         others.values().stream()
-            .mapToLong(other -> WHOLE * Math.min(other.wanted(), most))
+            .mapToLong(other -> WHOLE * Math.min(other.wanted(), limit))
             .sorted()
             .toArray()) {
       if (wanted * sharing >= left || wanted >= own) {
@@ -152,26 +152,21 @@ public record Limits(PSortedMap<String, Entry> entries, Attached leases, long by
 
   @Override
   public Optional<?> answer(Ask<?> question) {
-    Entry entry = entries.get(((Look) question).name());
+    Entry entry = entries.getOrDefault(((Look) question).name(), new Entry(0, TreePMap.empty()));
     var budget = new ReplyBudget();
-    return Optional.of(
-        entry == null
-            ? new View(0, List.of())
-            : new View(
-                entry.perSecond(),
-                entry.shares().entrySet().stream()
-                    .takeWhile(share -> budget.add())
-                    .map(
-                        one ->
-                            new Limit.Part(
-                                one.getKey(),
-                                one.getValue().wanted(),
-                                one.getValue().share() / (double) WHOLE))
-                    .toList()));
+    var shares = new ArrayList<Limit.Part>();
+    for (var one : entry.shares().entrySet()) {
+      if (!budget.add()) {
+        break;
+      }
+      Claimed it = one.getValue();
+      shares.add(new Limit.Part(one.getKey(), it.wanted(), it.share() / (double) WHOLE));
+    }
+    return Optional.of(new View(entry.perSecond(), shares));
   }
 
-  @Override
-  public Step<Limits> leaseEnded(long lease, long moment) {
+  /** Releases everything that is attached to a lease that has ended. */
+  public Step<Limits> leaseEnded(long lease, long time) {
     Limits left = this;
     for (String name : leases.names(lease)) {
       left = left.without(name, lease);

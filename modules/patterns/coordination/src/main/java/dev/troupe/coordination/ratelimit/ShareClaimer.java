@@ -11,6 +11,7 @@ import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.coordination.lease.LeaseHolder.News;
 import dev.troupe.coordination.ratelimit.Limit.Claim;
 import dev.troupe.coordination.ratelimit.Limit.Share;
+import dev.troupe.core.Actors;
 import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -21,15 +22,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /** Claims this node's shares once a second. It has one lease, and only while a limit is in use. */
-final class ShareClaimer extends AbstractBehavior<ShareClaimer.Message> {
+final class ShareClaimer {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -46,6 +44,7 @@ final class ShareClaimer extends AbstractBehavior<ShareClaimer.Message> {
 
   private record Claimed(String name, HeldLease lease, Outcome<Share> outcome) implements Message {}
 
+  private final ActorContext<Message> context;
   private final TimerScheduler<Message> timers;
   private final Coordination coordination;
   private final Buckets buckets;
@@ -58,12 +57,10 @@ final class ShareClaimer extends AbstractBehavior<ShareClaimer.Message> {
   private String lastRejection = "";
 
   static Behavior<Message> create(Coordination coordination, Buckets buckets) {
-    Behavior<Message> claimer =
-        Behaviors.setup(
-            context ->
-                Behaviors.withTimers(
-                    timers -> new ShareClaimer(context, timers, coordination, buckets)));
-    return Behaviors.supervise(claimer).onFailure(SupervisorStrategy.resume());
+    return Actors.withTimers(
+        (context, timers) ->
+            Behaviors.receiveMessage(
+                new ShareClaimer(context, timers, coordination, buckets)::receive));
   }
 
   private ShareClaimer(
@@ -71,15 +68,10 @@ final class ShareClaimer extends AbstractBehavior<ShareClaimer.Message> {
       TimerScheduler<Message> timers,
       Coordination coordination,
       Buckets buckets) {
-    super(context);
+    this.context = context;
     this.timers = timers;
     this.coordination = coordination;
     this.buckets = buckets;
-  }
-
-  @Override
-  public Receive<Message> createReceive() {
-    return newReceiveBuilder().onMessage(Message.class, this::receive).build();
   }
 
   private Behavior<Message> receive(Message message) {
@@ -88,8 +80,7 @@ final class ShareClaimer extends AbstractBehavior<ShareClaimer.Message> {
         due.add(name);
         if (subscriber.isEmpty()) {
           subscriber =
-              Optional.of(
-                  LeaseHolder.subscribe(getContext(), coordination.leases(), LeaseNews::new));
+              Optional.of(LeaseHolder.subscribe(context, coordination.leases(), LeaseNews::new));
           timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
         }
       }
@@ -102,14 +93,14 @@ final class ShareClaimer extends AbstractBehavior<ShareClaimer.Message> {
       case Claimed claimed -> onReply(claimed);
     }
     lease.ifPresent(this::claimDue);
-    return this;
+    return Behaviors.same();
   }
 
   private void tick() {
     List<String> names = buckets.activeNames();
     due.addAll(names);
     if (names.isEmpty()) {
-      subscriber.ifPresent(getContext()::stop);
+      subscriber.ifPresent(context::stop);
       subscriber = Optional.empty();
       lease = Optional.empty();
       timers.cancelAll();
@@ -127,10 +118,9 @@ final class ShareClaimer extends AbstractBehavior<ShareClaimer.Message> {
 
   private void claim(String name, HeldLease held, Buckets.Demand demand) {
     inFlight.add(name);
-    getContext()
-        .pipeToSelf(
-            coordination.ask(new Claim(name, held.number(), demand.perSecond(), demand.wanted())),
-            (outcome, never) -> new Claimed(name, held, outcome));
+    context.pipeToSelf(
+        coordination.ask(new Claim(name, held.number(), demand.perSecond(), demand.wanted())),
+        (outcome, never) -> new Claimed(name, held, outcome));
   }
 
   private void onReply(Claimed claimed) {
@@ -146,7 +136,7 @@ final class ShareClaimer extends AbstractBehavior<ShareClaimer.Message> {
       case Refused<Share>(String reason) -> {
         buckets.setShare(claimed.name(), claimed.lease(), 0);
         if (claimed.lease().isValid() && !reason.equals(lastRejection)) {
-          getContext()
+          context
               .getLog()
               .warn(
                   "Rate limit {} has no share: {}",

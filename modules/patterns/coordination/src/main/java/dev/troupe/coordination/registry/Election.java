@@ -17,10 +17,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
  * Leader election for applications. An election is a lock: its holder is the leader, and the other
@@ -58,11 +56,15 @@ public final class Election {
    */
   public static Behavior<Seen> observe(
       Coordination coordination, String election, Consumer<Optional<Holder>> listener) {
-    return Behaviors.setup(context -> new Observer(context, coordination, election, listener));
+    return Behaviors.setup(
+        context ->
+            Behaviors.receiveMessage(
+                new Observer(context, coordination, election, listener)::receive));
   }
 
-  private static final class Observer extends AbstractBehavior<Seen> {
+  private static final class Observer {
 
+    private final ActorContext<Seen> context;
     private final Coordination coordination;
     private final String election;
     private final Consumer<Optional<Holder>> listener;
@@ -74,21 +76,16 @@ public final class Election {
         Coordination coordination,
         String election,
         Consumer<Optional<Holder>> listener) {
-      super(context);
+      this.context = context;
       this.coordination = coordination;
       this.election = election;
       this.listener = listener;
       poll();
     }
 
-    @Override
-    public Receive<Seen> createReceive() {
-      return newReceiveBuilder().onMessage(Seen.class, this::receive).build();
-    }
-
     private Behavior<Seen> receive(Seen seen) {
       if (seen != expected) {
-        return this; // a reply to the incarnation before a restart
+        return Behaviors.same(); // a reply to the incarnation before a restart
       }
       switch (seen.outcome()) {
         case Answered<View>(View view) -> {
@@ -97,25 +94,22 @@ public final class Election {
           poll();
         }
         case Refused<View>(String reason) -> {
-          getContext()
+          context
               .getLog()
               .warn("Cannot observe an election, will retry: {}", Texts.oneLine(reason));
           latest = Optional.empty();
-          getContext()
-              .scheduleOnce(
-                  AFTER_REJECTION, getContext().getSelf(), expected(new NotDone<>(reason)));
+          context.scheduleOnce(AFTER_REJECTION, context.getSelf(), expected(new NotDone<>(reason)));
         }
         default -> poll();
       }
-      return this;
+      return Behaviors.same();
     }
 
     private void poll() {
       Ask<View> request =
           latest.isEmpty() ? new Lock.Look(election) : new Lock.Observe(election, latest.get());
-      getContext()
-          .pipeToSelf(
-              coordination.ask(request, POLL_TIMEOUT), (outcome, never) -> expected(outcome));
+      context.pipeToSelf(
+          coordination.ask(request, POLL_TIMEOUT), (outcome, never) -> expected(outcome));
     }
 
     /** Marks a message as the one that this incarnation waits for. */

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
@@ -53,15 +52,20 @@ public final class Services {
   public static Behavior<Message> register(
       Coordination coordination, String service, String instance, String address) {
     String key = PREFIX + named(service) + "/" + instance;
+    var put = List.of(Operation.put(key, address));
     return Behaviors.setup(
         context -> {
+          Consumer<HeldLease> write =
+              lease ->
+                  context.pipeToSelf(
+                      coordination.ask(new Write(lease.number(), List.of(), put)),
+                      (outcome, never) -> new Written(lease, outcome));
           var news = context.messageAdapter(News.class, LeaseNews::new);
           coordination.leases().tell(new LeaseHolder.Subscribe(news));
           return Behaviors.receiveMessage(
               message -> {
                 switch (message) {
-                  case LeaseNews(LeaseHolder.Held(HeldLease lease)) ->
-                      write(context, coordination, lease, key, address);
+                  case LeaseNews(LeaseHolder.Held(HeldLease lease)) -> write.accept(lease);
                   case Written(HeldLease lease, Refused<WriteReply>(String reason))
                       when lease.isValid() -> {
                     context
@@ -74,8 +78,7 @@ public final class Services {
                   }
                   case Written(HeldLease lease, var outcome) when !(outcome instanceof Answered) ->
                       context.scheduleOnce(RETRY_DELAY, context.getSelf(), new Again(lease));
-                  case Again(HeldLease lease) when lease.isValid() ->
-                      write(context, coordination, lease, key, address);
+                  case Again(HeldLease lease) when lease.isValid() -> write.accept(lease);
                   default -> {
                     // It is registered, or will be with the next lease.
                   }
@@ -83,18 +86,6 @@ public final class Services {
                 return Behaviors.same();
               });
         });
-  }
-
-  private static void write(
-      ActorContext<Message> context,
-      Coordination coordination,
-      HeldLease lease,
-      String key,
-      String address) {
-    context.pipeToSelf(
-        coordination.ask(
-            new Write(lease.number(), List.of(), List.of(Operation.put(key, address)))),
-        (outcome, never) -> new Written(lease, outcome));
   }
 
   /**

@@ -44,7 +44,7 @@ public final class CircuitBreaker implements Guard {
   private final String name;
   private final MonotonicClock clock;
   private final Trace trace;
-  private final Duration leastPatience;
+  private final Duration minCallTimeout;
   private final BreakerState state;
   private final Queue<Transition> transitions = new ConcurrentLinkedQueue<>();
   private final Consumer<Transition> enqueue = transitions::add;
@@ -62,7 +62,7 @@ public final class CircuitBreaker implements Guard {
     this.name = name;
     this.clock = clock;
     this.trace = trace;
-    this.leastPatience = settings.leastPatience();
+    this.minCallTimeout = settings.leastPatience();
     this.state = new BreakerState(settings);
     this.sharedPermission = state.sharedPermission();
   }
@@ -138,7 +138,7 @@ public final class CircuitBreaker implements Guard {
       return CompletableFuture.failedFuture(refusal());
     }
     long begun = clock.nanos();
-    boolean isHurried = deadline.left().compareTo(leastPatience) < 0;
+    boolean isHurried = deadline.left().compareTo(minCallTimeout) < 0;
     // The caller gets a copy: cancelling the stage that records the outcome would skip that.
     return call.tried(deadline)
         .whenComplete(

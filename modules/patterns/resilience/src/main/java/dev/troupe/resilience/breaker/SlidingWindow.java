@@ -25,7 +25,7 @@ final class SlidingWindow {
   void record(long now, boolean hasFailed, boolean wasSlow) {
     long slot = timed ? Math.max(newest, TimeUnit.NANOSECONDS.toSeconds(now)) : newest + 1;
     for (long old = Math.max(newest + 1, slot - calls.length + 1); old <= slot; old++) {
-      forget((int) (old % calls.length));
+      evict((int) (old % calls.length));
     }
     newest = slot;
     int index = (int) (slot % calls.length);
@@ -41,7 +41,7 @@ final class SlidingWindow {
     }
   }
 
-  private void forget(int index) {
+  private void evict(int index) {
     allCalls -= calls[index];
     allFailed -= failed[index];
     allSlow -= slow[index];

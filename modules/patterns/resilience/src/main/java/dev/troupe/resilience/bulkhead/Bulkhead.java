@@ -1,5 +1,6 @@
 package dev.troupe.resilience.bulkhead;
 
+import dev.troupe.core.Actors;
 import dev.troupe.resilience.CallNotPermittedException;
 import dev.troupe.resilience.CallNotPermittedException.By;
 import dev.troupe.resilience.Guard;
@@ -36,20 +37,16 @@ public final class Bulkhead implements Guard {
 
     Waiting(Runnable begin, Duration longest, Runnable refuse) {
       this.begin = begin;
-      this.alarm =
-          system.scheduler().scheduleOnce(longest, () -> giveUp(refuse), system.executionContext());
+      this.alarm = Actors.schedule(system, longest, () -> giveUp(refuse));
     }
 
     private void giveUp(Runnable refuse) {
-      if (leave()) {
-        refuse.run();
-      }
-    }
-
-    private boolean leave() {
       synchronized (queue) {
-        return queue.remove(this);
+        if (!queue.remove(this)) {
+          return;
+        }
       }
+      refuse.run();
     }
   }
 
@@ -130,10 +127,7 @@ public final class Bulkhead implements Guard {
           pass(value, failure, answer);
         });
     if (!isReleased.get()) {
-      Cancellable alarm =
-          system
-              .scheduler()
-              .scheduleOnce(deadline.left().plus(GRACE), release, system.executionContext());
+      Cancellable alarm = Actors.schedule(system, deadline.left().plus(GRACE), release);
       result.whenComplete((value, failure) -> alarm.cancel());
     }
     return answer;

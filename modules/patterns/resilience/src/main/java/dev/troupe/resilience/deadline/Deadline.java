@@ -23,11 +23,11 @@ public final class Deadline {
   private static final Duration LONGEST = Duration.ofDays(20);
 
   private final MonotonicClock clock;
-  private final long micros;
+  private final long nanos;
 
-  private Deadline(MonotonicClock clock, long micros) {
+  private Deadline(MonotonicClock clock, long nanos) {
     this.clock = clock;
-    this.micros = micros;
+    this.nanos = nanos;
   }
 
   /** Returns a deadline this far from now, but at most 20 days. */
@@ -60,17 +60,17 @@ public final class Deadline {
 
   /** Returns the remaining time; zero once the deadline has passed. */
   public Duration left() {
-    return Duration.ofNanos(Math.max(0, micros - clock.nanos()));
+    return Duration.ofNanos(Math.max(0, nanos - clock.nanos()));
   }
 
   public boolean hasPassed() {
-    return clock.nanos() >= micros;
+    return clock.nanos() >= nanos;
   }
 
   /** Returns the earlier of this deadline and one this far from now. */
   public Deadline within(Duration time) {
     long other = clock.nanos() + capped(time).toNanos();
-    return other < micros ? new Deadline(clock, other) : this;
+    return other < nanos ? new Deadline(clock, other) : this;
   }
 
   /**
@@ -79,7 +79,7 @@ public final class Deadline {
    * @param reserve the fraction of the remaining time to subtract, from 0 to 1
    */
   public Deadline earlier(double reserve) {
-    return new Deadline(clock, micros - (long) (left().toNanos() * reserve));
+    return new Deadline(clock, nanos - (long) (left().toNanos() * reserve));
   }
 
   /** Returns the remaining time, such as {@code 1.5 s}. */

@@ -1,5 +1,6 @@
 package dev.troupe.resilience.deadline;
 
+import dev.troupe.core.Actors;
 import dev.troupe.resilience.CallNotPermittedException;
 import dev.troupe.resilience.CallNotPermittedException.By;
 import dev.troupe.resilience.Guard;
@@ -45,14 +46,11 @@ public final class TimeLimiter implements Guard {
     Duration left = own.left();
     var answer = new CompletableFuture<T>();
     Cancellable alarm =
-        system
-            .scheduler()
-            .scheduleOnce(
-                left,
-                () ->
-                    answer.completeExceptionally(
-                        new TimeoutException("Call timed out after " + left)),
-                system.executionContext());
+        Actors.schedule(
+            system,
+            left,
+            () ->
+                answer.completeExceptionally(new TimeoutException("Call timed out after " + left)));
     call.tried(own.earlier(reserve))
         .whenComplete(
             (value, failure) -> {

@@ -1,5 +1,6 @@
 package dev.troupe.resilience.retry;
 
+import dev.troupe.core.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.resilience.CallNotPermittedException;
 import dev.troupe.resilience.Guard;
@@ -75,7 +76,7 @@ public final class Retry implements Guard {
     if (isFinal(failure) || number >= settings.maxAttempts()) {
       return CompletableFuture.failedStage(failure);
     }
-    Duration delay = settings.backoff().delay(number, draw());
+    Duration delay = settings.backoff().delay(number, nextRandom());
     if (failure instanceof RetryAfter asked && asked.retryAfter().compareTo(delay) > 0) {
       delay = asked.retryAfter();
     }
@@ -87,7 +88,7 @@ public final class Retry implements Guard {
     }
     node.trace().measure("retry", "dependency", name);
     var due = new CompletableFuture<Void>();
-    system.scheduler().scheduleOnce(delay, () -> due.complete(null), system.executionContext());
+    Actors.schedule(system, delay, () -> due.complete(null));
     return due;
   }
 
@@ -100,7 +101,7 @@ public final class Retry implements Guard {
     return CompletableFuture.failedStage(failure);
   }
 
-  private synchronized double draw() {
+  private synchronized double nextRandom() {
     return random.nextDouble();
   }
 }

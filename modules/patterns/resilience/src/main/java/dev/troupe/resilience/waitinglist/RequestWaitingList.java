@@ -1,5 +1,6 @@
 package dev.troupe.resilience.waitinglist;
 
+import dev.troupe.core.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.resilience.CallNotPermittedException;
 import dev.troupe.resilience.CallNotPermittedException.By;
@@ -74,10 +75,7 @@ public final class RequestWaitingList<R extends Reply> {
     Duration left = deadline.left();
     var answer = new CompletableFuture<R>();
     waiting.put(number, answer);
-    Cancellable alarm =
-        system
-            .scheduler()
-            .scheduleOnce(left, () -> expire(number, left), system.executionContext());
+    Cancellable alarm = Actors.schedule(system, left, () -> expire(number, left));
     answer.whenComplete((reply, failure) -> alarm.cancel());
     try {
       question.accept(new RequestId(generation, number));

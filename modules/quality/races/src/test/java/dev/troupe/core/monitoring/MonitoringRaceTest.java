@@ -44,7 +44,7 @@ class MonitoringRaceTest {
     explore(
         () -> {
           var lines = new AtomicInteger();
-          var log = new EventLog(() -> 0, (level, event, line) -> lines.incrementAndGet());
+          var log = new EventLog(() -> 0, (level, event, line, failure) -> lines.incrementAndGet());
           Action write = () -> log.write("voter-readmitted", NONE);
           for (int i = 1; i < EventLog.MAX_PER_SUBJECT; i++) {
             write.run();

@@ -55,7 +55,7 @@ final class SystemSetup {
             .and(new JournalStorageSetup(plugin -> folder(folderOf(plugin)), node::monotonicNanos))
             .and(new ClockSetup(node::monotonicNanos))
             .and(new NodeSetup(made -> isInCluster ? withClusterDiscovery(made) : node.context()))
-            .and(new LogSetup((level, event, line) -> node.log(level.name(), line)))
+            .and(new LogSetup((level, event, line, failure) -> node.log(level.name(), line)))
             .and(new DiskSetup(this::folder))
             .and(shared.database())
             .and(

@@ -45,11 +45,8 @@ final class Candidacy implements Role {
     }
     var asking = new Candidacy(server, true, 0, now);
     server.report("pre-candidate", "generation", server.term() + 1);
-    asking.toOtherVoters(
-        voter ->
-            server.send(
-                voter,
-                new PreVote(server.term() + 1, server.log.lastIndex(), server.log.lastTerm())));
+    var request = new PreVote(server.term() + 1, server.log.lastIndex(), server.log.lastTerm());
+    asking.toOtherVoters(voter -> server.send(voter, request));
     return asking.count(server.self, server.identity(), now);
   }
 
@@ -61,10 +58,8 @@ final class Candidacy implements Role {
     server.vote(server.term() + 1, server.self);
     var candidate = new Candidacy(server, false, server.disk.asked(), now);
     server.report("candidate", "generation", server.term());
-    candidate.toOtherVoters(
-        voter ->
-            server.sendWhenStored(
-                voter, new RequestVote(server.log.lastIndex(), server.log.lastTerm(), transfer)));
+    var request = new RequestVote(server.log.lastIndex(), server.log.lastTerm(), transfer);
+    candidate.toOtherVoters(voter -> server.sendWhenStored(voter, request));
     return candidate.stored(now);
   }
 

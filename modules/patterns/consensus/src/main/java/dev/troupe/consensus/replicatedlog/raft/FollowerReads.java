@@ -7,7 +7,6 @@ import dev.troupe.consensus.replicatedlog.ReadPolicy.Level;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.NotLeader;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Overloaded;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
 import dev.troupe.core.node.NodeId;
 import java.time.Duration;
 import java.util.Iterator;
@@ -31,7 +30,7 @@ final class FollowerReads {
   private long number;
 
   /** A random offset for this incarnation's timestamps, to tell them from an earlier one's. */
-  private final long life;
+  private final long stampOffset;
 
   /** Everything committed before this time, on this member's clock, has been applied here. */
   private long freshAsOf = Append.NEVER;
@@ -45,35 +44,28 @@ final class FollowerReads {
   FollowerReads(Server server) {
     this.server = server;
     this.number = server.random.nextLong();
-    this.life = server.random.nextLong() >>> 2;
+    this.stampOffset = server.random.nextLong() >>> 2;
   }
 
   void read(Read read, Optional<NodeId> leader, long now) {
     switch (read.policy().level()) {
-      case LOCAL -> answer(read);
+      case LOCAL -> server.answer(read);
       case BOUNDED -> readBounded(read, now);
       case LEASE, LINEARIZABLE -> forward(read, leader, now);
     }
-  }
-
-  private void answer(Read read) {
-    server.answer(read);
   }
 
   private void readBounded(Read read, long now) {
     Duration bound = read.policy().bound();
     Optional<Duration> age = age(now);
     if (age.isPresent() && age.get().compareTo(bound) <= 0) {
-      answer(read);
+      server.answer(read);
     } else {
-      server.answer(
-          read.replyTo(),
-          new Refused(
-              read.id(),
-              "this member's state may be %s, but the bound is %d ms: try another member, or raise the bound"
-                  .formatted(
-                      age.map(old -> old.toMillis() + " ms old").orElse("of any age"),
-                      bound.toMillis())));
+      String staleness = age.map(old -> old.toMillis() + " ms old").orElse("of any age");
+      server.refuse(
+          read,
+          "this member's state may be %s, but the bound is %d ms: try another member, or raise the bound"
+              .formatted(staleness, bound.toMillis()));
     }
   }
 
@@ -127,7 +119,7 @@ final class FollowerReads {
     if (answer.index() == ReadIndex.NONE) {
       server.answer(asked.read().replyTo(), new NotLeader(asked.read().id(), Optional.empty()));
     } else if (answer.index() <= server.machine.applied()) {
-      answer(asked.read());
+      server.answer(asked.read());
     } else {
       waiting.put(answer.id(), new Waiting(asked.read(), answer.index(), asked.deadline()));
     }
@@ -139,7 +131,7 @@ final class FollowerReads {
       Waiting next = all.next();
       if (next.index() <= server.machine.applied()) {
         all.remove();
-        answer(next.read());
+        server.answer(next.read());
       }
     }
   }
@@ -149,18 +141,13 @@ final class FollowerReads {
   }
 
   void giveUp(long now) {
-    waiting
-        .values()
-        .removeIf(
-            late -> {
-              if (late.deadline() > now) {
-                return false;
-              }
-              server.answer(
-                  late.read().replyTo(),
-                  new Refused(late.read().id(), "the leader did not respond in time: retry"));
-              return true;
-            });
+    for (Iterator<Waiting> all = waiting.values().iterator(); all.hasNext(); ) {
+      Waiting next = all.next();
+      if (next.deadline() <= now) {
+        all.remove();
+        server.refuse(next.read(), "the leader did not respond in time: retry");
+      }
+    }
   }
 
   void leave() {
@@ -168,21 +155,20 @@ final class FollowerReads {
   }
 
   private void redirect(Optional<NodeId> leader) {
-    waiting
-        .values()
-        .forEach(
-            left -> server.answer(left.read().replyTo(), new NotLeader(left.read().id(), leader)));
+    for (Waiting left : waiting.values()) {
+      server.answer(left.read().replyTo(), new NotLeader(left.read().id(), leader));
+    }
     waiting.clear();
   }
 
   /** Returns the timestamp for a response, which the leader echoes. */
   long stamp(long now) {
-    return life + now;
+    return stampOffset + now;
   }
 
   /** Takes a timestamp that the leader echoed while it held its lease and knew its commit index. */
   void freshAsOf(long stamp, long now) {
-    long at = stamp - life;
+    long at = stamp - stampOffset;
     if (at >= 0 && at <= now) { // otherwise it is from another incarnation
       freshAsOf = Math.max(freshAsOf, at);
     }

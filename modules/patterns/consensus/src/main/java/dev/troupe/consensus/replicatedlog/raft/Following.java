@@ -70,7 +70,7 @@ final class Following implements Role {
       return Candidacy.stand(server, now);
     }
     if (server.bootstrap().isPending()) {
-      if (!server.machine.allowsBootstrap()) {
+      if (!server.machine.user.allowsBootstrap()) {
         electionAt = now + server.settings.timing().heartbeat().toNanos();
         return this;
       }

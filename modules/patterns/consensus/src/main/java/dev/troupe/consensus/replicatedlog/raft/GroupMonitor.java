@@ -120,7 +120,7 @@ public final class GroupMonitor {
     List<NodeId> missing =
         server.isVoter() ? silentVoters(now) : initial.stream().map(Missing::node).toList();
     long seconds = seconds(now - leaderlessSince);
-    if (missing.isEmpty() || !server.isVoter() && !server.machine.allowsBootstrap()) {
+    if (missing.isEmpty() || !server.isVoter() && !server.machine.user.allowsBootstrap()) {
       waitFor(List.of());
       if (!server.isVoter()) {
         electableSince = now;

@@ -48,13 +48,13 @@ final class LeadershipTransfer {
       String why = request.to() + " is not a voter: choose one of " + server.members().voters();
       server.answer(request.replyTo(), new Refused(request.id(), why, true));
     } else if (asked.isPresent()) {
-      refuse(request, "another transfer is in progress, to " + asked.get().to());
+      server.refuse(request, "another transfer is in progress, to " + asked.get().to());
     } else {
       SortedSet<NodeId> answering = replication.answering(now);
       if (!answering.contains(request.to())) {
-        refuse(request, request.to() + " does not answer now");
+        server.refuse(request, request.to() + " does not answer now");
       } else if (!server.electing().isMetBy(answering)) {
-        refuse(request, "too few for an election answer now, only " + answering);
+        server.refuse(request, "too few for an election answer now, only " + answering);
       } else {
         asked = Optional.of(request);
         deadline = now + longest();
@@ -65,10 +65,6 @@ final class LeadershipTransfer {
 
   private long longest() {
     return server.settings.timing().longest().toNanos();
-  }
-
-  private void refuse(TransferLeadership request, String why) {
-    server.answer(request.replyTo(), new Refused(request.id(), why));
   }
 
   /** The target is sure to win only if it has the whole log. */
@@ -105,7 +101,7 @@ final class LeadershipTransfer {
       String why = request.to() + " did not take over in time, and may yet";
       server.answer(request.replyTo(), new Unknown(request.id(), why));
     } else {
-      refuse(request, request.to() + " did not catch up in time");
+      server.refuse(request, request.to() + " did not catch up in time");
     }
   }
 

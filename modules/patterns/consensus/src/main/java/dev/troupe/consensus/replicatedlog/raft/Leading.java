@@ -16,9 +16,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ChangeMembers;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ChangeRules;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Follower;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.ForceNewCluster;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.FoundAnew;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Missing;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.NotLeader;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.OpenSession;
@@ -121,8 +118,8 @@ final class Leading implements Role {
    */
   private long nextTimeEntryAt() {
     boolean quiet = server.commit() == server.log.lastIndex() && handover.target().isEmpty();
-    return quiet && server.machine.needsTime()
-        ? server.time.nextEntryAt(server.machine.nextDue())
+    return quiet && server.machine.user.needsTime()
+        ? server.time.nextEntryAt(server.machine.user.nextDue())
         : Long.MAX_VALUE;
   }
 
@@ -294,7 +291,7 @@ final class Leading implements Role {
     }
     boolean wasKnown = server.commit() >= first;
     server.commitUpTo(agreed, this::applied);
-    news = server.machine.needsTime(); // clients of other members are waiting for expiries
+    news = server.machine.user.needsTime(); // clients of other members are waiting for expiries
     if (!wasKnown) {
       reads.commitIsKnown(replication.lastSentAt());
       change.resume();
@@ -325,15 +322,10 @@ final class Leading implements Role {
       case ChangeMembers changing -> change.begin(changing, server.commit() >= first, now);
       case ChangeRules changing -> change.begin(changing, server.commit() >= first, now);
       case TransferLeadership transfer -> handover.begin(transfer, now);
-      case GetStatus status ->
+      default ->
           throw new IllegalArgumentException(
-              "GetStatus must be handled before it reaches the leader role");
-      case FoundAnew force ->
-          throw new IllegalArgumentException(
-              "FoundAnew must be handled before it reaches the leader role");
-      case ForceNewCluster force ->
-          throw new IllegalArgumentException(
-              "ForceNewCluster must be handled before it reaches the leader role");
+              request.getClass().getSimpleName()
+                  + " must be handled before it reaches the leader role");
     }
     return this;
   }
@@ -382,8 +374,8 @@ final class Leading implements Role {
         .toList();
   }
 
-  List<Follower> figures(long now) {
-    return replication.figures(now);
+  List<Follower> followerStatuses(long now) {
+    return replication.followerStatuses(now);
   }
 
   QuorumHealth health(long now) {

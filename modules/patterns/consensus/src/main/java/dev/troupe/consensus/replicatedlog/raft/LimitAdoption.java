@@ -5,8 +5,10 @@ import dev.troupe.consensus.replicatedlog.Letter;
 import dev.troupe.consensus.replicatedlog.Members;
 import dev.troupe.consensus.replicatedlog.Rules;
 import dev.troupe.core.node.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -69,19 +71,14 @@ final class LimitAdoption {
     Rules rules = server.members().rules().orElse(own);
     var differing = own.allLimits();
     differing.entrySet().removeAll(rules.allLimits().entrySet());
-    return differing.entrySet().stream()
-        .map(
-            it ->
-                "This node's settings have %s = %d, but group %s uses %s. %s"
-                    .formatted(
-                        it.getKey(),
-                        it.getValue(),
-                        server.group,
-                        rules.allLimits().containsKey(it.getKey())
-                            ? rules.allLimits().get(it.getKey())
-                            : "its default",
-                        remedy(rules, it)))
-        .toList();
+    var warnings = new ArrayList<String>();
+    for (var it : differing.entrySet()) {
+      String used = Objects.toString(rules.allLimits().get(it.getKey()), "its default");
+      warnings.add(
+          "This node's settings have %s = %d, but group %s uses %s. %s"
+              .formatted(it.getKey(), it.getValue(), server.group, used, remedy(rules, it)));
+    }
+    return warnings;
   }
 
   private static String remedy(Rules rules, Map.Entry<String, Long> setting) {

@@ -15,7 +15,6 @@ final class Log {
   private long base;
   private long baseTerm;
   private final List<Entry> entries = new ArrayList<>();
-  private long bytes;
 
   /** The configurations by the index of their entries. The first is in effect at the base. */
   private final TreeMap<Long, Members> members = new TreeMap<>();
@@ -29,7 +28,7 @@ final class Log {
     base = newBase;
     baseTerm = newTerm;
     entries.clear();
-    bytes = 0;
+
     members.clear();
     members.put(newBase, atBase);
   }
@@ -74,11 +73,6 @@ final class Log {
     return reaches(index) && term(index) == term;
   }
 
-  /** The size of the entries in memory. */
-  long bytes() {
-    return bytes;
-  }
-
   /** Returns the entries from this index that fit the limits, but at least one if there is any. */
   List<Entry> from(long index, int maxEntries, long maxBytes) {
     int begin = (int) (index - base - 1);
@@ -112,7 +106,7 @@ final class Log {
           "entry %d cannot follow %d".formatted(entry.index(), lastIndex()));
     }
     entries.add(entry);
-    bytes += entry.bytes();
+
     if (entry.payload() instanceof NewMembers(var named)) {
       members.put(entry.index(), named);
     }
@@ -121,7 +115,7 @@ final class Log {
   /** Removes the entries from this index on, and reverts to the configuration before them. */
   void truncate(long from) {
     while (lastIndex() >= from) {
-      bytes -= entries.removeLast().bytes();
+      entries.removeLast();
     }
     members.tailMap(from, true).clear();
   }
@@ -130,9 +124,7 @@ final class Log {
   void cut(long upTo) {
     long newTerm = term(upTo);
     Members atBase = membersAt(upTo);
-    var dropped = entries.subList(0, (int) (upTo - base));
-    dropped.forEach(entry -> bytes -= entry.bytes());
-    dropped.clear();
+    entries.subList(0, (int) (upTo - base)).clear();
     base = upTo;
     baseTerm = newTerm;
     members.headMap(upTo, true).clear();

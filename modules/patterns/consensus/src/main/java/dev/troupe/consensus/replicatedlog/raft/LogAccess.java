@@ -14,6 +14,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.replicatedlog.Taken;
 import dev.troupe.consensus.replicatedlog.Transcript;
+import dev.troupe.core.Actors;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.UnavailableException;
@@ -112,10 +113,7 @@ public record LogAccess(ActorSystem<?> system, ActorRef<ReplicatedLog.Command> m
                       state.holdCommits(holds, now);
                       if (holds) {
                         var release = new Run((later, time) -> later.holdCommits(false, time));
-                        system
-                            .scheduler()
-                            .scheduleOnce(
-                                MAX_HOLD, () -> member.tell(release), system.executionContext());
+                        Actors.schedule(system, MAX_HOLD, () -> member.tell(release));
                       }
                       return result;
                     }));
@@ -218,15 +216,11 @@ public record LogAccess(ActorSystem<?> system, ActorRef<ReplicatedLog.Command> m
 
   /** Runs a function on the member's thread. Its exception fails only the result. */
   private <T> CompletionStage<T> call(BiFunction<ReplicatedLogState, Long, T> function) {
-    return Asks.get(system)
-        .<ReplicatedLog.Command, CompletionStage<T>>ask(
-            member,
-            replyTo ->
-                new Run(
-                    (state, now) ->
-                        replyTo.tell(
-                            completedStage(state).thenApply(it -> function.apply(it, now)))),
-            TIMEOUT)
-        .thenCompose(result -> result);
+    Function<ActorRef<CompletionStage<T>>, ReplicatedLog.Command> run =
+        to ->
+            new Run(
+                (state, now) ->
+                    to.tell(completedStage(state).thenApply(it -> function.apply(it, now))));
+    return Asks.get(system).ask(member, run, TIMEOUT).thenCompose(result -> result);
   }
 }

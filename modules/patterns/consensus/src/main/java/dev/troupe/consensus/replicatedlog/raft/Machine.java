@@ -26,7 +26,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
@@ -75,7 +74,7 @@ public final class Machine {
    */
   record Conflicting(long index) implements Outcome {}
 
-  final StateMachine user;
+  public final StateMachine user;
   final Seed seed = new Seed();
   private final ReplicatedLogSettings.Clients limits;
   private final Sessions sessions;
@@ -111,26 +110,9 @@ public final class Machine {
     return bytes;
   }
 
-  boolean needsTime() {
-    return user.needsTime();
-  }
-
-  public long maxCatchUpBytes() {
-    return user.maxCatchUpBytes();
-  }
-
-  Duration spareLag() {
-    return user.spareLag();
-  }
-
   /** The group time at the last applied entry. */
   long millis() {
     return millis;
-  }
-
-  /** The group time of the next expiry. */
-  long nextDue() {
-    return user.nextDue();
   }
 
   /** Applies the next entry. */
@@ -213,17 +195,15 @@ public final class Machine {
       featureLevel = members.featureLevel();
       user.featureLevelIs(featureLevel);
     }
-    members
-        .rules()
-        .ifPresent(
-            rules -> {
-              long maxBytes =
-                  featureLevel >= FeatureLevel.LEVEL_1
-                      ? SizeLimits.of(rules.limits()).sessionBytes()
-                      : Long.MAX_VALUE;
-              sessions.limit(rules.sessions(), rules.answersEach(), maxBytes);
-              user.follow(rules.effectiveLimits());
-            });
+    if (members.rules().isPresent()) {
+      var rules = members.rules().get();
+      long maxBytes =
+          featureLevel >= FeatureLevel.LEVEL_1
+              ? SizeLimits.of(rules.limits()).sessionBytes()
+              : Long.MAX_VALUE;
+      sessions.limit(rules.sessions(), rules.answersEach(), maxBytes);
+      user.follow(rules.effectiveLimits());
+    }
   }
 
   private Outcome once(long index, Command command) {
@@ -256,10 +236,6 @@ public final class Machine {
   boolean takesOver(ReplicatedLog.Request request, int level) {
     return !(request instanceof Propose it && it.session() == Seed.SESSION)
         && user.takesOver(request, level);
-  }
-
-  boolean allowsFeatureLevel(int level) {
-    return user.allowsFeatureLevel(level);
   }
 
   Bytes query(Bytes query) {
@@ -344,18 +320,6 @@ public final class Machine {
     } catch (IOException e) {
       throw new IllegalStateException("the leader's snapshot is truncated", e);
     }
-  }
-
-  boolean allowsBootstrap() {
-    return user.allowsBootstrap();
-  }
-
-  boolean wantsSnapshot() {
-    return user.wantsSnapshot();
-  }
-
-  void snapshotSaved() {
-    user.snapshotSaved();
   }
 
   void restore(Snapshot snapshot) {

@@ -8,6 +8,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.ChangeRules;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.MembersChanged;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Missing;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Unknown;
 import dev.troupe.consensus.replicatedlog.Rules;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
@@ -60,16 +62,14 @@ final class MembershipChange {
   private Rules completed(Rules wanted) {
     Rules before = server.members().rules().orElse(Rules.of(server.settings));
     var limits = new TreeMap<>(before.limits());
-    wanted
-        .limits()
-        .forEach(
-            (name, limit) -> {
-              if (limit < 1 || limit > Integer.MAX_VALUE) {
-                throw new IllegalArgumentException(
-                    "%s = %d: use 1 to %d".formatted(name, limit, Integer.MAX_VALUE));
-              }
-              limits.put(name, limit);
-            });
+    for (String name : wanted.limits().keySet()) {
+      long limit = wanted.limits().get(name);
+      if (limit < 1 || limit > Integer.MAX_VALUE) {
+        throw new IllegalArgumentException(
+            "%s = %d: use 1 to %d".formatted(name, limit, Integer.MAX_VALUE));
+      }
+      limits.put(name, limit);
+    }
     return new Rules(
             wanted.quorum(),
             wanted.sessions(),
@@ -97,7 +97,7 @@ final class MembershipChange {
     Optional<String> fault = faults.apply(target);
     Optional<String> silence = silence(target, now);
     if (obstacle.isPresent()) {
-      server.answer(request.replyTo(), new Refused(request.id(), obstacle.get()));
+      server.refuse(request, obstacle.get());
     } else if (target.equals(server.members())) {
       server.answer(
           request.replyTo(),
@@ -105,7 +105,7 @@ final class MembershipChange {
     } else if (fault.isPresent()) {
       server.answer(request.replyTo(), new Refused(request.id(), fault.get(), true));
     } else if (silence.isPresent()) {
-      server.answer(request.replyTo(), new Refused(request.id(), silence.get()));
+      server.refuse(request, silence.get());
     } else {
       asked = Optional.of(request);
       append(server.members().towards(target));
@@ -131,7 +131,7 @@ final class MembershipChange {
     int common = replication.commonLevel(now);
     if (common > server.members().featureLevel()
         && !isInProgress()
-        && server.machine.allowsFeatureLevel(common)) {
+        && server.machine.user.allowsFeatureLevel(common)) {
       append(server.members().raisedTo(common, server.settings));
       server.report("feature-level-raised", "level", common);
       LimitAdoption.ignored(server).forEach(server::warn);
@@ -234,21 +234,17 @@ final class MembershipChange {
       append(members.settled());
     } else if (inForce) {
       server.report("members-changed", "members", members.toString(), "index", entry.index());
-      asked.ifPresent(
-          request ->
-              server.answer(
-                  request.replyTo(),
-                  new MembersChanged(request.id(), entry.index(), members.published())));
-      asked = Optional.empty();
+      answer(id -> new MembersChanged(id, entry.index(), members.published()));
     }
   }
 
   void leave() {
-    asked.ifPresent(
-        request ->
-            server.answer(
-                request.replyTo(),
-                new Unknown(request.id(), "the leader stepped down before the change completed")));
+    answer(id -> new Unknown(id, "the leader stepped down before the change completed"));
+  }
+
+  /** Replies to the request for the current change, if there is one. */
+  private void answer(LongFunction<Reply> reply) {
+    asked.ifPresent(request -> server.answer(request.replyTo(), reply.apply(request.id())));
     asked = Optional.empty();
   }
 }

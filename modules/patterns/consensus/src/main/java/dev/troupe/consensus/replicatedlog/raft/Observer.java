@@ -10,26 +10,15 @@ import org.apiguardian.api.API;
 public interface Observer {
 
   /** Ignores all steps. */
-  Observer NONE =
-      new Observer() {
-        @Override
-        public void received(Letter letter) {
-          // Nothing to do.
-        }
-
-        @Override
-        public void stepped(ReplicatedLogState protocol, List<Effect> effects) {
-          // Nothing to do.
-        }
-      };
+  Observer NONE = new Observer() {};
 
   /** Called before a message from another member is handled. */
-  void received(Letter letter);
+  default void received(Letter letter) {}
 
   /**
    * Called after each step of the protocol state.
    *
    * @param effects the effects of the step, which have not run yet
    */
-  void stepped(ReplicatedLogState protocol, List<Effect> effects);
+  default void stepped(ReplicatedLogState protocol, List<Effect> effects) {}
 }

@@ -145,7 +145,7 @@ final class Progress {
   }
 
   /** Whether another message with entries may be sent now. */
-  boolean hasRoom(ReplicatedLogSettings.Pipeline limits) {
+  boolean hasCapacity(ReplicatedLogSettings.Pipeline limits) {
     return !isLoading
         && switch (by) {
           case PROBE -> flights.isEmpty();

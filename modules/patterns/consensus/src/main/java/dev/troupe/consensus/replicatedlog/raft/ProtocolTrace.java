@@ -208,11 +208,7 @@ public final class ProtocolTrace implements Observer {
       }
       term = server.term();
       role = now;
-      switch (now) {
-        case LEADER -> write("BecomeLeader", null);
-        case CANDIDATE -> write("BecomeCandidate", null);
-        default -> write("BecomeFollower", null);
-      }
+      write("Become" + roleName(), null);
     }
     vote = server.votedFor();
   }
@@ -268,9 +264,7 @@ public final class ProtocolTrace implements Observer {
         changes.add(change(node, "RemoveServer"));
       }
     }
-    var conf = JSON.objectNode();
-    conf.set("changes", changes);
-    return conf;
+    return JSON.objectNode().set("changes", changes);
   }
 
   private static ObjectNode change(NodeId node, String action) {
@@ -303,7 +297,7 @@ public final class ProtocolTrace implements Observer {
         .put("term", term)
         .put("vote", vote.map(NodeId::name).orElse("0"))
         .put("commit", commit);
-    event.put("role", roleName());
+    event.put("role", "State" + roleName());
     event.put("log", last);
     event.putArray("conf").add(names(members.voters())).add(names(members.outgoing()));
     if (message != null) {
@@ -317,9 +311,9 @@ public final class ProtocolTrace implements Observer {
 
   private String roleName() {
     return switch (role) {
-      case LEADER -> "StateLeader";
-      case CANDIDATE -> "StateCandidate";
-      case FOLLOWER, PRE_CANDIDATE -> "StateFollower";
+      case LEADER -> "Leader";
+      case CANDIDATE -> "Candidate";
+      case FOLLOWER, PRE_CANDIDATE -> "Follower";
     };
   }
 
@@ -330,38 +324,26 @@ public final class ProtocolTrace implements Observer {
   }
 
   private static ObjectNode message(Letter letter, NodeId to) {
-    var message = JSON.objectNode();
-    switch (letter.message()) {
-      case Append append -> {
-        message.put("type", append.entries().isEmpty() ? "MsgHeartbeat" : "MsgApp");
-        fill(message, append.entries().size(), append.previousTerm(), append.previous());
-        message.put("commit", append.commit()).put("reject", false).put("rejectHint", 0);
-      }
-      case AppendAnswer answer -> {
-        message.put("type", "MsgAppResp");
-        fill(message, 0, 0, answer.accepted() ? answer.match() : answer.previous());
-        message.put("commit", 0).put("reject", !answer.accepted());
-        message.put("rejectHint", answer.accepted() ? 0 : answer.hint());
-      }
-      case RequestVote request -> {
-        message.put("type", "MsgVote");
-        fill(message, 0, request.lastTerm(), request.lastIndex());
-        message.put("commit", 0).put("reject", false).put("rejectHint", 0);
-      }
-      case Vote vote -> {
-        message.put("type", "MsgVoteResp");
-        fill(message, 0, 0, 0);
-        message.put("commit", 0).put("reject", !vote.granted()).put("rejectHint", 0);
-      }
-      case Chunk chunk -> {
-        message.put("type", "MsgSnap");
-        fill(message, chunk.index(), 0, 0); // as etcd's trace does: the snapshot's index
-        message.put("commit", 0).put("reject", false).put("rejectHint", 0);
-      }
-      default ->
-          throw new IllegalArgumentException(
-              "the Raft trace has no format for the message " + letter.message());
-    }
+    ObjectNode message =
+        switch (letter.message()) {
+          case Append it -> {
+            String type = it.entries().isEmpty() ? "MsgHeartbeat" : "MsgApp";
+            yield message(type, it.entries().size(), it.previousTerm(), it.previous())
+                .put("commit", it.commit());
+          }
+          case AppendAnswer it when it.accepted() -> message("MsgAppResp", 0, 0, it.match());
+          case AppendAnswer it ->
+              message("MsgAppResp", 0, 0, it.previous())
+                  .put("reject", true)
+                  .put("rejectHint", it.hint());
+          case RequestVote it -> message("MsgVote", 0, it.lastTerm(), it.lastIndex());
+          case Vote it -> message("MsgVoteResp", 0, 0, 0).put("reject", !it.granted());
+          // As in etcd's trace, the field of the entries has the snapshot's index.
+          case Chunk it -> message("MsgSnap", it.index(), 0, 0);
+          default ->
+              throw new IllegalArgumentException(
+                  "the Raft trace has no format for the message " + letter.message());
+        };
     return message
         .put("term", letter.term())
         .put("from", letter.from().name())
@@ -369,7 +351,9 @@ public final class ProtocolTrace implements Observer {
         .put("vote", "0");
   }
 
-  private static void fill(ObjectNode message, long entries, long logTerm, long index) {
+  private static ObjectNode message(String type, long entries, long logTerm, long index) {
+    var message = JSON.objectNode().put("type", type);
     message.put("entries", entries).put("logTerm", logTerm).put("index", index);
+    return message.put("commit", 0).put("reject", false).put("rejectHint", 0);
   }
 }

@@ -47,13 +47,11 @@ public final class Provenance {
 
   Provenance(Server server, StoredLog.Image image) {
     this.server = server;
-    image
-        .witnessed()
-        .ifPresent(
-            known -> {
-              history = known.history();
-              marks.putAll(known.marks());
-            });
+    if (image.witnessed().isPresent()) {
+      var known = image.witnessed().get();
+      history = known.history();
+      marks.putAll(known.marks());
+    }
   }
 
   public void started(long random, long sequenceNr) {

@@ -24,17 +24,7 @@ import java.util.TreeSet;
  * <p>The set of voters never changes, so this works under every quorum rule, and a new leader can
  * start over at any point. It needs a leader, and journals without a vote cannot elect one.
  */
-final class Readmission {
-
-  private final Server server;
-  private final Replication replication;
-  private final MembershipChange change;
-
-  Readmission(Server server, Replication replication, MembershipChange change) {
-    this.server = server;
-    this.replication = replication;
-    this.change = change;
-  }
+record Readmission(Server server, Replication replication, MembershipChange change) {
 
   /**
    * Takes the next step for each such voter. The leader must have committed in its term, and no

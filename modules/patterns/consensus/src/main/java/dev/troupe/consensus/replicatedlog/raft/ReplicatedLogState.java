@@ -123,8 +123,7 @@ public final class ReplicatedLogState {
     } else if (awaitsSeed()
         && (request instanceof ReplicatedLog.Read
             || request instanceof Propose it && it.session() != Seed.SESSION)) {
-      server.answer(
-          request.replyTo(), new Refused(request.id(), "the group's state is being restored"));
+      server.refuse(request, "the group's state is being restored");
     } else {
       become(role.request(request, now), now);
     }
@@ -395,7 +394,7 @@ public final class ReplicatedLogState {
         server.disk.lastIndex(),
         server.snapshot().map(Snapshot::index).orElse(0L),
         server.members().published(),
-        leading.map(leader -> leader.figures(now)).orElse(List.of()),
+        leading.map(leader -> leader.followerStatuses(now)).orElse(List.of()),
         leading.map(leader -> leader.health(now)),
         server.log.lastTerm(),
         leading.map(Leading::missing).orElseGet(server::missing));

@@ -50,7 +50,7 @@ final class Replication {
   Replication(Server server, long now) {
     this.server = server;
     this.limits = server.settings.pipeline();
-    this.spareLag = server.machine.spareLag().toNanos();
+    this.spareLag = server.machine.user.spareLag().toNanos();
     this.lastSentAt = now - 1;
     followMembers();
   }
@@ -174,7 +174,7 @@ final class Replication {
     for (Progress follower : followers.values()) {
       if (spareLag > 0
           && follower.by() == By.REPLICATE
-          && follower.hasRoom(limits)
+          && follower.hasCapacity(limits)
           && follower.next() <= server.disk.submitted()) {
         due = Math.min(due, follower.entriesSentAt() + spareLag);
       }
@@ -183,10 +183,10 @@ final class Replication {
   }
 
   private void sendEntries(Progress follower, long now, long sure) {
-    while (follower.hasRoom(limits) && follower.next() <= server.log.lastIndex()) {
+    while (follower.hasCapacity(limits) && follower.next() <= server.log.lastIndex()) {
       Log source = follower.source(server.log);
       if (source == null) { // the next entry was compacted; other followers do not wait for it
-        if (server.machine.maxCatchUpBytes() == 0) {
+        if (server.machine.user.maxCatchUpBytes() == 0) {
           sendSnapshot(follower, now);
         } else {
           follower.startLoading();
@@ -410,14 +410,14 @@ final class Replication {
     return now - server.settings.timing().shortest().toNanos();
   }
 
-  List<Follower> figures(long now) {
-    var figures = new ArrayList<Follower>();
+  List<Follower> followerStatuses(long now) {
+    var followerStatuses = new ArrayList<Follower>();
     for (Progress follower : followers.values()) {
       boolean isFromDisk =
           follower.by() != By.SNAPSHOT
               && follower.next() <= server.log.base()
-              && server.machine.maxCatchUpBytes() > 0;
-      figures.add(
+              && server.machine.user.maxCatchUpBytes() > 0;
+      followerStatuses.add(
           new Follower(
               follower.node(),
               follower.match(),
@@ -425,13 +425,13 @@ final class Replication {
               isFromDisk ? "disk" : follower.by().name().toLowerCase(Locale.ROOT),
               follower.roundTrip(lately(now))));
     }
-    return figures;
+    return followerStatuses;
   }
 
   /** Returns the health of the commit quorum. This leader counts with a round-trip time of zero. */
   QuorumHealth health(long now) {
     var roundTrips = new TreeMap<NodeId, Duration>();
-    for (Follower follower : figures(now)) {
+    for (Follower follower : followerStatuses(now)) {
       follower.roundTrip().ifPresent(time -> roundTrips.put(follower.node(), time));
     }
     replaced().forEach(roundTrips::remove);

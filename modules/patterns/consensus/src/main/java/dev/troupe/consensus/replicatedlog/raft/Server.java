@@ -17,6 +17,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Missing;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.Snapshot;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apiguardian.api.API;
@@ -39,11 +41,6 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class Server {
-
-  /** Receives each committed entry and its outcome, right after it is applied. */
-  interface CommitListener {
-    void applied(Entry entry, Machine.Outcome outcome);
-  }
 
   public final String group;
   final NodeId self;
@@ -103,8 +100,7 @@ public final class Server {
     this.commit = log.base();
     log.append(stored.entries());
     this.disk = new Disk(log.lastIndex());
-    this.snapshots =
-        new Snapshots(settings.snapshots(), self, log, disk, machine, stored.snapshot());
+    this.snapshots = new Snapshots(this, stored.snapshot());
     this.provenance = new Provenance(this, stored);
     this.journal = new JournalIdentity(this, stored);
     followMembers();
@@ -252,6 +248,11 @@ public final class Server {
     effects.add(answer);
   }
 
+  /** Rejects a request that may succeed later. */
+  void refuse(Request request, String reason) {
+    answer(request.replyTo(), new Refused(request.id(), reason));
+  }
+
   /** Serves a read from the applied state. A query that throws fails only for its own client. */
   void answer(Read read) {
     if (read.query().equals(LogAccess.BARRIER)) {
@@ -342,7 +343,7 @@ public final class Server {
 
   /** Appends a leader's new entry, with a timestamp if the state machine needs the group time. */
   Entry append(Entry.Payload payload, long now) {
-    long millis = machine.needsTime() ? time.stamp(now) : 0;
+    long millis = machine.user.needsTime() ? time.stamp(now) : 0;
     var entry = new Entry(log.lastIndex() + 1, term, payload, millis);
     append(entry);
     return entry;
@@ -390,7 +391,7 @@ public final class Server {
   }
 
   /** Advances the commit index, and applies the newly committed entries. */
-  void commitUpTo(long index, CommitListener then) {
+  void commitUpTo(long index, BiConsumer<Entry, Machine.Outcome> onApplied) {
     if (index > log.lastIndex()) {
       throw new IllegalStateException(
           "index %d cannot be committed, because the log ends at %d"
@@ -400,7 +401,7 @@ public final class Server {
       commit++;
       Entry entry = log.get(commit);
       provenance.committed(entry);
-      then.applied(entry, machine.apply(entry));
+      onApplied.accept(entry, machine.apply(entry));
     }
     time.notBefore(machine.millis());
     if (snapshots.isDue() && !machine.seed.isIncomplete()) {

@@ -6,8 +6,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -197,12 +195,7 @@ final class Sessions {
   }
 
   private static long fingerprint(Command command) {
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(command.bytes().array());
-      return ByteBuffer.wrap(hash).getLong();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    return ByteBuffer.wrap(command.bytes().sha256()).getLong();
   }
 
   void write(DataOutputStream out) throws IOException {

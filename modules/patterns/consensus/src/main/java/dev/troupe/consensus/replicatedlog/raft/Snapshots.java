@@ -33,18 +33,12 @@ final class Snapshots {
   /** The bytes applied at the last attempt. */
   private long lastBytes;
 
-  Snapshots(
-      ReplicatedLogSettings.Snapshots when,
-      NodeId self,
-      Log log,
-      Disk disk,
-      Machine machine,
-      Optional<Snapshot> durable) {
-    this.when = when;
-    this.self = self;
-    this.log = log;
-    this.disk = disk;
-    this.machine = machine;
+  Snapshots(Server server, Optional<Snapshot> durable) {
+    this.when = server.settings.snapshots();
+    this.self = server.self;
+    this.log = server.log;
+    this.disk = server.disk;
+    this.machine = server.machine;
     this.durable = durable;
     this.lastIndex = machine.applied();
     this.lastBytes = machine.bytes();
@@ -60,7 +54,7 @@ final class Snapshots {
     return beingSaved.isEmpty()
         && (passed(lastIndex, machine.applied(), when.everyEntries())
             || passed(lastBytes, machine.bytes(), when.everyBytes())
-            || machine.applied() > lastIndex && machine.wantsSnapshot());
+            || machine.applied() > lastIndex && machine.user.wantsSnapshot());
   }
 
   private boolean passed(long from, long to, long every) {
@@ -89,7 +83,7 @@ final class Snapshots {
     }
     durable = beingSaved.map(Taken::whole);
     beingSaved = Optional.empty();
-    machine.snapshotSaved();
+    machine.user.snapshotSaved();
     long cut = index - when.trailing();
     if (cut > log.base()) {
       log.cut(cut);

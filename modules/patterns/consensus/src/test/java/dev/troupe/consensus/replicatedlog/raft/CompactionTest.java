@@ -222,7 +222,7 @@ class CompactionTest {
     assertThat(log.membersIndex()).isEqualTo(4);
     log.truncate(4);
     assertThat(log.members()).isEqualTo(one);
-    assertThat(log.bytes()).isZero();
+    assertThat(log.lastIndex()).isEqualTo(log.base());
   }
 
   @Test

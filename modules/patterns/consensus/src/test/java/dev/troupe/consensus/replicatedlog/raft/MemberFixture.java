@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.consensus.replicatedlog.Effect;
 import dev.troupe.consensus.replicatedlog.Entry;
 import dev.troupe.consensus.replicatedlog.Event;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.Letter;
 import dev.troupe.consensus.replicatedlog.Letter.Append;
 import dev.troupe.consensus.replicatedlog.Letter.AppendAnswer;
@@ -123,7 +124,8 @@ public final class MemberFixture {
    * @param identity of the sender's journal
    */
   MemberFixture hear(String from, long identity, long term, Message message) {
-    protocol.receive(new Letter("test", new NodeId(from), term, message, identity), now);
+    protocol.receive(
+        new Letter("test", new NodeId(from), term, message, identity, FeatureLevel.INITIAL), now);
     return settle();
   }
 

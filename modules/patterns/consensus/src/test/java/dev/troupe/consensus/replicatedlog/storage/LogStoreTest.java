@@ -244,7 +244,7 @@ class LogStoreTest {
             new Letter.TimeoutNow(),
             new Letter.AskReadIndex(-5, true),
             new Letter.ReadIndex(-5, Letter.ReadIndex.NONE))
-        .forEach(message -> utils.verifySerialization(new Letter("g", N2, 7, message, 8), true));
+        .forEach(message -> utils.verifySerialization(new Letter("g", N2, 7, message, 8, 0), true));
     var client = kit.createTestProbe(Reply.class).getRef();
     Stream.of(
             new ReplicatedLog.OpenSession(1, client),

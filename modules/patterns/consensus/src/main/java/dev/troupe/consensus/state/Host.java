@@ -1,0 +1,93 @@
+package dev.troupe.consensus.state;
+
+import dev.troupe.consensus.replicatedlog.Forwarder;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
+import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
+import dev.troupe.consensus.replicatedlog.Replicator;
+import dev.troupe.consensus.replicatedlog.StateMachine;
+import dev.troupe.consensus.state.StateGroup.Hosting;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apiguardian.api.API;
+
+/**
+ * Starts the actors of one group on this node.
+ *
+ * @param context that of the group's client, which is the parent of the others
+ */
+@API(status = API.Status.INTERNAL)
+public record Host<S extends ReplicatedState<S>>(
+    ActorContext<StateClient.Message> context,
+    NodeContext node,
+    StateGroup<S> group,
+    ReplicatedLogSettings settings) {
+
+  /** Returns a client that contacts this node's member, or else the initial voters. */
+  Behavior<StateClient.Message> fixed(Optional<Hosting> hosting) {
+    var member = hosting.map(this::member);
+    var forwarder =
+        spawn(Forwarder.createWithFailover(node, group.name(), member, settings), "forwarder");
+    var contacts = member.isPresent() ? List.of(node.id()) : settings.founders().all();
+    var keepers = node.discovery().peers(StateKeeper.key(group.name())).inTurn(contacts);
+    node.discovery().announce(StateGroup.key(group.name()), context.getSelf());
+    return Behaviors.withTimers(
+        timers -> new StateClient(this, timers, forwarder, member, keepers));
+  }
+
+  /** Returns a client that follows changes of the group's members. */
+  Behavior<StateClient.Message> following(
+      Supplier<List<NodeId>> candidates, Optional<Hosting> hosting) {
+    String name = group.name();
+    var standby = new Standby(node, name, settings.founders().all(), candidates);
+    var member = hosting.map(this::member);
+    var client = context.getSelf();
+    spawn(standby.poller(member, () -> client.tell(new StateClient.ContactLost())), "poller");
+    var keepers = node.discovery().peers(StateKeeper.key(name)).inTurnOf(standby::contacts);
+    node.discovery().announce(StateGroup.key(name), client);
+    var forwarder =
+        spawn(Forwarder.createFollowing(node, name, standby::contacts, settings), "forwarder");
+    // Its member may not be in the group, so no request skips the forwarder.
+    return Behaviors.withTimers(
+        timers -> new StateClient(this, timers, forwarder, Optional.empty(), keepers));
+  }
+
+  private ActorRef<Command> member(Hosting hosting) {
+    var machine = machine(hosting.allowsBootstrap());
+    var limits = group.empty().foundingLimits();
+    var limited = limits.isEmpty() ? settings : settings.withLimits(limits);
+    return spawn(
+        Replicator.create(
+            node, group.name(), () -> machine, limited, hosting.plugins(), hosting.incarnation()),
+        "member");
+  }
+
+  private StateMachine machine(BooleanSupplier allowsBootstrap) {
+    if (group.form() instanceof StateGroup.OwnMachine<S> own) {
+      return own.machine(this, allowsBootstrap);
+    }
+    var keeper = spawn(StateKeeper.create(node, group), "waiting");
+    return new TypedMachine<S>(group, node.trace(), it -> keeper.tell(new StateKeeper.News<>(it))) {
+      @Override
+      public boolean allowsBootstrap() {
+        return allowsBootstrap.getAsBoolean();
+      }
+    };
+  }
+
+  /** If a child stops, the client stops and passes the cause on, so Pekko need not log it too. */
+  private <M> ActorRef<M> spawn(Behavior<M> part, String name) {
+    var silent = SupervisorStrategy.stop().withLoggingEnabled(false);
+    ActorRef<M> actor = context.spawn(Behaviors.supervise(part).onFailure(silent), name);
+    context.watch(actor);
+    return actor;
+  }
+}
