@@ -92,7 +92,7 @@ final class FullComparison {
         var order = ring.homes(partition).now();
         other = order.get((order.indexOf(node.id()) + 1) % order.size());
         moved = 0;
-        tell(other, new FetchPage(0, partition, "", self.narrow()));
+        tell(other, new FetchPage(0, partition, "", self.narrow(), 0));
       }
     }
   }

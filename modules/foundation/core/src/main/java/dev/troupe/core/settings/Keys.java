@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
 /** Reads and validates settings, with errors that name the key. Keys are full paths. */
@@ -76,6 +77,15 @@ public final class Keys {
 
   public boolean flag(String key) {
     return read(key, config::getBoolean);
+  }
+
+  /** Creates a value from a setting, and rejects the key if that argument is illegal. */
+  public <T> T validated(String key, Supplier<T> create) {
+    try {
+      return create.get();
+    } catch (IllegalArgumentException e) {
+      throw refuse(key, e.getMessage());
+    }
   }
 
   /** Returns an exception that rejects the key's value and states the remedy. */

@@ -80,11 +80,8 @@ final class Comparison {
   }
 
   private Listing listing(Range range) {
-    List<Stamp> stamps = new ArrayList<>();
-    for (Entry entry : view.entries(range.depth(), range.prefix())) {
-      stamps.add(Stamp.of(entry));
-    }
-    return new Listing(range.depth(), range.prefix(), List.copyOf(stamps));
+    var stamps = view.entries(range.depth(), range.prefix()).stream().map(Stamp::of).toList();
+    return new Listing(range.depth(), range.prefix(), stamps);
   }
 
   /** Compares the peer's complete listing of a range with our entries. */

@@ -115,21 +115,17 @@ final class EffectBuffer {
   /** Traces the traffic of the last ten seconds, when that is due. */
   void report(long now) {
     if (now - reportedAt >= REPORT_EVERY) {
-      Traffic total = traffic();
-      List<Object> figures = new ArrayList<>();
-      figures.addAll(List.of("millis", Duration.ofNanos(now - reportedAt).toMillis()));
-      figures.addAll(List.of("messages", messages - reported.messages()));
-      figures.addAll(List.of("bytes", bytes - reported.bytes()));
-      figures.addAll(List.of("withheld", withheld - reported.withheld()));
-      total
-          .refused()
-          .forEach(
-              (reason, count) -> {
-                long before = reported.refused().getOrDefault(reason, 0L);
-                figures.addAll(List.of(name(reason), count - before));
-              });
-      add(new Report("gossip-traffic", figures.toArray()));
-      reported = total;
+      List<Object> metrics = new ArrayList<>();
+      metrics.addAll(List.of("millis", Duration.ofNanos(now - reportedAt).toMillis()));
+      metrics.addAll(List.of("messages", messages - reported.messages()));
+      metrics.addAll(List.of("bytes", bytes - reported.bytes()));
+      metrics.addAll(List.of("withheld", withheld - reported.withheld()));
+      for (Refusal reason : refused.keySet()) {
+        long before = reported.refused().getOrDefault(reason, 0L);
+        metrics.addAll(List.of(name(reason), refused.get(reason) - before));
+      }
+      add(new Report("gossip-traffic", metrics.toArray()));
+      reported = traffic();
       reportedAt = now;
     }
   }

@@ -1,5 +1,6 @@
 package dev.troupe.membership.gossip;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.Peers;
 import dev.troupe.membership.gossip.Gossip.Changed;
@@ -59,11 +60,9 @@ public final class GossipKeeper {
    */
   public static Behavior<Command> create(
       NodeContext node, GossipSettings settings, Profile profile, View known) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new GossipKeeper(node, settings, profile, known, context, timers).start()));
+    return Actors.withTimers(
+        (context, timers) ->
+            new GossipKeeper(node, settings, profile, known, context, timers).start());
   }
 
   private GossipKeeper(

@@ -110,7 +110,7 @@ public record GossipSettings(
     if (keys.signs() && clockTolerance.multipliedBy(4).compareTo(tombstoneTime) > 0) {
       throw at.refuse(
           PATH + "clock-tolerance",
-          "make it at most a quarter of %stombstone-time, or timestamps cannot distinguish stale entries from fresh ones"
+          "make it at most a quarter of %stombstone-ttl, or timestamps cannot distinguish stale entries from fresh ones"
               .formatted(PATH));
     }
   }
@@ -140,10 +140,6 @@ public record GossipSettings(
 
   private static List<NodeId> contacts(Keys keys) {
     String key = PATH + "contacts";
-    try {
-      return keys.texts(key).stream().map(NodeId::new).toList();
-    } catch (IllegalArgumentException e) {
-      throw keys.refuse(key, e.getMessage());
-    }
+    return keys.validated(key, () -> keys.texts(key).stream().map(NodeId::new).toList());
   }
 }

@@ -34,18 +34,6 @@ public final class GossipState {
   private long leftAt;
   private int turn;
 
-  /** Creates a starting member that does not sign. */
-  public GossipState(
-      NodeId self,
-      GossipSettings settings,
-      long incarnation,
-      Profile profile,
-      View known,
-      long now,
-      RandomGenerator random) {
-    this(self, settings, Signer.NONE, incarnation, profile, known, now, random);
-  }
-
   /**
    * Creates a starting member.
    *

@@ -1,7 +1,6 @@
 package dev.troupe.membership.gossip;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueType;
 import dev.troupe.core.node.NodeId;
@@ -17,7 +16,6 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.SortedMap;
@@ -26,24 +24,16 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Reads the key ring that the settings describe. Secrets are in files, never in the settings. */
-final class KeyFiles {
+record KeyFiles(Config config, Keys keys) {
 
   private static final String PATH = "troupe.gossip.";
-  private static final int LEAST_SECRET = 32; // as long as the hash, RFC 2104 §3
-
-  private final Config config;
-  private final Keys keys;
-
-  private KeyFiles(Config config) {
-    this.config = config;
-    this.keys = new Keys(config);
-  }
+  private static final int MIN_SECRET_BYTES = 32; // as long as the hash, RFC 2104 §3
 
   /**
    * @throws SettingsException naming the invalid key; the message never contains a secret
    */
   static KeyRing read(Config config) {
-    var files = new KeyFiles(config);
+    var files = new KeyFiles(config, new Keys(config));
     String kind = files.keys.text(PATH + "signatures");
     return switch (kind) {
       case "none" -> KeyRing.NONE;
@@ -59,11 +49,7 @@ final class KeyFiles {
       accepted.put(name, secret(join(path + ".accepted", name)));
     }
     String use = keys.text(path + ".use");
-    try {
-      return new KeyRing.Shared(use, accepted);
-    } catch (IllegalArgumentException e) {
-      throw keys.refuse(path + ".use", e.getMessage());
-    }
+    return keys.validated(path + ".use", () -> new KeyRing.Shared(use, accepted));
   }
 
   private KeyRing perNode(String path) {
@@ -74,24 +60,19 @@ final class KeyFiles {
       for (String key : names(node)) {
         of.put(key, publicKey(join(node, key)));
       }
-      try {
-        accepted.put(new NodeId(name), of);
-      } catch (IllegalArgumentException e) {
-        throw keys.refuse(node, e.getMessage());
-      }
+      accepted.put(keys.validated(node, () -> new NodeId(name)), of);
     }
     String use = keys.text(path + ".use");
-    try {
-      return new KeyRing.PerNode(use, privateKey(path + ".private-key"), accepted);
-    } catch (IllegalArgumentException e) {
-      throw keys.refuse(path + ".accepted", e.getMessage());
-    }
+    return keys.validated(
+        path + ".accepted",
+        () -> new KeyRing.PerNode(use, privateKey(path + ".private-key"), accepted));
   }
 
   private SecretKey secret(String key) {
-    String remedy = "make it a file of %d or more random bytes in Base64".formatted(LEAST_SECRET);
+    String remedy =
+        "make it a file of %d or more random bytes in Base64".formatted(MIN_SECRET_BYTES);
     byte[] secret = decoded(content(key, remedy), key, remedy);
-    if (secret.length < LEAST_SECRET) {
+    if (secret.length < MIN_SECRET_BYTES) {
       throw keys.refuse(key, "it holds %d bytes: %s".formatted(secret.length, remedy));
     }
     return new SecretKeySpec(secret, "HmacSHA256");
@@ -147,10 +128,7 @@ final class KeyFiles {
     if (!config.hasPath(path) || config.getValue(path).valueType() != ConfigValueType.OBJECT) {
       throw new SettingsException(path + " has no keys: add at least one, under its name");
     }
-    ConfigObject object = config.getObject(path);
-    List<String> names = new ArrayList<>(object.keySet());
-    names.sort(null);
-    return names;
+    return config.getObject(path).keySet().stream().sorted().toList();
   }
 
   private static String join(String path, String name) {

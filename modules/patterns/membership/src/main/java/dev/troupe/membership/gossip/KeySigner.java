@@ -16,25 +16,21 @@ import javax.crypto.SecretKey;
  * Signs with a key ring, using HMAC-SHA256 (RFC 2104) or Ed25519 (RFC 8032). Both are
  * deterministic.
  */
-final class KeySigner implements Signer {
+record KeySigner(KeyRing keys, WallClock wall) implements Signer {
 
   private static final String ED25519 = "Ed25519";
   private static final String HMAC = "HmacSHA256";
 
-  private final KeyRing keys;
-  private final WallClock wall;
-
-  KeySigner(KeyRing keys, NodeId self, WallClock wall) {
-    this.keys = keys;
-    this.wall = wall;
+  /** Returns this signer, if other members would accept its signatures. */
+  KeySigner checkedFor(NodeId self) {
     byte[] trial = new byte[1];
-    check(self, trial, sign(trial))
-        .ifPresent(
-            refusal -> {
-              throw new IllegalArgumentException(
-                  "other members would reject the signatures of %s (%s, %s): add its key to the accepted keys of %s"
-                      .formatted(self, refusal, keys, self));
-            });
+    Optional<Refusal> refusal = check(self, trial, sign(trial));
+    if (refusal.isPresent()) {
+      throw new IllegalArgumentException(
+          "other members would reject the signatures of %s (%s, %s): add its key to the accepted keys of %s"
+              .formatted(self, refusal.get(), keys, self));
+    }
+    return this;
   }
 
   @Override
@@ -61,7 +57,7 @@ final class KeySigner implements Signer {
 
   @Override
   public Optional<Refusal> check(NodeId author, byte[] statement, Signature signature) {
-    if (signature.isNone()) {
+    if (seals() && signature.isNone()) {
       return Optional.of(Refusal.UNSIGNED);
     }
     byte[] signed = Statement.dated(statement, signature.key(), signature.at());

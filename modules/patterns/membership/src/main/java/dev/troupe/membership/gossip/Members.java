@@ -14,7 +14,7 @@ final class Members {
   /**
    * The maximum number of a member's accusations, which keeps its entry small in a mass failure.
    */
-  static final int MOST_ACCUSED = 16;
+  static final int MAX_ACCUSED = 16;
 
   private final NodeId self;
   private final GossipSettings settings;
@@ -180,7 +180,7 @@ final class Members {
   void accuse(Accusation accusation, long now) {
     if (isNeeded(accusation, now)
         && !me.accuses(accusation.accused(), accusation.incarnation())
-        && current().size() < MOST_ACCUSED) {
+        && current().size() < MAX_ACCUSED) {
       List<Accusation> standing = current();
       standing.add(verifier.sign(accusation));
       write(me.accusing(standing), now);

@@ -17,15 +17,10 @@ import java.util.TreeMap;
  */
 final class MessageAuthenticator {
 
-  private record Mark(long incarnation, long number) implements Comparable<Mark> {
-    private static final Comparator<Mark> ORDER =
-        Comparator.comparingLong(Mark::incarnation).thenComparingLong(Mark::number);
+  private record Mark(long incarnation, long number) {}
 
-    @Override
-    public int compareTo(Mark other) {
-      return ORDER.compare(this, other);
-    }
-  }
+  private static final Comparator<Mark> ORDER =
+      Comparator.comparingLong(Mark::incarnation).thenComparingLong(Mark::number);
 
   private final NodeId self;
   private final SortedMap<NodeId, Mark> last = new TreeMap<>();
@@ -72,7 +67,7 @@ final class MessageAuthenticator {
   private Optional<Refusal> check(Sealed sealed) {
     var mark = new Mark(sealed.incarnation(), sealed.number());
     Mark known = last.get(sealed.from());
-    if (known != null && mark.compareTo(known) <= 0) {
+    if (known != null && ORDER.compare(mark, known) <= 0) {
       return Optional.of(Refusal.STALE); // the cheapest check goes first
     }
     Optional<Refusal> refusal =

@@ -2,6 +2,7 @@ package dev.troupe.membership.gossip;
 
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.WallClock;
+import java.time.Instant;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -13,33 +14,7 @@ import org.apiguardian.api.API;
 public interface Signer {
 
   /** Signs nothing and accepts everything. */
-  Signer NONE =
-      new Signer() {
-        @Override
-        public boolean seals() {
-          return false;
-        }
-
-        @Override
-        public boolean signs() {
-          return false;
-        }
-
-        @Override
-        public Signature sign(byte[] statement) {
-          return Signature.NONE;
-        }
-
-        @Override
-        public Optional<Refusal> check(NodeId author, byte[] statement, Signature signature) {
-          return Optional.empty();
-        }
-
-        @Override
-        public long today() {
-          return 0;
-        }
-      };
+  Signer NONE = new KeySigner(KeyRing.NONE, () -> Instant.EPOCH);
 
   /**
    * Creates a signer for these keys.
@@ -49,7 +24,7 @@ public interface Signer {
    * @throws IllegalArgumentException if other members would reject this node's signatures
    */
   static Signer of(KeyRing keys, NodeId self, WallClock wall) {
-    return keys.seals() ? new KeySigner(keys, self, wall) : NONE;
+    return keys.seals() ? new KeySigner(keys, wall).checkedFor(self) : NONE;
   }
 
   /** Returns whether messages are authenticated. */

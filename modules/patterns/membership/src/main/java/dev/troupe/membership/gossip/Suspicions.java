@@ -2,9 +2,11 @@ package dev.troupe.membership.gossip;
 
 import dev.troupe.core.node.NodeId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * An index of the accusations in all entries by accused member, with the time at which this node
@@ -66,32 +68,16 @@ final class Suspicions {
 
   /** Returns the unexpired accusations against this incarnation, one per accuser. */
   List<Accusation> against(NodeId accused, long incarnation, long now) {
-    List<Accusation> standing = new ArrayList<>();
-    for (Charge charge : charges(accused)) {
-      if (counts(charge, incarnation, now)) {
-        standing.add(charge.accusation());
-      }
-    }
-    return standing;
+    return valid(accused, incarnation, now).map(Charge::accusation).toList();
   }
 
   /** Returns when the oldest valid accusation was received, or {@code now} if there is none. */
   long since(NodeId accused, long incarnation, long now) {
-    long first = now;
-    for (Charge charge : charges(accused)) {
-      if (counts(charge, incarnation, now)) {
-        first = Math.min(first, charge.since());
-      }
-    }
-    return first;
+    return valid(accused, incarnation, now).mapToLong(Charge::since).reduce(now, Math::min);
   }
 
-  private Iterable<Charge> charges(NodeId accused) {
-    var charges = byAccused.get(accused);
-    return charges == null ? List.of() : charges.values();
-  }
-
-  private boolean counts(Charge charge, long incarnation, long now) {
-    return charge.accusation().incarnation() == incarnation && now - charge.since() <= window;
+  private Stream<Charge> valid(NodeId accused, long incarnation, long now) {
+    return byAccused.getOrDefault(accused, Collections.emptySortedMap()).values().stream()
+        .filter(it -> it.accusation().incarnation() == incarnation && now - it.since() <= window);
   }
 }

@@ -1,7 +1,6 @@
 package dev.troupe.membership.gossip;
 
 import dev.troupe.core.node.NodeId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -45,12 +44,8 @@ final class Tombstones {
 
   /** Returns the members that were marked as failed, and may not know it. */
   List<NodeId> down() {
-    List<NodeId> down = new ArrayList<>();
-    for (Tombstone tombstone : tombstones.values()) {
-      if (tombstone.entry().status() == Status.DOWN) {
-        down.add(tombstone.entry().origin());
-      }
-    }
-    return down;
+    return tombstones.keySet().stream()
+        .filter(it -> tombstones.get(it).entry().status() == Status.DOWN)
+        .toList();
   }
 }

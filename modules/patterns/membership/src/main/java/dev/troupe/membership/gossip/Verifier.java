@@ -69,7 +69,7 @@ final class Verifier {
       return Optional.of(Refusal.STALE);
     }
     boolean itsOwn = entry.accusations().stream().allMatch(a -> a.accuser().equals(entry.origin()));
-    if (!itsOwn || entry.accusations().size() > Members.MOST_ACCUSED) {
+    if (!itsOwn || entry.accusations().size() > Members.MAX_ACCUSED) {
       return Optional.of(Refusal.IMPOSSIBLE);
     }
     return signer
@@ -83,12 +83,7 @@ final class Verifier {
     if (!verdict.equals(verdict.down(verdict.accusations()))) {
       return Optional.of(Refusal.IMPOSSIBLE);
     }
-    boolean against =
-        verdict.accusations().stream()
-            .allMatch(
-                a ->
-                    a.accused().equals(verdict.origin())
-                        && a.incarnation() == verdict.incarnation());
+    boolean against = verdict.accusations().stream().allMatch(it -> it.isOf(verdict));
     return against && isEnough(verdict.origin(), verdict.accusations(), members)
         ? refuseAny(verdict.accusations(), verified)
         : Optional.of(Refusal.TOO_FEW_ACCUSERS);
@@ -96,13 +91,7 @@ final class Verifier {
 
   private Optional<Refusal> refuseAny(
       List<Accusation> accusations, Predicate<Accusation> verified) {
-    for (Accusation accusation : accusations) {
-      Optional<Refusal> refusal = check(accusation, verified);
-      if (refusal.isPresent()) {
-        return refusal;
-      }
-    }
-    return Optional.empty();
+    return accusations.stream().flatMap(it -> check(it, verified).stream()).findFirst();
   }
 
   private Optional<Refusal> check(Accusation accusation, Predicate<Accusation> verified) {

@@ -63,9 +63,7 @@ public final class View {
 
   /** Returns all entries, in an order that is the same on every node. */
   public List<Entry> entries() {
-    List<Entry> all = new ArrayList<>(size());
-    forEach(root, all::add);
-    return all;
+    return entries(0, 0);
   }
 
   public Optional<Entry> find(NodeId origin) {
@@ -158,11 +156,7 @@ public final class View {
   }
 
   private static Leaf leaf(List<Entry> entries) {
-    long sum = 0;
-    for (Entry entry : entries) {
-      sum += Hashes.of(entry);
-    }
-    return new Leaf(List.copyOf(entries), sum);
+    return new Leaf(List.copyOf(entries), entries.stream().mapToLong(Hashes::of).sum());
   }
 
   /**

@@ -32,7 +32,7 @@ public final class HealthState implements Health {
 
   @Override
   public int patience() {
-    return local.patience();
+    return local.timeoutMultiplier();
   }
 
   @Override
@@ -104,14 +104,14 @@ public final class HealthState implements Health {
 
   private void fail(PeerHealth peer, long now, List<Verdict> verdicts) {
     var outage = Outage.of(peers.values(), now - settings.failureWindow().toNanos());
-    if (peer.level() == Level.FAILED || !outage.isCascade(mostFailures())) {
+    if (peer.level() == Level.FAILED || !outage.isCascade(maxFailures())) {
       move(peer, Level.FAILED, peer.phi(now), now, verdicts);
     } else if (peer.spare()) {
       verdicts.add(new Verdict.Spared(peer.peer(), outage.vanished(), outage.of()));
     }
   }
 
-  private int mostFailures() {
+  private int maxFailures() {
     return Math.max(1, (int) (settings.mostFailures() * peers.size()));
   }
 

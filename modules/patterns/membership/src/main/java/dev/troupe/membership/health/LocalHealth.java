@@ -45,7 +45,7 @@ final class LocalHealth {
   }
 
   /** Returns the timeout multiplier, which is 1 for a healthy node. */
-  int patience() {
+  int timeoutMultiplier() {
     return 1 + score;
   }
 }

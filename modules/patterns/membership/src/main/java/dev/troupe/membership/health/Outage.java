@@ -33,7 +33,7 @@ record Outage(int failed, int vanished, int of) {
    * Returns whether another failure more likely lies with this node or the network: the limit of
    * failures is reached, or most peers (at least two) have vanished.
    */
-  boolean isCascade(int mostFailures) {
-    return failed >= mostFailures || vanished >= 2 && 2 * vanished > of;
+  boolean isCascade(int maxFailures) {
+    return failed >= maxFailures || vanished >= 2 && 2 * vanished > of;
   }
 }

@@ -1,6 +1,8 @@
 package dev.troupe.membership.heartbeat;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import dev.troupe.membership.health.Health;
 import dev.troupe.membership.health.HealthState;
@@ -63,29 +65,16 @@ public final class HeartbeatKeeper {
       Health.Start health) {
     if (incarnation < 1) {
       throw new IllegalArgumentException(
-          "incarnation "
-              + incarnation
-              + " of "
-              + node.id()
-              + ": use 1 or more, and increase it at each start");
+          "incarnation %d of %s: use 1 or more, and increase it at each start"
+              .formatted(incarnation, node.id()));
     }
-    settings.neighbours(node.id()); // fail here for an unknown node, not inside the actor
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  var state =
-                      new HeartbeatState(
-                          node.id(),
-                          settings,
-                          incarnation,
-                          metadata,
-                          health,
-                          node.monotonic().nanos());
-                  var keeper = new HeartbeatKeeper(node, state, context, timers);
-                  keeper.start(settings);
-                  return Behaviors.receiveMessage(keeper::receive);
-                }));
+    var neighbors = settings.neighbours(node.id()); // fails here for an unknown node
+    return Actors.withTimers(
+        (context, timers) -> {
+          long now = node.monotonic().nanos();
+          var state = new HeartbeatState(node.id(), settings, incarnation, metadata, health, now);
+          return new HeartbeatKeeper(node, state, context, timers).start(neighbors);
+        });
   }
 
   private HeartbeatKeeper(
@@ -101,12 +90,12 @@ public final class HeartbeatKeeper {
     this.peers = node.discovery().peers(Heartbeat.KEY);
   }
 
-  private void start(HeartbeatSettings settings) {
+  private Behavior<Command> start(List<NodeId> neighbors) {
     node.discovery().announce(Heartbeat.KEY, context.getSelf());
-    settings
-        .neighbours(node.id())
-        .forEach(peers::find); // start discovery now, so that the first heartbeat is not dropped
+    // Start discovery now, so that the first heartbeat is not dropped.
+    neighbors.forEach(peers::find);
     sleep();
+    return Behaviors.receiveMessage(this::receive);
   }
 
   private Behavior<Command> receive(Command command) {

@@ -55,15 +55,11 @@ public record HeartbeatSettings(
 
   private static List<NodeId> nodes(Keys keys) {
     String key = PATH + "nodes";
-    try {
-      var nodes = keys.texts(key).stream().map(NodeId::new).sorted().distinct().toList();
-      if (nodes.size() == keys.texts(key).size() && nodes.size() > 1) {
-        return nodes;
-      }
-    } catch (IllegalArgumentException e) {
-      throw keys.refuse(key, e.getMessage());
+    var nodes = keys.validated(key, () -> keys.texts(key).stream().map(NodeId::new).toList());
+    if (nodes.size() < 2 || nodes.stream().distinct().count() < nodes.size()) {
+      throw keys.refuse(key, "name two or more distinct nodes");
     }
-    throw keys.refuse(key, "name two or more distinct nodes");
+    return nodes.stream().sorted().toList();
   }
 
   /**

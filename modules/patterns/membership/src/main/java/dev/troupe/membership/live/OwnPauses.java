@@ -34,17 +34,14 @@ final class OwnPauses {
     private static final OwnPauses PAUSES = new OwnPauses(System::nanoTime);
 
     static {
-      var watch =
-          new Thread(
-              () -> {
-                while (true) {
-                  LockSupport.parkNanos(TICK.toNanos());
-                  PAUSES.tick();
-                }
-              },
-              "own-pauses");
-      watch.setDaemon(true);
-      watch.start();
+      Thread.ofPlatform().daemon().name("own-pauses").start(PAUSES::poll);
+    }
+  }
+
+  private void poll() {
+    while (true) {
+      LockSupport.parkNanos(TICK.toNanos());
+      tick();
     }
   }
 

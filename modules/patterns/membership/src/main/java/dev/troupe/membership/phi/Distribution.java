@@ -42,13 +42,7 @@ public enum Distribution {
    */
   @API(status = API.Status.INTERNAL)
   public static Distribution named(Keys keys, String key) {
-    String name = keys.text(key);
-    for (Distribution known : values()) {
-      if (known.name().toLowerCase(Locale.ROOT).equals(name)) {
-        return known;
-      }
-    }
-    throw keys.refuse(key, "use normal or exponential");
+    return valueOf(keys.choice(key, "normal", "exponential").toUpperCase(Locale.ROOT));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.troupe.replication.antientropy;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
@@ -95,15 +96,12 @@ public final class AntiEntropyKeeper {
    */
   public static Behavior<AntiEntropy.Command> create(
       NodeContext node, Directory directory, AntiEntropySettings settings, Duration timeout) {
-    return Behaviors.<Object>setup(
-            context ->
-                Behaviors.withTimers(
-                    timers -> {
-                      var keeper =
-                          new AntiEntropyKeeper(
-                              node, directory, settings, timeout, context, timers);
-                      return Behaviors.receiveMessage(keeper::receive);
-                    }))
+    return Actors.<Object>withTimers(
+            (context, timers) -> {
+              var keeper =
+                  new AntiEntropyKeeper(node, directory, settings, timeout, context, timers);
+              return Behaviors.receiveMessage(keeper::receive);
+            })
         .narrow();
   }
 
@@ -147,10 +145,10 @@ public final class AntiEntropyKeeper {
       }
       case Timer.PAID -> ask();
       case Timer.TIMEOUT -> end(true);
-      case Hashes answer when answer.request() == request ->
-          hear(answer, answer.below().size() * BRANCH_BYTES);
-      case Settled answer when answer.request() == request ->
-          hear(answer, answer.beyond().stream().mapToLong(Stored::size).sum());
+      case Hashes reply when reply.request() == request ->
+          replied(reply, reply.below().size() * BRANCH_BYTES);
+      case Settled reply when reply.request() == request ->
+          replied(reply, reply.beyond().stream().mapToLong(Stored::size).sum());
       default -> {} // a late reply
     }
     return Behaviors.same();
@@ -245,10 +243,10 @@ public final class AntiEntropyKeeper {
   }
 
   /** Handles a reply, and continues as soon as the rate limit allows. */
-  private void hear(Replica.Reply answer, long bytes) {
+  private void replied(Replica.Reply reply, long bytes) {
     timers.cancel(Timer.TIMEOUT);
     request++;
-    step.hear(answer);
+    step.replied(reply);
     long now = node.monotonic().nanos();
     paidUntil = Math.max(paidUntil, now) + bytes * 1_000_000_000L / settings.bytesPerSecond();
     if (paidUntil - now < SHORTEST_PAUSE) {
@@ -259,9 +257,9 @@ public final class AntiEntropyKeeper {
   }
 
   private void ask() {
-    var question = step.question();
-    if (question.isPresent()) {
-      replicaActors.tell(question.get().to(), question.get().words().with(request, self.narrow()));
+    var pending = step.pending();
+    if (pending.isPresent()) {
+      replicaActors.tell(pending.get().to(), pending.get().factory().with(request, self.narrow()));
       timers.startSingleTimer(Timer.TIMEOUT, timeout);
     } else {
       end(false);
@@ -274,29 +272,23 @@ public final class AntiEntropyKeeper {
     step = null;
     switch (ended) {
       case Exchange exchange -> {
-        if (exchange.moved() > 0) {
+        if (exchange.moved > 0) {
           trace(exchange);
         }
         if (isRequested) {
           count(exchange, hasTimedOut);
         }
       }
-      case TombstoneCollection collection -> {
-        if (collection.forgotten() > 0) {
-          node.trace()
-              .emit(
-                  "keys-forgotten",
-                  "partition",
-                  collection.partition,
-                  "keys",
-                  collection.forgotten());
+      case TombstoneCollection it -> {
+        if (it.collected > 0) {
+          node.trace().emit("keys-forgotten", "partition", it.partition, "keys", it.collected);
         }
       }
     }
     if (markedRepair.isPresent()) {
       continueMarked(hasTimedOut);
     } else if (ended instanceof TombstoneCollection page
-        && page.forgotten() > 0
+        && page.collected > 0
         && directory.table() == scheduled) {
       step = collection(page.partition); // There may be more than one page of tombstones.
       ask();
@@ -312,13 +304,13 @@ public final class AntiEntropyKeeper {
             "partition",
             exchange.partition,
             "with",
-            exchange.there(),
+            exchange.there,
             "brought",
-            exchange.brought(),
+            exchange.brought,
             "sent",
-            exchange.sent(),
+            exchange.sent,
             "moved",
-            exchange.moved());
+            exchange.moved);
   }
 
   /** A replica that timed out is skipped for the remaining partitions. */
@@ -326,15 +318,15 @@ public final class AntiEntropyKeeper {
     var silent = new TreeSet<>(progress.silent());
     int left = repair.size();
     if (hasTimedOut) {
-      silent.add(exchange.there());
-      repair.removeIf(next -> next.other().equals(exchange.there()));
+      silent.add(exchange.there);
+      repair.removeIf(next -> next.other().equals(exchange.there));
     }
     progress =
         new Progress(
             progress.comparisons(),
             progress.done() + 1 + left - repair.size(),
-            progress.brought() + exchange.brought(),
-            progress.sent() + exchange.sent(),
+            progress.brought() + exchange.brought,
+            progress.sent() + exchange.sent,
             List.copyOf(silent));
   }
 }

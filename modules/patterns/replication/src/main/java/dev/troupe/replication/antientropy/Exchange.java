@@ -17,7 +17,7 @@ final class Exchange extends RequestSequence {
   private static final int MAX_PATHS = 128;
 
   private final NodeId here;
-  private final NodeId there;
+  final NodeId there;
 
   /** The differing nodes that hold several keys. The deepest come first, which keeps this small. */
   private final Deque<String> branches = new ArrayDeque<>(List.of(""));
@@ -25,34 +25,20 @@ final class Exchange extends RequestSequence {
   /** The differing nodes that hold at most one key. */
   private final Deque<String> leaves = new ArrayDeque<>();
 
-  private long brought;
-  private long sent;
-  private long moved;
+  /** The number of keys that changed on the first replica. */
+  long brought;
+
+  /** The number of keys that changed on the second replica. */
+  long sent;
+
+  /** How many keys were transferred in either direction. */
+  long moved;
 
   Exchange(int partition, NodeId here, NodeId there) {
     super(partition);
     this.here = here;
     this.there = there;
     goOn();
-  }
-
-  NodeId there() {
-    return there;
-  }
-
-  /** Returns the number of keys that changed on the first replica. */
-  long brought() {
-    return brought;
-  }
-
-  /** Returns the number of keys that changed on the second replica. */
-  long sent() {
-    return sent;
-  }
-
-  /** Returns how many keys were transferred in either direction. */
-  long moved() {
-    return moved;
   }
 
   private void goOn() {

@@ -21,10 +21,10 @@ abstract sealed class RequestSequence permits TombstoneCollection, Exchange {
   }
 
   /** A request to one replica. */
-  record Question(NodeId to, RequestFactory words) {}
+  record Request(NodeId to, RequestFactory factory) {}
 
   final int partition;
-  private Question question;
+  private Request pending;
   private Consumer<Reply> then;
 
   RequestSequence(int partition) {
@@ -32,19 +32,19 @@ abstract sealed class RequestSequence permits TombstoneCollection, Exchange {
   }
 
   /** Returns the pending request; empty when the sequence is finished. */
-  final Optional<Question> question() {
-    return Optional.ofNullable(question);
+  final Optional<Request> pending() {
+    return Optional.ofNullable(pending);
   }
 
-  final void hear(Reply answer) {
-    question = null;
-    then.accept(answer);
+  final void replied(Reply reply) {
+    pending = null;
+    then.accept(reply);
   }
 
   final <R extends Reply> void ask(
-      NodeId to, RequestFactory words, Class<R> kind, Consumer<R> next) {
-    question = new Question(to, words);
-    then = answer -> next.accept(kind.cast(answer));
+      NodeId to, RequestFactory factory, Class<R> kind, Consumer<R> next) {
+    pending = new Request(to, factory);
+    then = reply -> next.accept(kind.cast(reply));
   }
 
   /** Sends states to merge, and asks for newer ones below these nodes of the Merkle tree. */

@@ -14,7 +14,9 @@ import java.util.List;
 final class TombstoneCollection extends RequestSequence {
 
   private final List<NodeId> replicas;
-  private long forgotten;
+
+  /** The number of tombstones removed from this node. */
+  long collected;
 
   /**
    * @param replicas all replicas of the partition, this node first
@@ -35,11 +37,6 @@ final class TombstoneCollection extends RequestSequence {
         });
   }
 
-  /** Returns the number of tombstones removed from this node. */
-  long forgotten() {
-    return forgotten;
-  }
-
   private void tell(int index, List<Stored> tombstones) {
     if (index < replicas.size()) {
       settle(replicas.get(index), List.of(), tombstones, knows -> tell(index + 1, tombstones));
@@ -58,7 +55,7 @@ final class TombstoneCollection extends RequestSequence {
           if (index > 0) {
             forget(index - 1, tombstones);
           } else {
-            forgotten = done.learnt();
+            collected = done.learnt();
           }
         });
   }

@@ -28,17 +28,17 @@ public final class Balancer<T> implements Targets<T> {
   }
 
   private static final class Target<T> {
-    private final T who;
+    private final T value;
     private int weight;
-    private int underWay;
+    private int inFlight;
     private long turn; // smooth weighted round robin: the highest is next
 
-    Target(T who) {
-      this.who = who;
+    Target(T value) {
+      this.value = value;
     }
 
     double load() {
-      return (double) underWay / weight;
+      return (double) inFlight / weight;
     }
   }
 
@@ -64,15 +64,15 @@ public final class Balancer<T> implements Targets<T> {
    */
   public synchronized void among(Map<T, Integer> weights) {
     Map<T, Target<T>> known = new LinkedHashMap<>();
-    targets.forEach(target -> known.put(target.who, target));
+    targets.forEach(target -> known.put(target.value, target));
     var next = new ArrayList<Target<T>>();
     weights.forEach(
-        (who, weight) -> {
+        (value, weight) -> {
           if (weight < 1) {
             throw new IllegalArgumentException(
-                "%s has the weight %d: use 1 or more".formatted(who, weight));
+                "%s has the weight %d: use 1 or more".formatted(value, weight));
           }
-          Target<T> target = known.computeIfAbsent(who, Target::new);
+          Target<T> target = known.computeIfAbsent(value, Target::new);
           target.weight = weight;
           next.add(target);
         });
@@ -89,15 +89,15 @@ public final class Balancer<T> implements Targets<T> {
             new IllegalStateException("The balancer has no targets. Set them with among()."));
       }
       chosen = choose();
-      chosen.underWay++;
+      chosen.inFlight++;
     }
-    CompletionStage<R> answer = Callbacks.stage(() -> call.apply(chosen.who));
+    CompletionStage<R> answer = Callbacks.stage(() -> call.apply(chosen.value));
     // The caller gets a copy: cancelling the stage that lowers the count would skip that.
     return answer.whenComplete((value, failure) -> ended(chosen)).thenApply(Function.identity());
   }
 
   private synchronized void ended(Target<T> target) {
-    target.underWay--;
+    target.inFlight--;
   }
 
   private Target<T> choose() {
@@ -143,7 +143,7 @@ public final class Balancer<T> implements Targets<T> {
   /** Returns the number of calls in flight to each target. */
   public synchronized Map<T, Integer> underWay() {
     Map<T, Integer> all = new LinkedHashMap<>();
-    targets.forEach(target -> all.put(target.who, target.underWay));
+    targets.forEach(target -> all.put(target.value, target.inFlight));
     return all;
   }
 }

@@ -6,6 +6,8 @@ import dev.troupe.core.node.Peers;
 import dev.troupe.replication.hints.Hints.Kept;
 import dev.troupe.replication.store.Replica;
 import dev.troupe.replication.store.Ring;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -23,7 +25,12 @@ final class Delivery {
   private final Peers<Hints.Command> hints;
   private final ActorRef<Replica.Reply> merged;
   private final ActorRef<Kept> kept;
-  private Optional<Handover> leaving = Optional.empty();
+
+  /** The nodes that a handover tries in turn until one responds, the current one first. */
+  private Deque<NodeId> candidates = new ArrayDeque<>();
+
+  /** Present from the start of a handover until its end is reported. */
+  private Optional<ActorRef<Target.Left>> done = Optional.empty();
 
   Delivery(NodeContext node, NodeId target, Ring ring, ActorContext<Target.Command> context) {
     this.target = target;
@@ -40,15 +47,15 @@ final class Delivery {
 
   /** Starts handing the hints over. */
   void leave(Target.HandOver order) {
-    order
-        .candidates()
-        .forEach(hints::find); // Start the lookups now, so that the first hint is not lost.
-    leaving = Optional.of(new Handover(order));
+    candidates = new ArrayDeque<>(order.candidates());
+    candidates.forEach(hints::find); // Start the lookups now, so that the first hint is not lost.
+    done = Optional.of(order.done());
   }
 
   /** Returns the node that takes the hints over; empty if they are replayed to the target. */
   private Optional<NodeId> recipient() {
-    return leaving.flatMap(Handover::recipient).filter(recipient -> !recipient.equals(target));
+    return Optional.ofNullable(candidates.peekFirst())
+        .filter(recipient -> !recipient.equals(target));
   }
 
   boolean isToOtherNode() {
@@ -61,8 +68,10 @@ final class Delivery {
    * @return whether a handover is in progress, so that the next recipient can be tried at once
    */
   boolean nextRecipient() {
-    leaving.ifPresent(Handover::next);
-    return leaving.flatMap(Handover::recipient).isPresent();
+    if (!candidates.isEmpty()) {
+      candidates.addLast(candidates.removeFirst());
+    }
+    return !candidates.isEmpty();
   }
 
   /**
@@ -71,9 +80,10 @@ final class Delivery {
    * @param hints counts the hints that remain
    */
   void reportIfDone(boolean empty, LongSupplier hints) {
-    leaving
-        .filter(handover -> empty || handover.recipient().isEmpty())
-        .ifPresent(handover -> handover.report(new Target.Left(target, hints.getAsLong())));
+    if (empty || candidates.isEmpty()) {
+      done.ifPresent(it -> it.tell(new Target.Left(target, hints.getAsLong())));
+      done = Optional.empty();
+    }
   }
 
   void send(Replay.Send send) {

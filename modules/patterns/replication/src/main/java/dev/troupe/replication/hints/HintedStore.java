@@ -1,5 +1,6 @@
 package dev.troupe.replication.hints;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.replication.antientropy.AntiEntropyKeeper;
@@ -26,9 +27,7 @@ public final class HintedStore {
 
   private HintedStore() {}
 
-  /**
-   * Passes the store's hints on. Its {@code home} is the target, its {@code keeper} the stand-in.
-   */
+  /** Passes the store's hints on. */
   private record HintsOf(ActorRef<Hints.Command> handoff) implements Hinting {
 
     @Override
@@ -89,32 +88,26 @@ public final class HintedStore {
     var directory = sharing.directory();
     return Behaviors.setup(
         context -> {
-          ActorRef<MarkedRepair> repairs =
-              context
-                  .spawn(
-                      AntiEntropyKeeper.create(node, directory, antiEntropy, store.timeout()),
-                      "anti-entropy")
-                  .unsafeUpcast();
-          var handoff =
-              context.spawn(
-                  HintsKeeper.create(node, hints, store.ring(), directory, repairs::tell), "hints");
+          var repair = AntiEntropyKeeper.create(node, directory, antiEntropy, store.timeout());
+          ActorRef<MarkedRepair> repairs = context.spawn(repair, "anti-entropy").unsafeUpcast();
+          var shared = new HintsContext(node, hints, store.ring(), repairs::tell);
+          var handoff = context.spawn(HintsKeeper.create(shared, directory), "hints");
           var keeper =
               context.spawn(
                   StoreKeeper.create(node, store, new HintsOf(handoff), sharing), "store");
           if (health) {
-            context.watch(
-                context.spawn(
-                    HealthFeed.create(
-                        node,
-                        away -> {
-                          keeper.tell(new Store.Away(away));
-                          handoff.tell(new Hints.Away(away));
-                        },
-                        back -> {
-                          keeper.tell(new Store.Back(back));
-                          handoff.tell(new Hints.Back(back));
-                        }),
-                    "health"));
+            var feed =
+                HealthFeed.create(
+                    node,
+                    away -> {
+                      keeper.tell(new Store.Away(away));
+                      handoff.tell(new Hints.Away(away));
+                    },
+                    back -> {
+                      keeper.tell(new Store.Back(back));
+                      handoff.tell(new Hints.Back(back));
+                    });
+            Actors.spawnWatched(context, feed, "health");
           }
           context.watch(repairs);
           context.watch(handoff);
@@ -125,11 +118,7 @@ public final class HintedStore {
                     keeper.tell(command);
                     return Behaviors.same();
                   })
-              .onSignal(
-                  ChildFailed.class,
-                  child -> {
-                    throw new IllegalStateException(child.getRef() + " failed", child.cause());
-                  })
+              .onSignal(ChildFailed.class, Actors::failWith)
               .build();
         });
   }

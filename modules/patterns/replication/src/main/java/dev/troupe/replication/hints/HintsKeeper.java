@@ -1,9 +1,9 @@
 package dev.troupe.replication.hints;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
-import dev.troupe.replication.antientropy.MarkedRepair;
 import dev.troupe.replication.hints.Hints.Command;
 import dev.troupe.replication.hints.Hints.Figures;
 import dev.troupe.replication.hints.Hints.HandedOver;
@@ -16,6 +16,7 @@ import dev.troupe.replication.store.Ring;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -38,10 +39,8 @@ public final class HintsKeeper {
 
   private final NodeContext node;
   private final ActorContext<Command> context;
-  private final HintsSettings settings;
-  private final Ring ring;
+  private final HintsContext shared;
   private final Directory directory;
-  private final Consumer<MarkedRepair> antiEntropy;
   private final HandoverCandidates candidates;
 
   /** The table at the last check. The directory replaces the instance at every change. */
@@ -73,43 +72,24 @@ public final class HintsKeeper {
    */
   public static Behavior<Command> create(
       NodeContext node, HintsSettings settings, Ring ring, Directory directory) {
-    return create(node, settings, ring, directory, request -> {});
+    return create(new HintsContext(node, settings, ring, request -> {}), directory);
   }
 
-  /**
-   * @param antiEntropy repairs the keys whose hints were dropped
-   */
-  static Behavior<Command> create(
-      NodeContext node,
-      HintsSettings settings,
-      Ring ring,
-      Directory directory,
-      Consumer<MarkedRepair> antiEntropy) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  var keeper =
-                      new HintsKeeper(node, settings, ring, directory, antiEntropy, context);
-                  keeper.checkRingIfChanged();
-                  timers.startTimerWithFixedDelay(new Hints.CheckRing(), CHECK_RING);
-                  node.discovery().announce(Hints.KEY, context.getSelf());
-                  return Behaviors.receiveMessage(keeper::receive);
-                }));
+  static Behavior<Command> create(HintsContext shared, Directory directory) {
+    return Actors.withTimers(
+        (context, timers) -> {
+          var keeper = new HintsKeeper(shared, directory, context);
+          keeper.checkRingIfChanged();
+          timers.startTimerWithFixedDelay(new Hints.CheckRing(), CHECK_RING);
+          shared.node().discovery().announce(Hints.KEY, context.getSelf());
+          return Behaviors.receiveMessage(keeper::receive);
+        });
   }
 
-  private HintsKeeper(
-      NodeContext node,
-      HintsSettings settings,
-      Ring ring,
-      Directory directory,
-      Consumer<MarkedRepair> antiEntropy,
-      ActorContext<Command> context) {
-    this.node = node;
-    this.settings = settings;
-    this.ring = ring;
+  private HintsKeeper(HintsContext shared, Directory directory, ActorContext<Command> context) {
+    this.shared = shared;
+    this.node = shared.node();
     this.directory = directory;
-    this.antiEntropy = antiEntropy;
     this.candidates = new HandoverCandidates(node.id(), directory);
     this.context = context;
     this.others = node.discovery().peers(Hints.KEY);
@@ -131,11 +111,8 @@ public final class HintsKeeper {
     all.addAll(departed);
     for (NodeId target : all) {
       if (!target.equals(node.id()) && !targets.containsKey(target)) {
-        var child =
-            context.spawn(
-                TargetActor.create(node, target, settings, ring, antiEntropy), target.name());
-        context.watch(child);
-        targets.put(target, child);
+        var child = TargetActor.create(shared, target);
+        targets.put(target, Actors.spawnWatched(context, child, target.name()));
       }
     }
     for (NodeId target : targets.keySet()) {
@@ -160,12 +137,8 @@ public final class HintsKeeper {
       }
       // A node can depart without a change of the table.
       case Hints.CheckRing check -> checkRing();
-      case Hints.StandsIn(var request) -> {
-        Runnable kept = awaited.remove(request);
-        if (kept != null) {
-          kept.run();
-        }
-      }
+      case Hints.StandsIn(var request) ->
+          Optional.ofNullable(awaited.remove(request)).ifPresent(Runnable::run);
       // No reply if there is no space: a mark is not a copy that the sender could rely on.
       case Hints.Take(var request, var target, var hint, var replyTo) ->
           tell(target, new Target.Keep(hint, () -> replyTo.tell(new Kept(request)), () -> {}));

@@ -23,6 +23,9 @@ final class Intake {
   private final SortedMap<String, List<Runnable>> withoutSpace = new TreeMap<>();
   private Optional<OpenPage> open = Optional.empty();
 
+  /** The actor of the open page. */
+  private ActorRef<PageActor.Command> writer;
+
   Intake(HintsSettings settings) {
     this.settings = settings;
   }
@@ -46,17 +49,18 @@ final class Intake {
 
   /** The open page has persisted the last batch. */
   void appended() {
-    open.orElseThrow().added(batcher.written());
+    open = Optional.of(open.orElseThrow().with(batcher.written()));
   }
 
   void opened(int slot, ActorRef<PageActor.Command> actor) {
-    open = Optional.of(new OpenPage(slot, actor));
+    open = Optional.of(new OpenPage(slot));
+    writer = actor;
   }
 
   /** Stops the actor of the open page if that is the one that was sealed. */
   void sealed(int slot) {
     if (isOpen(slot)) {
-      open.orElseThrow().actor.tell(new PageActor.Stop());
+      writer.tell(new PageActor.Stop());
       open = Optional.empty();
     }
   }
@@ -91,7 +95,7 @@ final class Intake {
       if (open.isEmpty()) {
         return Optional.of(new PageOpened(state.freeSlot()));
       }
-      open.get().actor.tell(new PageActor.Append(batcher.next(settings.pageBytes())));
+      writer.tell(new PageActor.Append(batcher.next(settings.pageBytes())));
     }
     return Optional.empty();
   }
@@ -99,13 +103,13 @@ final class Intake {
   /** Only the oldest page can be replayed, so a page behind others keeps filling. */
   private boolean shouldSeal(
       OpenPage page, TargetState state, boolean tick, boolean isReplayable, Instant wall) {
-    boolean oldest = state.pages().getFirst().slot() == page.slot;
+    boolean oldest = state.pages().getFirst().slot() == page.slot();
     return page.isFull(settings)
         || tick && page.hints() > 0 && (isReplayable && oldest || page.isExpired(wall, settings));
   }
 
   boolean isOpen(int slot) {
-    return open.filter(page -> page.slot == slot).isPresent();
+    return open.filter(page -> page.slot() == slot).isPresent();
   }
 
   /** Returns whether all accepted hints are persisted. */

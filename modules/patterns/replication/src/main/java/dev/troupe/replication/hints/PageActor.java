@@ -4,12 +4,11 @@ import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.replication.hints.Hints.HintsKept;
 import dev.troupe.replication.hints.Hints.PageEvent;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.DeleteEventsCompleted;
 import org.apache.pekko.persistence.typed.DeleteEventsFailed;
 import org.apache.pekko.persistence.typed.DeleteSnapshotsCompleted;
@@ -44,38 +43,26 @@ final class PageActor extends PersistentActor<PageActor.Command, PageEvent, Page
   private final ActorRef<Target.Command> owner;
   private final Consumer<PageContent> loaded;
 
-  static Behavior<Command> writing(String id, int slot, ActorRef<Target.Command> owner) {
-    return Behaviors.setup(c -> new PageActor(id, slot, c, owner, page -> {}));
-  }
-
-  /** Creates an actor that sends its owner the page's content, as {@link Target.Loaded}. */
-  static Behavior<Command> reading(String id, int slot, ActorRef<Target.Command> owner) {
-    return Behaviors.setup(
-        c ->
-            new PageActor(
-                id,
-                slot,
-                c,
-                owner,
-                page -> owner.tell(new Target.Loaded(slot, List.copyOf(page.hints())))));
-  }
-
-  private PageActor(
+  /**
+   * @param isRead whether to send the owner the page's content, as {@link Target.Loaded}
+   */
+  PageActor(
+      ActorContext<Command> context,
       String id,
       int slot,
-      ActorContext<Command> context,
       ActorRef<Target.Command> owner,
-      Consumer<PageContent> loaded) {
+      boolean isRead) {
     super(PersistenceId.of("hint-page", id + "/" + slot), context, NO_SNAPSHOTS);
     this.slot = slot;
     this.context = context;
     this.owner = owner;
-    this.loaded = loaded;
+    this.loaded =
+        isRead ? it -> owner.tell(new Target.Loaded(slot, List.copyOf(it.hints()))) : it -> {};
   }
 
   @Override
   public PageContent emptyState() {
-    return PageContent.empty();
+    return new PageContent(new ArrayList<>());
   }
 
   @Override

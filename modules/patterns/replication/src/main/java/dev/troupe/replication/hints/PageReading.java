@@ -3,7 +3,6 @@ package dev.troupe.replication.hints;
 import dev.troupe.replication.hints.Hints.Event;
 import dev.troupe.replication.hints.Hints.KeysLeftOver;
 import dev.troupe.replication.hints.Hints.PageClosed;
-import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -13,7 +12,6 @@ final class PageReading {
   final int slot;
   private final ActorRef<PageActor.Command> actor;
   private Optional<Replay> replay = Optional.empty();
-  private List<Hint> hints = List.of();
   private boolean areExpiredMarked;
   private boolean erasing;
   private boolean erased;
@@ -23,13 +21,8 @@ final class PageReading {
     this.actor = actor;
   }
 
-  void loaded(
-      List<Hint> content,
-      HintsSettings settings,
-      ReplayRateLimiter rateLimiter,
-      long firstRequest) {
-    hints = content;
-    replay = Optional.of(new Replay(content, settings, rateLimiter, firstRequest));
+  void loaded(Replay content) {
+    replay = Optional.of(content);
   }
 
   void erased() {
@@ -39,10 +32,6 @@ final class PageReading {
   /** Returns the replay; empty until the page is loaded. */
   Optional<Replay> replay() {
     return replay;
-  }
-
-  List<Hint> hints() {
-    return hints;
   }
 
   /** Stops the page's actor, and leaves its content on disk. */
@@ -60,7 +49,7 @@ final class PageReading {
       areExpiredMarked = true;
       return Optional.of(new KeysLeftOver(done.expired()));
     }
-    if (erased || hints.isEmpty()) { // A page that was never written needs no deletion.
+    if (erased || done.hints().isEmpty()) { // A page that was never written needs no deletion.
       release();
       return Optional.of(new PageClosed(slot, done.replayed()));
     }

@@ -110,6 +110,10 @@ final class Replay {
     return next - settled.get(0, next).cardinality();
   }
 
+  List<Hint> hints() {
+    return hints;
+  }
+
   boolean isDone() {
     return settled.cardinality() == hints.size();
   }

@@ -1,6 +1,7 @@
 package dev.troupe.replication.hints;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.retention.PersistentActor;
@@ -13,11 +14,9 @@ import dev.troupe.replication.hints.Hints.PageOpened;
 import dev.troupe.replication.hints.Hints.PageSealed;
 import dev.troupe.replication.hints.Hints.TargetFigures;
 import dev.troupe.replication.hints.Target.Command;
-import dev.troupe.replication.store.Ring;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -43,11 +42,9 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
   private final NodeContext node;
   private final NodeId target;
   private final HintsSettings settings;
-  private final Ring ring;
-  private final Consumer<MarkedRepair> antiEntropy;
+  private final HintsContext shared;
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
-  private final String id;
   private final Delivery delivery;
   private final Intake intake;
   private final ReplayRateLimiter rateLimiter;
@@ -67,47 +64,31 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
   /** The number of page actors spawned, which makes their names unique. */
   private long children;
 
-  static Behavior<Command> create(
-      NodeContext node,
-      NodeId target,
-      HintsSettings settings,
-      Ring ring,
-      Consumer<MarkedRepair> antiEntropy) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startSingleTimer(new Target.Tick(), TICK);
-                  return new TargetActor(
-                      node, target, settings, ring, antiEntropy, context, timers);
-                }));
+  static Behavior<Command> create(HintsContext shared, NodeId target) {
+    return Actors.withTimers((context, timers) -> new TargetActor(shared, target, context, timers));
   }
 
   private TargetActor(
-      NodeContext node,
+      HintsContext shared,
       NodeId target,
-      HintsSettings settings,
-      Ring ring,
-      Consumer<MarkedRepair> antiEntropy,
       ActorContext<Command> context,
       TimerScheduler<Command> timers) {
-    super(PersistenceId.of("hints", node.id() + "/" + target), context, SNAPSHOT_EVERY);
-    this.node = node;
+    super(PersistenceId.of("hints", shared.node().id() + "/" + target), context, SNAPSHOT_EVERY);
+    timers.startSingleTimer(new Target.Tick(), TICK);
+    this.shared = shared;
+    this.node = shared.node();
     this.target = target;
-    this.settings = settings;
-    this.ring = ring;
-    this.antiEntropy = antiEntropy;
+    this.settings = shared.settings();
     this.context = context;
     this.timers = timers;
     this.intake = new Intake(settings);
     this.rateLimiter = new ReplayRateLimiter(settings.bytesPerSecond());
-    this.id = node.id() + "/" + target;
-    this.delivery = new Delivery(node, target, ring, context);
+    this.delivery = new Delivery(node, target, shared.ring(), context);
   }
 
   @Override
   public TargetState emptyState() {
-    return new TargetState(settings.maxMarks(), ring::partition);
+    return new TargetState(settings.maxMarks(), shared.ring()::partition);
   }
 
   @Override
@@ -131,7 +112,7 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
       case Target.Keep keep -> intake.take(keep, state.sealedBytes());
       case Target.Appended appended -> intake.appended();
       case Target.Loaded(var slot, var hints) ->
-          reading.orElseThrow().loaded(hints, settings, rateLimiter, requests);
+          reading.orElseThrow().loaded(new Replay(hints, settings, rateLimiter, requests));
       case Target.Erased erased -> reading.orElseThrow().erased();
       case Target.Acknowledged(var request) ->
           replay().ifPresent(replay -> replay.acknowledged(request, now()));
@@ -190,8 +171,8 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
       nextRepairRequest = now() + settings.retry().toNanos();
       var self = context.getSelf();
       var repaired = new Target.Repaired(state.expired());
-      var partitions = state.marks().allPartitions(ring::partition);
-      antiEntropy.accept(new MarkedRepair(target, partitions, () -> self.tell(repaired)));
+      var partitions = state.marks().allPartitions(shared.ring()::partition);
+      shared.antiEntropy().accept(new MarkedRepair(target, partitions, () -> self.tell(repaired)));
     }
   }
 
@@ -222,8 +203,7 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
         intake.marked(keys);
         node.trace().emit("hints-left-over", "target", target.name(), "keys", keys.size());
       }
-      case PageOpened(var slot) ->
-          intake.opened(slot, spawn(PageActor.writing(id, slot, context.getSelf())));
+      case PageOpened(var slot) -> intake.opened(slot, spawnPage(slot, false));
       case PageSealed(var slot, var hints, var bytes, var newest) -> intake.sealed(slot);
       case PageClosed(var slot, var replayed) -> {
         reading = Optional.empty();
@@ -236,7 +216,7 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
   /** Continues with the page that is being replayed, or loads the next one. */
   private Optional<Event> read(TargetState state) {
     if (reading.isEmpty()) {
-      reading = toRead(state).map(this::reading);
+      reading = toRead(state).map(slot -> new PageReading(slot, spawnPage(slot, true)));
       return Optional.empty();
     }
     PageReading page = reading.get();
@@ -244,7 +224,7 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
       return Optional.empty();
     }
     if (state.page(page.slot).orElseThrow().seal().isEmpty()) {
-      return Optional.of(OpenPage.sealOf(page.slot, page.hints()));
+      return Optional.of(new OpenPage(page.slot).with(page.replay().get().hints()).sealed());
     }
     if (page.slot != state.pages().getFirst().slot()) { // It was loaded only to be sealed.
       page.release();
@@ -267,10 +247,6 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
         .or(() -> state.pages().stream().limit(due ? 1 : 0).findFirst())
         .map(TargetSnapshot.Page::slot)
         .filter(slot -> !intake.isOpen(slot));
-  }
-
-  private PageReading reading(int slot) {
-    return new PageReading(slot, spawn(PageActor.reading(id, slot, context.getSelf())));
   }
 
   private void replay(Replay replay) {
@@ -305,10 +281,11 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
         state.marks().size());
   }
 
-  private ActorRef<PageActor.Command> spawn(Behavior<PageActor.Command> page) {
-    var actor = context.spawn(page, "page-" + ++children);
-    context.watch(actor);
-    return actor;
+  private ActorRef<PageActor.Command> spawnPage(int slot, boolean isRead) {
+    var self = context.getSelf();
+    Behavior<PageActor.Command> page =
+        Behaviors.setup(it -> new PageActor(it, node.id() + "/" + target, slot, self, isRead));
+    return Actors.spawnWatched(context, page, "page-" + ++children);
   }
 
   private long now() {

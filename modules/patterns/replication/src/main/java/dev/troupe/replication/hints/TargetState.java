@@ -1,7 +1,6 @@
 package dev.troupe.replication.hints;
 
 import dev.troupe.core.Wire;
-import dev.troupe.replication.hints.Hints.Event;
 import dev.troupe.replication.hints.Hints.KeysLeftOver;
 import dev.troupe.replication.hints.Hints.PageClosed;
 import dev.troupe.replication.hints.Hints.PageOpened;
@@ -91,15 +90,8 @@ final class TargetState {
 
   /** Takes a {@link Hints.Event} or a {@link Target.MarksCleared}. */
   TargetState apply(Wire event) {
-    if (event instanceof Target.MarksCleared) {
-      marks = Marks.NONE;
-      return this;
-    }
-    return applyToPages((Event) event);
-  }
-
-  private TargetState applyToPages(Event event) {
     switch (event) {
+      case Target.MarksCleared it -> marks = Marks.NONE;
       case PageOpened(var slot) -> pages.add(new TargetSnapshot.Page(slot, Optional.empty()));
       case PageSealed(var slot, var hints, var bytes, var newest) -> {
         stored += hints;
@@ -117,6 +109,7 @@ final class TargetState {
         expired += keys.size();
         marks = marks.with(keys, maxMarks, partitionOf);
       }
+      default -> throw new IllegalArgumentException("unknown event " + event);
     }
     return this;
   }

@@ -120,12 +120,7 @@ public final class MerkleTree {
     var hashes = new ArrayList<Long>(FAN_OUT);
     Node node = at(path);
     for (int digit = 0; digit < FAN_OUT; digit++) {
-      hashes.add(
-          switch (node) {
-            case null -> 0L;
-            case Leaf leaf -> leaf.digit(path.length()) == digit ? leaf.hash() : 0L;
-            case Branch branch -> hashOf(branch.below[digit]);
-          });
+      hashes.add(hashOf(child(node, path.length(), digit)));
     }
     return hashes;
   }
@@ -153,13 +148,17 @@ public final class MerkleTree {
     Node node = root;
     for (int depth = 0; depth < path.length(); depth++) {
       int digit = Character.digit(path.charAt(depth), FAN_OUT);
-      switch (node) {
-        case null -> {}
-        case Leaf leaf -> node = leaf.digit(depth) == digit ? leaf : null;
-        case Branch branch -> node = branch.below[digit];
-      }
+      node = child(node, depth, digit);
     }
     return node;
+  }
+
+  private static Node child(Node node, int depth, int digit) {
+    return switch (node) {
+      case null -> null;
+      case Leaf leaf -> leaf.digit(depth) == digit ? leaf : null;
+      case Branch branch -> branch.below[digit];
+    };
   }
 
   private static long hashOf(Node node) {

@@ -35,7 +35,7 @@ public final class KeyRanges {
     private long requests;
   }
 
-  private final SortedMap<String, List<NodeId>> homes = new TreeMap<>();
+  private final SortedMap<String, List<NodeId>> replicas = new TreeMap<>();
   private final SortedMap<String, Load> loads = new TreeMap<>();
 
   /** Creates a single range that holds all keys. */
@@ -44,17 +44,17 @@ public final class KeyRanges {
   }
 
   private void put(String from, List<NodeId> nodes) {
-    homes.put(from, List.copyOf(nodes));
+    replicas.put(from, List.copyOf(nodes));
     loads.put(from, new Load());
   }
 
   private String start(String key) {
-    return homes.headMap(key + '\0').lastKey();
+    return replicas.headMap(key + '\0').lastKey();
   }
 
   private Range range(String from) {
-    var later = homes.tailMap(from + '\0').keySet().stream().findFirst();
-    return new Range(from, later, homes.get(from));
+    var later = replicas.tailMap(from + '\0').keySet().stream().findFirst();
+    return new Range(from, later, replicas.get(from));
   }
 
   /** Returns the range that holds the key. */
@@ -70,12 +70,12 @@ public final class KeyRanges {
   public List<Range> between(String from, String to) {
     return from.compareTo(to) >= 0
         ? List.of()
-        : homes.subMap(start(from), to).keySet().stream().map(this::range).toList();
+        : replicas.subMap(start(from), to).keySet().stream().map(this::range).toList();
   }
 
   /** Returns all ranges, in order. */
   public List<Range> all() {
-    return homes.keySet().stream().map(this::range).toList();
+    return replicas.keySet().stream().map(this::range).toList();
   }
 
   /** Records a request for this key. */
@@ -118,9 +118,9 @@ public final class KeyRanges {
 
   /** Assigns the range that starts with this key to other replicas. */
   public void move(String from, List<NodeId> others) {
-    if (!homes.containsKey(from)) {
+    if (!replicas.containsKey(from)) {
       throw new IllegalArgumentException("No range has the lower bound '%s'.".formatted(from));
     }
-    homes.put(from, List.copyOf(others));
+    replicas.put(from, List.copyOf(others));
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.replication.partition;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.replication.partition.Partitioning.GetRing;
@@ -66,7 +67,6 @@ public final class PartitioningActor {
   private final Partitioning.Home replicaHost;
   private final Plan plan;
   private final ActorContext<Object> context;
-  private final ActorRef<Object> here;
   private final SortedSet<Integer> whole = new TreeSet<>();
   private final List<StatusChange> statusChanges = new ArrayList<>();
   private Agreed agreed = Agreed.NONE;
@@ -86,18 +86,15 @@ public final class PartitioningActor {
       boolean joins,
       Sharing sharing,
       Partitioning.Home replicaHost) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  var here = context.getSelf();
-                  var keeper =
-                      new PartitioningActor(node, initial, joins, sharing, replicaHost, context);
-                  keeper.agreement.watch(texts -> here.tell(new Texts(texts)));
-                  timers.startTimerWithFixedDelay(Done.TICK, TICK);
-                  node.discovery().announce(Partitioning.KEY, here.narrow());
-                  return Behaviors.receiveMessage(keeper::receive);
-                }));
+    return Actors.withTimers(
+        (context, timers) -> {
+          var here = context.getSelf();
+          var keeper = new PartitioningActor(node, initial, joins, sharing, replicaHost, context);
+          keeper.agreement.watch(texts -> here.tell(new Texts(texts)));
+          timers.startTimerWithFixedDelay(Done.TICK, TICK);
+          node.discovery().announce(Partitioning.KEY, here.narrow());
+          return Behaviors.receiveMessage(keeper::receive);
+        });
   }
 
   private PartitioningActor(
@@ -116,7 +113,6 @@ public final class PartitioningActor {
     this.plan = sharing.plan();
     this.replicaHost = replicaHost;
     this.context = context;
-    this.here = context.getSelf();
   }
 
   private Behavior<Object> receive(Object message) {
@@ -203,7 +199,7 @@ public final class PartitioningActor {
     // A copy counts only for the move that it was made for.
     whole.removeIf(
         it -> changed.containsKey(it) && !(isMine(known.get(it)) && isMine(changed.get(it))));
-    replicaHost.adopt(changed, () -> here.tell(Done.ADOPTED));
+    replicaHost.adopt(changed, () -> context.getSelf().tell(Done.ADOPTED));
     return true;
   }
 

@@ -4,24 +4,11 @@ import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.replication.partition.Directory;
 import dev.troupe.replication.partition.Homes;
-import dev.troupe.replication.store.Replica.Copying;
-import dev.troupe.replication.store.Replica.Digest;
-import dev.troupe.replication.store.Replica.Fetched;
-import dev.troupe.replication.store.Replica.Given;
-import dev.troupe.replication.store.Replica.Hashes;
-import dev.troupe.replication.store.Replica.Merged;
 import dev.troupe.replication.store.Replica.Outdated;
-import dev.troupe.replication.store.Replica.Page;
-import dev.troupe.replication.store.Replica.Rejected;
-import dev.troupe.replication.store.Replica.Settled;
-import dev.troupe.replication.store.Replica.Unaware;
-import dev.troupe.replication.store.Replica.Updated;
 import dev.troupe.replication.store.Store.NotEnough;
 import dev.troupe.replication.store.Store.Overloaded;
 import dev.troupe.replication.store.Store.Refused;
-import dev.troupe.replication.store.Store.Unknown;
 import dev.troupe.time.version.Dot;
-import dev.troupe.time.version.Siblings;
 import dev.troupe.time.version.VersionVector;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -33,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
+import java.util.function.Function;
 
 /**
  * The state of a node's coordinator: the requests in flight. Nothing is persisted, so after a crash
@@ -82,10 +70,6 @@ final class CoordinatorState {
 
   private long requests;
   private int reads;
-
-  CoordinatorState(NodeId self, StoreSettings settings) {
-    this(self, settings, settings.ring().directory());
-  }
 
   /**
    * @param directory the placement of partitions
@@ -155,7 +139,7 @@ final class CoordinatorState {
     if (refusal.isPresent()) {
       return List.of(new Effect.Answer(id, refusal.get()));
     }
-    var replicas = homes(key);
+    var replicas = replicas(key);
     NodeId first = suspects.first(replicas.now(), self);
     long hintAt = now + settings.hintAfter().toNanos();
     var update = new Effect.SendUpdate(first, id, key, content, seen, written);
@@ -197,14 +181,14 @@ final class CoordinatorState {
     if (refusal.isPresent()) {
       return List.of(new Effect.Answer(id, refusal.get()));
     }
-    var tally = new Tally(homes(key), level == Level.SLOPPY ? Level.ONE : level, zone);
+    var tally = new Tally(replicas(key), level == Level.SLOPPY ? Level.ONE : level, zone);
     var read = new PendingRead(id, key, seen, tally, deadline(now), settings.readRepair());
     pending.put(id, read);
-    var order = order(tally.homes());
+    var order = order(tally.replicas());
     boolean all = zone.equals(Zone.NONE) && reads % settings.askAllEvery() == 0;
     reads++;
     var effects = read.ask(order, all);
-    if (effects.size() < tally.homes().size()) {
+    if (effects.size() < tally.replicas().size()) {
       further.add(new Further(read, now + settings.hintAfter().toNanos()));
     }
     return effects;
@@ -229,7 +213,7 @@ final class CoordinatorState {
     return ++requests;
   }
 
-  private Homes homes(String key) {
+  private Homes replicas(String key) {
     return directory.homes(settings.ring().partition(key));
   }
 
@@ -245,7 +229,7 @@ final class CoordinatorState {
   List<Effect> again(long id, NodeId refusedBy) {
     return switch (pending.get(id)) {
       case PendingWrite write when write.isBegun() || write.isRefusedBy(refusedBy) -> {
-        var replicas = homes(write.key());
+        var replicas = replicas(write.key());
         var others = new ArrayList<>(replicas.now());
         others.remove(refusedBy);
         var effects =
@@ -254,7 +238,7 @@ final class CoordinatorState {
         yield effects;
       }
       case PendingRead read -> {
-        var replicas = homes(read.key());
+        var replicas = replicas(read.key());
         var again = read.among(replicas);
         pending.put(id, again);
         yield again.ask(order(replicas.all()), true);
@@ -287,40 +271,11 @@ final class CoordinatorState {
       return List.of();
     }
     List<Effect> effects =
-        switch (reply) {
-          case Updated updated when request instanceof PendingWrite write ->
-              write.updated(updated, suspects);
-          case Given(var of, var by, var dot, Siblings<Content> state)
-              when request instanceof PendingWrite write ->
-              write.given(by, dot, state, suspects);
-          case Merged(var of, var by) when request instanceof PendingWrite write ->
-              write.merged(by);
-          case Merged(var of, var by) when request instanceof PendingRead read -> read.merged(by);
-          case Outdated(var of, var by, var epoch) -> List.of(new Effect.Again(id, by));
-          case Rejected(var of, var by, var reason) when request instanceof PendingWrite write ->
-              write.rejected(reason);
-          case Fetched(var of, var by, Siblings<Content> state)
-              when request instanceof PendingRead read ->
-              read.fetched(by, state);
-          case Digest(var of, var by, var name) when request instanceof PendingRead read ->
-              read.named(by, name);
-          case Copying(var of, var by) when request instanceof PendingRead read -> read.copying(by);
-          case Unaware(var of, var by) when request instanceof PendingWrite write ->
-              write.unaware(by);
-          case Fetched probe when request instanceof PendingWrite write -> write.probed(probe.by());
-          case Digest probe when request instanceof PendingWrite write -> write.probed(probe.by());
-          case Copying probe when request instanceof PendingWrite write -> write.probed(probe.by());
-          case Unaware other -> List.of();
-          case Given other -> List.of();
-          case Updated other -> List.of();
-          case Merged other -> List.of();
-          case Rejected other -> List.of();
-          case Fetched other -> List.of();
-          case Digest other -> List.of();
-          case Copying other -> List.of();
-          case Page other -> List.of(); // only sent to a copier
-          case Hashes other -> List.of(); // only sent to anti-entropy
-          case Settled other -> List.of();
+        switch (request) {
+          case Pending any when reply instanceof Outdated ->
+              List.of(new Effect.Again(id, reply.by()));
+          case PendingWrite write -> write.receive(reply, suspects);
+          case PendingRead read -> read.receive(reply);
         };
     tidy(id, request);
     return effects;
@@ -344,18 +299,17 @@ final class CoordinatorState {
 
   /** The hint for this replica is persisted, which may complete the write. */
   List<Effect> hinted(long id, NodeId replica) {
-    if (pending.get(id) instanceof PendingWrite write) {
-      var effects = write.hinted(replica);
-      tidy(id, write);
-      return effects;
-    }
-    return List.of();
+    return advance(id, write -> write.hinted(replica));
   }
 
   /** A stand-in has persisted the write in a replica's place. */
-  List<Effect> standsIn(long id, NodeId keeper) {
+  List<Effect> standsIn(long id, NodeId standIn) {
+    return advance(id, write -> write.standsIn(standIn));
+  }
+
+  private List<Effect> advance(long id, Function<PendingWrite, List<Effect>> step) {
     if (pending.get(id) instanceof PendingWrite write) {
-      var effects = write.standsIn(keeper);
+      var effects = step.apply(write);
       tidy(id, write);
       return effects;
     }
@@ -381,10 +335,7 @@ final class CoordinatorState {
         break;
       }
       all.remove();
-      switch (request) {
-        case PendingWrite write -> effects.addAll(write.expired(suspects));
-        case PendingRead read -> effects.addAll(read.expired(suspects));
-      }
+      effects.addAll(request.expired(suspects));
     }
     return effects;
   }
@@ -399,13 +350,8 @@ final class CoordinatorState {
 
     /** Returns the epoch of the replicas among which the quorum is counted. */
     long epoch();
-  }
 
-  static NotEnough notEnough(String key, Tally tally) {
-    return new NotEnough(key, tally.answered(), tally.needed());
-  }
-
-  static Unknown unknown(String key, NodeId silent) {
-    return new Unknown(key, silent);
+    /** Ends the request after its timeout. */
+    List<Effect> expired(SuspectedNodes suspects);
   }
 }

@@ -1,9 +1,8 @@
 package dev.troupe.replication.store;
 
-import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
-import dev.troupe.replication.partition.Directory;
 import dev.troupe.replication.store.Replica.Begin;
 import dev.troupe.replication.store.Replica.Command;
 import dev.troupe.replication.store.Replica.Copied;
@@ -38,10 +37,7 @@ final class Copier {
   /** A page request. It stays pending until the page is persisted. */
   private record Asked(long request, long until) {}
 
-  private final NodeContext node;
-  private final Directory directory;
-  private final int partition;
-  private final long timeout;
+  private final ReplicaContext local;
   private final SortedMap<NodeId, String> copied;
   private final SortedMap<NodeId, Asked> asked = new TreeMap<>();
   private final Peers<Command> replicaActors;
@@ -54,38 +50,24 @@ final class Copier {
    * @param here the replica to fill
    */
   static Behavior<Object> create(
-      NodeContext node,
-      StoreSettings settings,
-      Directory directory,
-      int partition,
-      SortedMap<NodeId, String> copied,
-      ActorRef<Command> here) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(Retry.AGAIN, RETRY_INTERVAL);
-                  var copier =
-                      new Copier(node, settings, directory, partition, copied, here, context);
-                  copier.ask();
-                  return Behaviors.receiveMessage(copier::receive);
-                }));
+      ReplicaContext local, SortedMap<NodeId, String> copied, ActorRef<Command> here) {
+    return Actors.withTimers(
+        (context, timers) -> {
+          timers.startTimerWithFixedDelay(Retry.AGAIN, RETRY_INTERVAL);
+          var copier = new Copier(local, copied, here, context);
+          copier.ask();
+          return Behaviors.receiveMessage(copier::receive);
+        });
   }
 
   private Copier(
-      NodeContext node,
-      StoreSettings settings,
-      Directory directory,
-      int partition,
+      ReplicaContext local,
       SortedMap<NodeId, String> copied,
       ActorRef<Command> here,
       ActorContext<Object> context) {
-    this.node = node;
-    this.directory = directory;
-    this.partition = partition;
-    this.timeout = settings.timeout().toNanos();
+    this.local = local;
     this.copied = copied;
-    this.replicaActors = node.discovery().peers(Replica.KEY);
+    this.replicaActors = local.node().discovery().peers(Replica.KEY);
     this.here = here;
     this.self = context.getSelf();
   }
@@ -94,7 +76,7 @@ final class Copier {
     switch (message) {
       case Page page when isAwaited(page) -> {
         asked.put(page.by(), new Asked(0, Long.MAX_VALUE));
-        here.tell(new TakePage(partition, page, self.narrow()));
+        here.tell(new TakePage(local.partition(), page, self.narrow()));
       }
       case Copied(var from, var key, var all) -> {
         asked.remove(from);
@@ -103,8 +85,8 @@ final class Copier {
           copied.remove(from);
         }
       }
-      case Outdated behind -> { // One of the two nodes is about to learn the new epoch. The timer
-        // retries.
+      case Outdated behind -> {
+        // One of the two nodes is about to learn the new epoch. The timer retries.
         asked.remove(behind.by());
         return Behaviors.same();
       }
@@ -112,7 +94,7 @@ final class Copier {
     }
     var sources = sources();
     if (!sources.equals(copied.keySet())) {
-      here.tell(new Begin(partition, List.copyOf(sources), false));
+      here.tell(new Begin(local.partition(), List.copyOf(sources), false));
       return Behaviors.stopped(); // The replica persists the change and starts another copier.
     }
     ask();
@@ -124,8 +106,8 @@ final class Copier {
    * do not know about this replica.
    */
   private FetchPage page(long request, NodeId replica) {
-    long epoch = directory.homes(partition).epoch();
-    return new FetchPage(request, partition, copied.get(replica), self.narrow(), epoch);
+    long epoch = local.replicas().epoch();
+    return new FetchPage(request, local.partition(), copied.get(replica), self.narrow(), epoch);
   }
 
   /**
@@ -133,13 +115,13 @@ final class Copier {
    * the partition over, its data is now with its successor, so all current replicas are asked.
    */
   private SortedSet<NodeId> sources() {
-    var replicas = directory.homes(partition);
+    var replicas = local.replicas();
     var sources = new TreeSet<>(copied.keySet());
     if (sources.retainAll(replicas.all())) {
       sources.addAll(replicas.now());
-      sources.remove(node.id());
+      sources.remove(local.node().id());
     }
-    sources.removeAll(directory.gone());
+    sources.removeAll(local.directory().gone());
     return sources;
   }
 
@@ -150,13 +132,13 @@ final class Copier {
 
   /** Requests a page from each reachable source that has no request in flight. */
   private void ask() {
-    long now = node.monotonic().nanos();
+    long now = local.node().monotonic().nanos();
     for (NodeId replica : List.copyOf(copied.keySet())) {
       var last = asked.get(replica);
       if ((last == null || last.until() <= now) && replicaActors.find(replica).isPresent()) {
         long request =
             last == null ? ++requests : last.request(); // The first reply may still come.
-        asked.put(replica, new Asked(request, now + timeout));
+        asked.put(replica, new Asked(request, now + local.settings().timeout().toNanos()));
         replicaActors.tell(replica, page(request, replica));
       }
     }

@@ -3,7 +3,6 @@ package dev.troupe.replication.store;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
-import dev.troupe.replication.partition.Directory;
 import dev.troupe.replication.store.Replica.Command;
 import dev.troupe.replication.store.Replica.FetchGiven;
 import dev.troupe.replication.store.Replica.Page;
@@ -26,7 +25,7 @@ final class DotRecovery {
   private static final long AGAIN = Duration.ofMillis(100).toNanos();
 
   private final NodeContext node;
-  private final int partition;
+  private final ReplicaContext local;
   private final long timeout;
   private final Peers<Command> replicaActors;
   private final ActorRef<Reply> answers;
@@ -35,19 +34,18 @@ final class DotRecovery {
   private long until;
   private boolean isWanted;
 
-  DotRecovery(
-      NodeContext node, StoreSettings settings, int partition, ActorContext<Command> context) {
-    this.node = node;
-    this.partition = partition;
-    this.timeout = settings.timeout().toNanos();
+  DotRecovery(ReplicaContext local, ActorContext<Command> context) {
+    this.local = local;
+    this.node = local.node();
+    this.timeout = local.settings().timeout().toNanos();
     this.replicaActors = node.discovery().peers(Replica.KEY);
     this.answers =
-        context.messageAdapter(Reply.class, page -> new Recalled(partition, (Page) page));
+        context.messageAdapter(Reply.class, page -> new Recalled(local.partition(), (Page) page));
   }
 
-  void begin(Directory directory, Dot forgotten) {
+  void begin(Dot forgotten) {
     until = node.monotonic().nanos() + timeout;
-    silent.addAll(directory.homes(partition).all());
+    silent.addAll(local.replicas().all());
     silent.remove(node.id());
     ask(forgotten);
   }
@@ -55,7 +53,8 @@ final class DotRecovery {
   private void ask(Dot forgotten) {
     askAgain = node.monotonic().nanos() + AGAIN;
     silent.forEach(
-        replica -> replicaActors.tell(replica, new FetchGiven(0, partition, forgotten, answers)));
+        replica ->
+            replicaActors.tell(replica, new FetchGiven(0, local.partition(), forgotten, answers)));
   }
 
   void heard(NodeId by) {

@@ -15,7 +15,7 @@ sealed interface Effect {
    * @param written the session's previous write, which this one replaces
    */
   record SendUpdate(
-      NodeId home,
+      NodeId replica,
       long request,
       String key,
       Content content,
@@ -23,8 +23,8 @@ sealed interface Effect {
       Optional<Dot> written)
       implements Effect {
 
-    SendUpdate(NodeId home, long request, String key, Content content, VersionVector seen) {
-      this(home, request, key, content, seen, Optional.empty());
+    SendUpdate(NodeId replica, long request, String key, Content content, VersionVector seen) {
+      this(replica, request, key, content, seen, Optional.empty());
     }
 
     SendUpdate to(NodeId other) {
@@ -32,16 +32,16 @@ sealed interface Effect {
     }
   }
 
-  record SendMerge(NodeId home, long request, String key, Siblings<Content> state)
+  record SendMerge(NodeId replica, long request, String key, Siblings<Content> state)
       implements Effect {}
 
   /**
    * @param brief whether a digest may be returned in the place of a large value
    */
-  record SendFetch(NodeId home, long request, String key, boolean brief) implements Effect {}
+  record SendFetch(NodeId replica, long request, String key, boolean brief) implements Effect {}
 
   /** Checks that a replica is available, with a read that no epoch rejects. */
-  record Probe(NodeId home, long request, String key) implements Effect {}
+  record Probe(NodeId replica, long request, String key) implements Effect {}
 
   /** Retries the request shortly, because a replica rejected it as outdated. */
   record Again(long request, NodeId refusedBy) implements Effect {}
@@ -50,9 +50,10 @@ sealed interface Effect {
   record Answer(long request, Store.Reply reply) implements Effect {}
 
   /** Stores a hint on a stand-in, which counts towards a sloppy quorum once it is persisted. */
-  record StandIn(NodeId keeper, NodeId home, long request, String key, Siblings<Content> state)
+  record StandIn(NodeId standIn, NodeId replica, long request, String key, Siblings<Content> state)
       implements Effect {}
 
   /** Stores a hint on this node. The request is notified when it is persisted. */
-  record Hint(NodeId home, long request, String key, Siblings<Content> state) implements Effect {}
+  record Hint(NodeId replica, long request, String key, Siblings<Content> state)
+      implements Effect {}
 }

@@ -1,5 +1,6 @@
 package dev.troupe.replication.store;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.membership.heartbeat.Heartbeat;
@@ -7,6 +8,7 @@ import dev.troupe.membership.heartbeat.Heartbeat.LevelChanged;
 import dev.troupe.membership.heartbeat.Heartbeat.News;
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -29,35 +31,23 @@ public final class HealthFeed {
    */
   public static Behavior<Object> create(
       NodeContext node, Consumer<NodeId> away, Consumer<NodeId> back) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  var heartbeats = node.discovery().peers(Heartbeat.KEY);
-                  heartbeats.find(node.id());
-                  timers.startTimerWithFixedDelay(Look.AGAIN, LOOK_AGAIN);
-                  return Behaviors.receive(Object.class)
-                      .onMessageEquals(
-                          Look.AGAIN,
-                          () -> {
-                            heartbeats
-                                .find(node.id())
-                                .ifPresent(
-                                    heartbeat -> {
-                                      timers.cancel(Look.AGAIN);
-                                      heartbeat.tell(
-                                          new Heartbeat.Subscribe(context.getSelf().narrow()));
-                                    });
-                            return Behaviors.same();
-                          })
-                      .onMessage(
-                          News.class,
-                          news -> {
-                            pass(news, away, back);
-                            return Behaviors.same();
-                          })
-                      .build();
-                }));
+    return Actors.withTimers(
+        (context, timers) -> {
+          var heartbeats = node.discovery().peers(Heartbeat.KEY);
+          heartbeats.find(node.id());
+          timers.startTimerWithFixedDelay(Look.AGAIN, LOOK_AGAIN);
+          return Behaviors.receiveMessage(
+              message -> {
+                if (message instanceof News news) {
+                  pass(news, away, back);
+                } else if (heartbeats.find(node.id()).orElse(null)
+                    instanceof ActorRef<Heartbeat.Command> it) {
+                  timers.cancel(Look.AGAIN);
+                  it.tell(new Heartbeat.Subscribe(context.getSelf().narrow()));
+                }
+                return Behaviors.same();
+              });
+        });
   }
 
   private static void pass(News news, Consumer<NodeId> away, Consumer<NodeId> back) {

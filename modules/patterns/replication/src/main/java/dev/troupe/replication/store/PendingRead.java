@@ -88,7 +88,7 @@ final class PendingRead implements CoordinatorState.Pending {
   private boolean isHopeless() {
     return !copying.isEmpty()
         && !tally.isEnough(
-            tally.homes().stream().filter(replica -> !copying.contains(replica)).toList());
+            tally.replicas().stream().filter(replica -> !copying.contains(replica)).toList());
   }
 
   /**
@@ -112,7 +112,7 @@ final class PendingRead implements CoordinatorState.Pending {
   /** Asks the replicas that were not asked yet. */
   private List<Effect> askOthers() {
     var effects = new ArrayList<Effect>();
-    for (NodeId replica : tally.homes()) {
+    for (NodeId replica : tally.replicas()) {
       if (questioned.add(replica)) {
         effects.add(new SendFetch(replica, id, key, false));
       }
@@ -152,7 +152,17 @@ final class PendingRead implements CoordinatorState.Pending {
     return new PendingRead(id, key, seen, tally.among(replicas), deadline, repair);
   }
 
-  List<Effect> fetched(NodeId by, Siblings<Content> state) {
+  List<Effect> receive(Replica.Reply reply) {
+    return switch (reply) {
+      case Replica.Fetched it -> fetched(it.by(), it.state());
+      case Replica.Digest it -> named(it.by(), it.name());
+      case Replica.Merged it -> merged(it.by());
+      case Replica.Copying it -> copying(it.by());
+      default -> List.of();
+    };
+  }
+
+  private List<Effect> fetched(NodeId by, Siblings<Content> state) {
     told.add(state);
     named.remove(by);
     var effects = new ArrayList<>(know(by, state));
@@ -165,7 +175,7 @@ final class PendingRead implements CoordinatorState.Pending {
    * full state: at once if another state is known, or else when the level's number of digests is
    * reached.
    */
-  List<Effect> named(NodeId by, String name) {
+  private List<Effect> named(NodeId by, String name) {
     for (var state : told) {
       if (Content.name(state).equals(name)) {
         named.remove(by);
@@ -193,7 +203,7 @@ final class PendingRead implements CoordinatorState.Pending {
     return tally.isEnough() ? goOn(!known.equals(before)) : List.of();
   }
 
-  List<Effect> merged(NodeId by) {
+  private List<Effect> merged(NodeId by) {
     if (repairsInFlight.containsKey(by) && repairsInFlight.merge(by, -1, Integer::sum) == 0) {
       repairsInFlight.remove(by);
       whole.add(by);
@@ -234,7 +244,7 @@ final class PendingRead implements CoordinatorState.Pending {
    * A replica that is still copying does not count: its empty reply could hide an acknowledged
    * write.
    */
-  List<Effect> copying(NodeId by) {
+  private List<Effect> copying(NodeId by) {
     if (tally.missing().contains(by) && !copying.contains(by)) {
       copying.add(by);
       tally.copying(by);
@@ -245,7 +255,8 @@ final class PendingRead implements CoordinatorState.Pending {
     return tally.isEnough() ? goOn(false) : askOthers();
   }
 
-  List<Effect> expired(SuspectedNodes suspects) {
+  @Override
+  public List<Effect> expired(SuspectedNodes suspects) {
     silent().forEach(suspects::silent);
     return List.of(notEnough());
   }
@@ -253,7 +264,7 @@ final class PendingRead implements CoordinatorState.Pending {
   private Answer notEnough() {
     answered = true;
     var has = tally.isEnough() ? List.copyOf(whole) : tally.answered();
-    int needed = isKnown(seen) ? tally.needed() : tally.homes().size();
+    int needed = isKnown(seen) ? tally.needed() : tally.replicas().size();
     return new Answer(id, new NotEnough(key, has, needed, copying));
   }
 }

@@ -59,7 +59,7 @@ final class PendingWrite implements CoordinatorState.Pending {
     this.id = update.request();
     this.key = update.key();
     this.tally = tally;
-    this.first = update.home();
+    this.first = update.replica();
     this.standIns = standIns.iterator();
     this.hintAt = hintAt;
     this.deadline = deadline;
@@ -127,8 +127,22 @@ final class PendingWrite implements CoordinatorState.Pending {
     return effects;
   }
 
+  List<Effect> receive(Replica.Reply reply, SuspectedNodes suspects) {
+    return switch (reply) {
+      case Updated it -> updated(it, suspects);
+      case Replica.Given it -> given(it.by(), it.dot(), it.state(), suspects);
+      case Replica.Merged it -> merged(it.by());
+      case Replica.Rejected it -> state == null ? answer(new Refused(it.why())) : List.of();
+      case Replica.Unaware it -> unaware(it.by());
+      case Replica.Fetched probe -> probed(probe.by());
+      case Replica.Digest probe -> probed(probe.by());
+      case Replica.Copying probe -> probed(probe.by());
+      default -> List.of();
+    };
+  }
+
   /** Tries another replica, since this one cannot replace a write that it has not received. */
-  List<Effect> unaware(NodeId by) {
+  private List<Effect> unaware(NodeId by) {
     if (!isRefusedBy(by)) {
       return List.of();
     }
@@ -142,7 +156,7 @@ final class PendingWrite implements CoordinatorState.Pending {
   }
 
   /** A replica has replied to its probe. */
-  List<Effect> probed(NodeId by) {
+  private List<Effect> probed(NodeId by) {
     search.replied(by);
     return continueSearch();
   }
@@ -170,7 +184,7 @@ final class PendingWrite implements CoordinatorState.Pending {
   }
 
   /** The first replica has persisted the write. */
-  List<Effect> updated(Updated updated, SuspectedNodes suspects) {
+  private List<Effect> updated(Updated updated, SuspectedNodes suspects) {
     if (!updated.by().equals(first)) {
       return List.of();
     }
@@ -181,7 +195,8 @@ final class PendingWrite implements CoordinatorState.Pending {
   }
 
   /** Sends the write to the other replicas. Those that seem unavailable also get a hint at once. */
-  List<Effect> given(NodeId by, Dot given, Siblings<Content> next, SuspectedNodes suspects) {
+  private List<Effect> given(
+      NodeId by, Dot given, Siblings<Content> next, SuspectedNodes suspects) {
     if (state != null || !by.equals(first)) {
       return List.of();
     }
@@ -218,8 +233,8 @@ final class PendingWrite implements CoordinatorState.Pending {
         : List.of(hint);
   }
 
-  List<Effect> standsIn(NodeId keeper) {
-    tally.standsIn(keeper);
+  List<Effect> standsIn(NodeId standIn) {
+    tally.standsIn(standIn);
     return written();
   }
 
@@ -228,7 +243,7 @@ final class PendingWrite implements CoordinatorState.Pending {
     return written();
   }
 
-  List<Effect> merged(NodeId by) {
+  private List<Effect> merged(NodeId by) {
     isKept |= by.equals(first);
     return state == null ? List.of() : counted(by);
   }
@@ -248,27 +263,21 @@ final class PendingWrite implements CoordinatorState.Pending {
         : List.of();
   }
 
-  List<Effect> rejected(String reason) {
-    return state == null ? answer(new Refused(reason)) : List.of();
-  }
-
-  List<Effect> expired(SuspectedNodes suspects) {
+  @Override
+  public List<Effect> expired(SuspectedNodes suspects) {
+    var notEnough = new Store.NotEnough(key, tally.answered(), tally.needed());
     if (state == null) {
       if (isWaiting) {
-        return answer(CoordinatorState.notEnough(key, tally));
+        return answer(notEnough);
       }
       suspects.silent(first);
-      return answer(CoordinatorState.unknown(key, first));
+      return answer(new Store.Unknown(key, first));
     }
     // If the level is met, a hint or the first replica is not persisted yet. The first replica is
     // not among the missing ones if the partition has moved away from it.
     NodeId silent = tally.missing().stream().findFirst().orElse(first);
     var effects =
-        new ArrayList<>(
-            answer(
-                tally.isEnough()
-                    ? CoordinatorState.unknown(key, silent)
-                    : CoordinatorState.notEnough(key, tally)));
+        new ArrayList<>(answer(tally.isEnough() ? new Store.Unknown(key, silent) : notEnough));
     tally.missing().forEach(suspects::silent);
     effects.addAll(late());
     return effects;

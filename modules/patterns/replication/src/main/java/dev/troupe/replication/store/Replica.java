@@ -27,12 +27,7 @@ public final class Replica {
   /** A request to one partition on a node. */
   public sealed interface Command extends Wire {
 
-    /** Returns the sender's request id, which the reply repeats. */
-    long request();
-
     int partition();
-
-    String key();
 
     /** Returns the epoch of the replicas among which the sender counts its quorum. */
     default long epoch() {
@@ -56,20 +51,7 @@ public final class Replica {
       Optional<Dot> written,
       long epoch,
       boolean early)
-      implements Command {
-
-    public Update(
-        long request,
-        int partition,
-        String key,
-        Content content,
-        VersionVector seen,
-        ActorRef<Reply> replyTo,
-        Optional<Dot> written,
-        long epoch) {
-      this(request, partition, key, content, seen, replyTo, written, epoch, false);
-    }
-  }
+      implements Command {}
 
   /** Merges a state from another replica or a hint. Idempotent and commutative. */
   public record Merge(
@@ -99,31 +81,17 @@ public final class Replica {
 
   /** Requests the key with a dot that the sender may have lost in a crash. */
   public record FetchGiven(long request, int partition, Dot dot, ActorRef<Reply> replyTo)
-      implements Command {
-    @Override
-    public String key() {
-      return "";
-    }
-  }
+      implements Command {}
 
   /** Requests one page of the keys after this one, in order. Sent by a replica that is copying. */
   public record FetchPage(
       long request, int partition, String key, ActorRef<Reply> replyTo, long epoch)
-      implements Command {
-
-    public FetchPage(long request, int partition, String key, ActorRef<Reply> replyTo) {
-      this(request, partition, key, replyTo, 0);
-    }
-  }
+      implements Command {}
 
   /** Requests the hashes of the children of these nodes of the partition's Merkle tree. */
   public record FetchHashes(
-      long request, int partition, List<String> paths, ActorRef<Reply> replyTo) implements Command {
-    @Override
-    public String key() {
-      return "";
-    }
-  }
+      long request, int partition, List<String> paths, ActorRef<Reply> replyTo)
+      implements Command {}
 
   /**
    * Merges {@code told}, and requests the keys below these nodes of the Merkle tree for which the
@@ -131,12 +99,7 @@ public final class Replica {
    */
   public record Settle(
       long request, int partition, List<String> paths, List<Stored> told, ActorRef<Reply> replyTo)
-      implements Command {
-    @Override
-    public String key() {
-      return "";
-    }
-  }
+      implements Command {}
 
   /**
    * Requests a page of tombstones whose grace period is over. Only sent within one node.
@@ -146,81 +109,37 @@ public final class Replica {
    */
   public record FetchTombstones(
       long request, int partition, long now, long kept, ActorRef<Reply> replyTo)
-      implements Command {
-    @Override
-    public String key() {
-      return "";
-    }
-  }
+      implements Command {}
 
   /** Removes these tombstones, which all replicas have, unless their keys were written since. */
   public record Forget(
       long request, int partition, List<Stored> tombstones, ActorRef<Reply> replyTo)
-      implements Command {
-    @Override
-    public String key() {
-      return "";
-    }
-  }
+      implements Command {}
 
   /**
    * Sets the replicas that remain to be copied from.
    *
    * @param anew whether to discard the stored data, which is from an earlier time as a replica
    */
-  record Begin(int partition, List<NodeId> from, boolean anew) implements Command {
-    @Override
-    public long request() {
-      return 0;
-    }
-
-    @Override
-    public String key() {
-      return "";
-    }
-  }
+  record Begin(int partition, List<NodeId> from, boolean anew) implements Command {}
 
   /** Deletes the partition, because this node is no longer one of its replicas. */
-  record Leave(int partition) implements Command {
-    @Override
-    public long request() {
-      return 0;
-    }
-
-    @Override
-    public String key() {
-      return "";
-    }
-  }
+  record Leave(int partition) implements Command {}
 
   /** Another replica's reply to {@link FetchGiven}. */
-  record Recalled(int partition, Page page) implements Command {
-    @Override
-    public long request() {
-      return 0;
-    }
-
-    @Override
-    public String key() {
-      return "";
-    }
-  }
+  record Recalled(int partition, Page page) implements Command {}
 
   /** Merges a page from another replica. Sent by this replica's own {@link Copier}. */
   record TakePage(int partition, Page page, ActorRef<Copied> replyTo) implements Command {
-    @Override
-    public long request() {
-      return page.request();
-    }
 
     /** Returns the last key of the page. */
-    @Override
-    public String key() {
+    String key() {
       return page.keys().isEmpty() ? "" : page.keys().getLast().key();
     }
   }
 
   public sealed interface Reply extends Wire {
+    /** Returns the id that the sender gave its request. */
     long request();
 
     NodeId by();
@@ -339,11 +258,7 @@ public final class Replica {
    * @param written covers the tombstones that may be collected when the grace period is over
    * @param waited how many milliseconds of it have passed; 0 in earlier versions
    */
-  public record Aged(long at, VersionVector written, long waited) implements Event {
-    public Aged(long at, VersionVector written) {
-      this(at, written, 0);
-    }
-  }
+  public record Aged(long at, VersionVector written, long waited) implements Event {}
 
   /**
    * The progress of copying from another replica: up to this key, or all of it. A replica serves

@@ -3,7 +3,6 @@ package dev.troupe.replication.store;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.retention.PersistentActor;
-import dev.troupe.replication.partition.Directory;
 import dev.troupe.replication.store.Replica.Begin;
 import dev.troupe.replication.store.Replica.Command;
 import dev.troupe.replication.store.Replica.Copied;
@@ -32,9 +31,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
@@ -53,8 +50,7 @@ final class ReplicaActor extends PersistentActor<Command, Event, ReplicaState> {
   private static final long MIN_GARBAGE_KEYS = 4;
 
   private final NodeContext node;
-  private final StoreSettings settings;
-  private final Directory directory;
+  private final ReplicaContext local;
   private final int partition;
   private final List<NodeId> others;
   private final Optional<List<NodeId>> from;
@@ -77,45 +73,30 @@ final class ReplicaActor extends PersistentActor<Command, Event, ReplicaState> {
    * @param from the nodes that an empty replica copies from; empty if the ring is fixed
    * @param copying receives the nodes that remain to be copied from
    */
-  static Behavior<Command> create(
-      NodeContext node,
-      StoreSettings settings,
-      Directory directory,
-      int partition,
-      List<NodeId> others,
-      Optional<List<NodeId>> from,
-      Consumer<CopiesFrom> copying) {
-    return Behaviors.setup(
-        context ->
-            new ReplicaActor(node, settings, directory, partition, others, from, copying, context));
-  }
-
-  private ReplicaActor(
-      NodeContext node,
-      StoreSettings settings,
-      Directory directory,
-      int partition,
+  ReplicaActor(
+      ReplicaContext local,
       List<NodeId> others,
       Optional<List<NodeId>> from,
       Consumer<CopiesFrom> copying,
       ActorContext<Command> context) {
     super(
-        PersistenceId.of("store", node.id() + "/" + partition), context, settings.snapshotEvery());
-    this.node = node;
-    this.settings = settings;
-    this.directory = directory;
-    this.partition = partition;
+        PersistenceId.of("store", local.node().id() + "/" + local.partition()),
+        context,
+        local.settings().snapshotEvery());
+    this.local = local;
+    this.node = local.node();
+    this.partition = local.partition();
     this.others = others;
     this.from = from;
     this.copying = copying;
     this.context = context;
     this.random = node.random("store-names");
-    this.dotRecovery = new DotRecovery(node, settings, partition, context);
+    this.dotRecovery = new DotRecovery(local, context);
   }
 
   @Override
   public ReplicaState emptyState() {
-    return new ReplicaState(node.id(), others, settings.maxSiblingBytes(), this::newName);
+    return new ReplicaState(node.id(), others, local.settings().maxSiblingBytes(), this::newName);
   }
 
   /** The name is random, because a lost disk's names are unknown. No node id contains a tilde. */
@@ -137,11 +118,11 @@ final class ReplicaActor extends PersistentActor<Command, Event, ReplicaState> {
    */
   private void open(ReplicaState state) {
     state.recovered();
-    var replicas = directory.homes(partition);
+    var replicas = local.replicas();
     if (from.isPresent() && !replicas.all().contains(node.id())) {
       return; // It was opened only to delete its data.
     }
-    state.forgotten().ifPresent(dot -> dotRecovery.begin(directory, dot));
+    state.forgotten().ifPresent(dotRecovery::begin);
     boolean startsOver = replicas.isNew(node.id()) && state.beganAt() != replicas.epoch();
     isOpening = from.isPresent() && (startsOver || state.isBlank());
     if (isOpening) {
@@ -166,8 +147,7 @@ final class ReplicaActor extends PersistentActor<Command, Event, ReplicaState> {
     }
     copying.accept(new CopiesFrom(partition, state.copying().keySet()));
     if (!state.copying().isEmpty() && context.getChild("copier").isEmpty()) {
-      var copier =
-          Copier.create(node, settings, directory, partition, state.copying(), context.getSelf());
+      var copier = Copier.create(local, state.copying(), context.getSelf());
       context.watch(context.spawn(copier, "copier"));
     }
   }
@@ -209,7 +189,7 @@ final class ReplicaActor extends PersistentActor<Command, Event, ReplicaState> {
   private Effect<Event, ReplicaState> begin(ReplicaState state, Begin c) {
     isOpening = false;
     return Effect()
-        .persist(state.begin(c, directory.homes(partition).epoch()))
+        .persist(state.begin(c, local.replicas().epoch()))
         .thenRun(this::copy)
         .thenUnstashAll();
   }
@@ -238,10 +218,8 @@ final class ReplicaActor extends PersistentActor<Command, Event, ReplicaState> {
 
   /** Makes the coordinator retry shortly, at another replica if there is one. */
   private Effect<Event, ReplicaState> delay(Update c) {
-    long epoch = directory.homes(partition).epoch();
-    return Effect()
-        .none()
-        .thenReply(c.replyTo(), now -> new Outdated(c.request(), node.id(), epoch));
+    var outdated = new Outdated(c.request(), node.id(), local.replicas().epoch());
+    return Effect().reply(c.replyTo(), outdated);
   }
 
   /** Announces the dot early where that is safe, so that all replicas write in parallel. */
@@ -286,7 +264,9 @@ final class ReplicaActor extends PersistentActor<Command, Event, ReplicaState> {
     boolean isDue =
         super.shouldSnapshot(state, event, sequenceNr)
             || event instanceof Left
-            || garbage > Math.max(state.liveBytes(), MIN_GARBAGE_KEYS * settings.maxSiblingBytes());
+            || garbage
+                > Math.max(
+                    state.liveBytes(), MIN_GARBAGE_KEYS * local.settings().maxSiblingBytes());
     if (isDue) {
       discardedAtSnapshot = state.discardedBytes();
     }

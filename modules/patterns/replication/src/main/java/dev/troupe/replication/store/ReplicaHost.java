@@ -1,5 +1,8 @@
 package dev.troupe.replication.store;
 
+import java.util.function.LongFunction;
+
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.replication.partition.Directory;
@@ -32,7 +35,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class ReplicaHost {
 
   /** Tells the actor that the directory has changed. */
-  static final Object LOOK = "look";
+  static final Object RECONCILE = "look";
 
   private final NodeContext node;
   private final StoreSettings settings;
@@ -52,28 +55,7 @@ final class ReplicaHost {
    * @param began the ring with which this node first started; empty if the ring is fixed
    * @param copying receives, for each partition, the nodes that it still has to copy from
    */
-  static Behavior<Object> create(
-      NodeContext node,
-      StoreSettings settings,
-      Directory directory,
-      Optional<Ring> began,
-      Consumer<CopiesFrom> copying) {
-    return Behaviors.setup(
-        context -> {
-          var host = new ReplicaHost(node, settings, directory, began, copying, context);
-          host.reopenFormer();
-          host.look();
-          node.discovery().announce(Replica.KEY, context.getSelf().narrow());
-          return Behaviors.receive(Object.class)
-              .onMessage(Command.class, host::receive)
-              .onMessageEquals(LOOK, host::look)
-              .onSignal(ChildFailed.class, ReplicaHost::fail)
-              .onSignal(Terminated.class, host::left)
-              .build();
-        });
-  }
-
-  private ReplicaHost(
+  ReplicaHost(
       NodeContext node,
       StoreSettings settings,
       Directory directory,
@@ -88,6 +70,18 @@ final class ReplicaHost {
     this.context = context;
   }
 
+  Behavior<Object> start() {
+    reopenFormer();
+    reconcile();
+    node.discovery().announce(Replica.KEY, context.getSelf().narrow());
+    return Behaviors.receive(Object.class)
+        .onMessage(Command.class, this::receive)
+        .onMessageEquals(RECONCILE, this::reconcile)
+        .onSignal(ChildFailed.class, Actors::failWith)
+        .onSignal(Terminated.class, this::left)
+        .build();
+  }
+
   /** A crash may have come between handing a partition over and deleting it. */
   private void reopenFormer() {
     if (began.isPresent()) {
@@ -95,7 +89,7 @@ final class ReplicaHost {
     }
   }
 
-  private Behavior<Object> look() {
+  private Behavior<Object> reconcile() {
     var mine = directory.partitionsOf(node.id());
     mine.stream().filter(partition -> !partitions.containsKey(partition)).forEach(this::open);
     for (int partition : List.copyOf(partitions.keySet())) {
@@ -115,13 +109,10 @@ final class ReplicaHost {
             .map(this::others)
             .orElse(now);
     now.removeAll(directory.gone());
-    var keeper =
-        context.spawn(
-            ReplicaActor.create(
-                node, settings, directory, partition, then, began.map(ring -> now), copying),
-            "partition-" + partition);
-    context.watch(keeper);
-    partitions.put(partition, keeper);
+    var local = new ReplicaContext(node, settings, directory, partition);
+    Behavior<Command> replica =
+        Behaviors.setup(it -> new ReplicaActor(local, then, began.map(ring -> now), copying, it));
+    partitions.put(partition, Actors.spawnWatched(context, replica, "partition-" + partition));
   }
 
   private List<NodeId> others(List<NodeId> replicas) {
@@ -130,10 +121,10 @@ final class ReplicaHost {
     return others;
   }
 
-  private Behavior<Object> left(Terminated keeper) {
-    partitions.values().remove(keeper.getRef().unsafeUpcast());
+  private Behavior<Object> left(Terminated replica) {
+    partitions.values().remove(replica.getRef().unsafeUpcast());
     leaving.retainAll(partitions.keySet());
-    return look();
+    return reconcile();
   }
 
   private Behavior<Object> receive(Command command) {
@@ -145,7 +136,7 @@ final class ReplicaHost {
       refuse(command, replicas.epoch());
     } else if (replicas.all().contains(node.id()) && !leaving.contains(command.partition())) {
       if (!partitions.containsKey(command.partition())) {
-        look(); // The partition was assigned to this node just now.
+        reconcile(); // The partition was assigned to this node just now.
       }
       partitions.get(command.partition()).tell(command);
     } else if (replicas.epoch() > 0
@@ -160,23 +151,15 @@ final class ReplicaHost {
   }
 
   private void refuse(Command command, long epoch) {
-    var outdated = new Outdated(command.request(), node.id(), epoch);
+    LongFunction<Outdated> outdated = request -> new Outdated(request, node.id(), epoch);
     switch (command) {
-      case Update c -> c.replyTo().tell(outdated);
-      case Merge c -> c.replyTo().tell(outdated);
-      case Fetch c -> c.replyTo().tell(outdated);
-      case FetchPage c -> c.replyTo().tell(outdated);
+      case Update c -> c.replyTo().tell(outdated.apply(c.request()));
+      case Merge c -> c.replyTo().tell(outdated.apply(c.request()));
+      case Fetch c -> c.replyTo().tell(outdated.apply(c.request()));
+      case FetchPage c -> c.replyTo().tell(outdated.apply(c.request()));
       default ->
           throw new IllegalStateException(
               command + " is not a command that can be rejected for an outdated epoch");
     }
-  }
-
-  /**
-   * Fails the parent with its child's cause, so that the node reports the real reason when it
-   * exits.
-   */
-  static <T> Behavior<T> fail(ChildFailed child) {
-    throw new IllegalStateException(child.getRef().path() + " failed", child.cause());
   }
 }

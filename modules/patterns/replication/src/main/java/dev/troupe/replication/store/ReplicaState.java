@@ -162,10 +162,6 @@ final class ReplicaState {
     return name.map(seen::counter).orElse(0L);
   }
 
-  Decision<Reply> update(Update c) {
-    return update(c, true);
-  }
-
   /**
    * Decides a write: {@code update} of Almeida et al. 2014.
    *
@@ -175,13 +171,10 @@ final class ReplicaState {
   Decision<Reply> update(Update c, boolean isRecalled) {
     long highest = Content.highestToken(stored(c.key()));
     if (c.content().token() < highest) {
-      return new Decision<>(
-          List.of(),
-          new Rejected(
-              c.request(),
-              self,
-              "The key was written with a fencing token of %d. Write with that token or a higher one."
-                  .formatted(highest)));
+      return rejected(
+          c,
+          "The key was written with a fencing token of %d. Write with that token or a higher one."
+              .formatted(highest));
     }
     if (c.written()
         .filter(dot -> !stored(c.key()).context().covers(dot) && !c.seen().covers(dot))
@@ -197,18 +190,19 @@ final class ReplicaState {
     var next = Content.fenced(before.update(c.seen(), c.content(), dot));
     int size = next.values().stream().mapToInt(Content::size).sum();
     if (size > maxSiblingBytes) {
-      return new Decision<>(
-          List.of(),
-          new Rejected(
-              c.request(),
-              self,
-              "%d siblings would take %d bytes, where %d are allowed (troupe.store.max-sibling-bytes): read the key, and put one value with that read's context"
-                  .formatted(next.versions().size(), size, maxSiblingBytes)));
+      return rejected(
+          c,
+          "%d siblings would take %d bytes, where %d are allowed (troupe.store.max-sibling-bytes): read the key, and put one value with that read's context"
+              .formatted(next.versions().size(), size, maxSiblingBytes));
     }
     var events = new ArrayList<Event>();
     renamed.ifPresent(events::add);
     events.add(new Stored(c.key(), next));
     return new Decision<>(events, new Updated(c.request(), self, dot, next));
+  }
+
+  private Decision<Reply> rejected(Update c, String reason) {
+    return new Decision<>(List.of(), new Rejected(c.request(), self, reason));
   }
 
   /** A merge that changes nothing needs no event. */

@@ -13,7 +13,8 @@ final class RequestLimits {
   private static final int MAX_CONTEXT_ENTRIES = 100;
 
   /** A node id and the random suffix that identifies its disk; see {@link ReplicaActor}. */
-  private static final Pattern HOME = Pattern.compile("[A-Za-z0-9._-]{1,64}(~[a-z0-9]{1,8})?");
+  private static final Pattern REPLICA_NAME =
+      Pattern.compile("[A-Za-z0-9._-]{1,64}(~[a-z0-9]{1,8})?");
 
   private RequestLimits() {}
 
@@ -44,7 +45,7 @@ final class RequestLimits {
               .formatted(seen.counters().size(), MAX_CONTEXT_ENTRIES));
     }
     return seen.counters().keySet().stream()
-        .filter(replica -> !HOME.matcher(replica).matches())
+        .filter(replica -> !REPLICA_NAME.matcher(replica).matches())
         .findFirst()
         .map(
             replica ->

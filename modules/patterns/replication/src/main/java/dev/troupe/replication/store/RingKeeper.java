@@ -9,10 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
@@ -59,22 +56,18 @@ final class RingKeeper
    * @param isFixed whether the ring must equal the persisted one
    * @param fits runs when the ring is accepted, so that replicas may start
    */
-  static Behavior<Command> create(NodeId self, Ring ring, boolean isFixed, Consumer<Known> fits) {
-    return Behaviors.setup(
-        context -> {
-          ActorRef<Command> here = context.getSelf();
-          here.tell(new Check());
-          return new RingKeeper(context, self, ring, isFixed, fits);
-        });
-  }
-
-  private RingKeeper(
-      ActorContext<?> context, NodeId self, Ring ring, boolean isFixed, Consumer<Known> fits) {
+  RingKeeper(
+      ActorContext<Command> context,
+      NodeId self,
+      Ring ring,
+      boolean isFixed,
+      Consumer<Known> fits) {
     super(PersistenceId.of("store", self.name()), context, NO_SNAPSHOTS);
     this.self = self;
     this.ring = ring;
     this.isFixed = isFixed;
     this.fits = fits;
+    context.getSelf().tell(new Check());
   }
 
   @Override

@@ -1,9 +1,11 @@
 package dev.troupe.replication.store;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import dev.troupe.replication.partition.Directory;
+import dev.troupe.replication.partition.Partitioning;
 import dev.troupe.replication.partition.PartitioningActor;
 import dev.troupe.replication.partition.PartitioningActor.Whole;
 import dev.troupe.replication.partition.Sharing;
@@ -98,17 +100,15 @@ public final class StoreKeeper {
    */
   public static Behavior<Command> create(
       NodeContext node, StoreSettings settings, Hinting hinting, Sharing sharing) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  var keeper = new StoreKeeper(node, settings, hinting, sharing, context, timers);
-                  keeper.start();
-                  return Behaviors.receive(Command.class)
-                      .onAnyMessage(keeper::receive)
-                      .onSignal(ChildFailed.class, ReplicaHost::fail)
-                      .build();
-                }));
+    return Actors.withTimers(
+        (context, timers) -> {
+          var keeper = new StoreKeeper(node, settings, hinting, sharing, context, timers);
+          keeper.start();
+          return Behaviors.receive(Command.class)
+              .onAnyMessage(keeper::receive)
+              .onSignal(ChildFailed.class, Actors::failWith)
+              .build();
+        });
   }
 
   private StoreKeeper(
@@ -134,46 +134,33 @@ public final class StoreKeeper {
   private void start() {
     if (sharing.agreement().isPresent() || settings.ring().nodes().contains(node.id())) {
       boolean isFixed = sharing.agreement().isEmpty();
-      ring =
-          context.spawn(
-              RingKeeper.create(
-                  node.id(), settings.ring(), isFixed, known -> self.tell(new Fits(known))),
-              "ring");
-      context.watch(ring);
+      Consumer<RingKeeper.Known> fits = known -> self.tell(new Fits(known));
+      Behavior<RingKeeper.Command> check =
+          Behaviors.setup(it -> new RingKeeper(it, node.id(), settings.ring(), isFixed, fits));
+      ring = Actors.spawnWatched(context, check, "ring");
       var itself = new TreeSet<>(List.of(node.id()));
       directory.partitionsOf(node.id()).forEach(it -> copying.put(it, itself));
     }
-    settings
-        .ring()
-        .nodes()
-        .forEach(replicaNodes::find); // Start the lookups before the first request.
+    // Start the lookups before the first request.
+    settings.ring().nodes().forEach(replicaNodes::find);
     node.discovery().announce(Store.KEY, self);
   }
 
   private Behavior<Command> receive(Command command) {
     switch (command) {
-      case Put(var key, var value, var seen, var level, var replyTo) -> {
-        long id = begin(reply -> replyTo.tell((Store.PutReply) reply));
-        enact(state.write(id, key, Content.of(value), seen, level, now()));
-      }
-      case Delete(var key, var seen, var level, var replyTo) -> {
-        long id = begin(reply -> replyTo.tell((Store.PutReply) reply));
-        enact(state.write(id, key, Content.TOMBSTONE, seen, level, now()));
-      }
+      case Put(var key, var value, var seen, var level, var replyTo) ->
+          enact(state.write(begin(replyTo), key, Content.of(value), seen, level, now()));
+      case Delete(var key, var seen, var level, var replyTo) ->
+          enact(state.write(begin(replyTo), key, Content.TOMBSTONE, seen, level, now()));
       case PutAfter(var key, var value, var seen, var written, var level, var replyTo) -> {
-        long id = begin(reply -> replyTo.tell((Store.PutReply) reply));
         var content = new Content(value);
-        enact(state.write(id, key, content, seen, Optional.of(written), level, now()));
+        enact(state.write(begin(replyTo), key, content, seen, Optional.of(written), level, now()));
       }
       case PutFenced fenced -> putFenced(fenced, Optional.empty());
-      case Get(var key, var level, var replyTo) -> {
-        long id = begin(reply -> replyTo.tell((Store.GetReply) reply));
-        enact(state.read(id, key, level, now()));
-      }
-      case GetAfter(var key, var seen, var level, var replyTo) -> {
-        long id = begin(reply -> replyTo.tell((Store.GetReply) reply));
-        enact(state.read(id, key, seen, level, now()));
-      }
+      case Get(var key, var level, var replyTo) ->
+          enact(state.read(begin(replyTo), key, level, now()));
+      case GetAfter(var key, var seen, var level, var replyTo) ->
+          enact(state.read(begin(replyTo), key, seen, level, now()));
       case Heard(var reply) -> enact(state.heard(reply));
       case Hinted(var id, var replica) -> enact(state.hinted(id, replica));
       case StandsIn(var id, var keeper) -> enact(state.standsIn(id, keeper));
@@ -194,8 +181,7 @@ public final class StoreKeeper {
         copying.values().forEach(from::addAll);
         var mine = directory.partitionsOf(node.id());
         copying.keySet().retainAll(mine);
-        int here = mine.size();
-        replyTo.tell(new Home(here, copying.size(), List.copyOf(from)));
+        replyTo.tell(new Home(mine.size(), copying.size(), List.copyOf(from)));
       }
       case Wakeup wakeup -> {
         sleepsUntil = Long.MAX_VALUE;
@@ -209,28 +195,24 @@ public final class StoreKeeper {
   private void open(RingKeeper.Known known) {
     directory.put(known.moved());
     var began = sharing.agreement().map(any -> known.settled().orElseThrow());
-    var replicas =
-        context.spawn(ReplicaHost.create(node, settings, directory, began, self::tell), "replicas");
-    context.watch(replicas);
+    Behavior<Object> host =
+        Behaviors.setup(
+            it -> new ReplicaHost(node, settings, directory, began, self::tell, it).start());
+    var replicas = Actors.spawnWatched(context, host, "replicas");
     if (began.isPresent()) {
-      partitioning =
-          context.spawn(
-              PartitioningActor.create(
-                  node,
-                  began.get().table(),
-                  settings.ring().nodes().contains(node.id()),
-                  sharing,
-                  (changed, then) ->
-                      ring.tell(
-                          new RingKeeper.Adopt(
-                              changed,
-                              () -> {
-                                directory.put(changed);
-                                replicas.tell(ReplicaHost.LOOK);
-                                then.run();
-                              }))),
-              "partitioning");
-      context.watch(partitioning);
+      Partitioning.Home adopt =
+          (changed, then) -> {
+            Runnable persisted =
+                () -> {
+                  directory.put(changed);
+                  replicas.tell(ReplicaHost.RECONCILE);
+                  then.run();
+                };
+            ring.tell(new RingKeeper.Adopt(changed, persisted));
+          };
+      boolean joins = settings.ring().nodes().contains(node.id());
+      var behavior = PartitioningActor.create(node, began.get().table(), joins, sharing, adopt);
+      partitioning = Actors.spawnWatched(context, behavior, "partitioning");
     }
   }
 
@@ -244,12 +226,8 @@ public final class StoreKeeper {
    */
   private void putFenced(PutFenced asked, Optional<Store.Refused> refused) {
     if (asked.token() < 1 || !isMetByQuorum(asked.level())) {
-      asked
-          .replyTo()
-          .tell(
-              new Tried(
-                  new Store.Refused(
-                      "A fenced write needs a token of at least 1 and the level quorum or all.")));
+      String reason = "A fenced write needs a token of at least 1 and the level quorum or all.";
+      asked.replyTo().tell(new Tried(new Store.Refused(reason)));
       return;
     }
     long read =
@@ -291,33 +269,33 @@ public final class StoreKeeper {
     enact(state.write(id, asked.key(), content, seen, asked.level(), now()));
   }
 
+  /** The coordinator gives a read only a {@code GetReply}, and a write only a {@code PutReply}. */
+  private long begin(ActorRef<? extends Store.Reply> client) {
+    return begin(reply -> client.unsafeUpcast().tell(reply));
+  }
+
   private long begin(Consumer<Store.Reply> client) {
     long id = state.nextRequest();
-    clients.put(
-        id,
-        client.andThen(
-            reply ->
-                node.trace()
-                    .measure("store-request", "outcome", reply.getClass().getSimpleName())));
+    clients.put(id, client);
     return id;
   }
 
   private void enact(List<Effect> effects) {
     for (Effect effect : effects) {
       switch (effect) {
-        case Effect.SendUpdate(var replica, var id, var key, var content, var seen, var written) ->
-            replicaNodes.tell(
-                replica,
-                new Replica.Update(
-                    id,
-                    partition(key),
-                    key,
-                    content,
-                    seen,
-                    answers,
-                    written,
-                    state.epoch(id),
-                    true));
+        case Effect.SendUpdate(
+                var replica,
+                var id,
+                var key,
+                var content,
+                var seen,
+                var written) -> {
+          long epoch = state.epoch(id);
+          var update =
+              new Replica.Update(
+                  id, partition(key), key, content, seen, answers, written, epoch, true);
+          replicaNodes.tell(replica, update);
+        }
         case Effect.SendMerge(var replica, var id, var key, var stored) ->
             replicaNodes.tell(
                 replica,
@@ -332,7 +310,10 @@ public final class StoreKeeper {
                 new Replica.Fetch(id, partition(key), key, answers, true, Replica.UNCOUNTED));
         case Effect.Again(var id, var refusedBy) ->
             timers.startSingleTimer(id, new Retry(id, refusedBy), RETRY);
-        case Effect.Answer(var id, var reply) -> clients.remove(id).accept(reply);
+        case Effect.Answer(var id, var reply) -> {
+          clients.remove(id).accept(reply);
+          node.trace().measure("store-request", "outcome", reply.getClass().getSimpleName());
+        }
         case Effect.Hint(var replica, var id, var key, var stored) ->
             hinting.hint(replica, key, stored, () -> self.tell(new Hinted(id, replica)));
         case Effect.StandIn(var keeper, var replica, var id, var key, var stored) ->

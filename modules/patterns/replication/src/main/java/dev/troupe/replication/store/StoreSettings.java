@@ -170,14 +170,12 @@ public record StoreSettings(
     for (String zone : config.getObject(ZONES).keySet()) {
       var names = config.getStringList(ConfigUtil.joinPath("troupe", "store", "zones", zone));
       zones.put(zone, names.stream().map(NodeId::new).toList());
-      names.stream()
-          .filter(name -> !seen.add(name))
-          .findFirst()
-          .ifPresent(
-              name -> {
-                throw SettingsException.of(
-                    config, ZONES, name + " is listed twice: put it in one zone only");
-              });
+      for (String name : names) {
+        if (!seen.add(name)) {
+          throw SettingsException.of(
+              config, ZONES, name + " is listed twice: put it in one zone only");
+        }
+      }
     }
     return zones;
   }

@@ -89,7 +89,7 @@ final class Tally {
     return level;
   }
 
-  List<NodeId> homes() {
+  List<NodeId> replicas() {
     return replicas.all();
   }
 

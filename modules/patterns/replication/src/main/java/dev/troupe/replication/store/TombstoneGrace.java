@@ -68,7 +68,7 @@ final class TombstoneGrace {
             keys.all()
                 .map(it -> it.state().context())
                 .reduce(VersionVector.EMPTY, VersionVector::join);
-        next = Optional.of(new Aged(c.now(), written));
+        next = Optional.of(new Aged(c.now(), written, 0));
       }
     }
     return new Decision<>(

@@ -1,5 +1,7 @@
 package dev.troupe.replication.hints;
 
+import java.util.ArrayList;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.StoredForms;
@@ -30,7 +32,7 @@ class StoredHintsTest {
             new KeysLeftOver(List.of("cart-2")),
             new HintsKept(List.of(hint)),
             new PageErased(),
-            PageContent.empty(),
+            new PageContent(new ArrayList<>()),
             new TargetSnapshot(
                 List.of(
                     new TargetSnapshot.Page(1, Optional.of(new TargetSnapshot.Seal(10, 4_000, AT))),

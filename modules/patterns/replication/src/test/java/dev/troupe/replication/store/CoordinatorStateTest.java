@@ -33,7 +33,8 @@ class CoordinatorStateTest {
 
   private final StoreSettings settings = Settings.store("max-requests = 3");
   private final List<NodeId> homes = settings.ring().homes(settings.ring().partition("k"));
-  private final CoordinatorState outside = new CoordinatorState(new NodeId("client"), settings);
+  private final CoordinatorState outside =
+      new CoordinatorState(new NodeId("client"), settings, settings.ring().directory());
 
   private Siblings<Content> milk() {
     return Siblings.<Content>none().update(NOTHING, MILK, homes.getFirst().name());
@@ -57,7 +58,7 @@ class CoordinatorStateTest {
   private static List<NodeId> hinted(List<Effect> effects) {
     return effects.stream()
         .filter(Hint.class::isInstance)
-        .map(effect -> ((Hint) effect).home())
+        .map(effect -> ((Hint) effect).replica())
         .toList();
   }
 
@@ -214,7 +215,7 @@ class CoordinatorStateTest {
 
   @Test
   void localReplicaIsFirstAndUnhealthyOneLast() {
-    var home = new CoordinatorState(homes.get(2), settings);
+    var home = new CoordinatorState(homes.get(2), settings, settings.ring().directory());
     assertThat(home.write(1, "k", MILK, NOTHING, Level.ONE, 0))
         .containsExactly(new SendUpdate(homes.get(2), 1, "k", MILK, NOTHING));
     outside.unhealthy(homes.get(0));

@@ -36,7 +36,7 @@ class DigestReadTest {
   void read() {
     var settings = Settings.store("");
     homes = settings.ring().homes(settings.ring().partition("k"));
-    state = new CoordinatorState(new NodeId("client"), settings);
+    state = new CoordinatorState(new NodeId("client"), settings, settings.ring().directory());
     asked = state.read(1, "k", Level.QUORUM, 0);
   }
 

@@ -26,6 +26,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
 /** Quorums among the current and next replicas while a partition moves. */
@@ -105,8 +106,16 @@ class MovingQuorumTest {
         Cluster.running(
             1,
             node ->
-                ReplicaHost.create(
-                    node, settings, directory, Optional.of(settings.ring()), from -> {}))) {
+                Behaviors.<Object>setup(
+                    actor ->
+                        new ReplicaHost(
+                                node,
+                                settings,
+                                directory,
+                                Optional.of(settings.ring()),
+                                from -> {},
+                                actor)
+                            .start()))) {
       var home = directory.homes(0).now().getFirst();
       assertThat(ask(cluster, home, to -> new Fetch(1, 0, "k", to, false, 4)))
           .isEqualTo(new Outdated(1, home, 5));
@@ -119,7 +128,7 @@ class MovingQuorumTest {
                   home,
                   to ->
                       new Replica.Update(
-                          1, 0, "k", Content.TOMBSTONE, late, to, Optional.empty(), 0)))
+                          1, 0, "k", Content.TOMBSTONE, late, to, Optional.empty(), 0, false)))
           .isEqualTo(new Outdated(1, home, 5));
       assertThat(ask(cluster, home, to -> new FetchPage(1, 0, "", to, 6)))
           .as("it has not promised yet what the copier knows")

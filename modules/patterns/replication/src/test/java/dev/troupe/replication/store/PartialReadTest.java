@@ -30,7 +30,7 @@ class PartialReadTest {
   void readOnce() {
     var settings = Settings.store("");
     homes = settings.ring().homes(settings.ring().partition("k"));
-    state = new CoordinatorState(homes.getFirst(), settings);
+    state = new CoordinatorState(homes.getFirst(), settings, settings.ring().directory());
     assertThat(read(1, VersionVector.EMPTY)).hasSize(3);
   }
 
@@ -41,7 +41,7 @@ class PartialReadTest {
   private static List<NodeId> asked(List<Effect> effects) {
     return effects.stream()
         .filter(SendFetch.class::isInstance)
-        .map(effect -> ((SendFetch) effect).home())
+        .map(effect -> ((SendFetch) effect).replica())
         .toList();
   }
 

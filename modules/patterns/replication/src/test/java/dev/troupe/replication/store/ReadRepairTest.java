@@ -32,7 +32,7 @@ class ReadRepairTest {
   private void reading(String repair) {
     var settings = Settings.store("max-requests = 3, read-repair = " + repair);
     homes = settings.ring().homes(settings.ring().partition("k"));
-    state = new CoordinatorState(new NodeId("client"), settings);
+    state = new CoordinatorState(new NodeId("client"), settings, settings.ring().directory());
     state.read(1, "k", Level.QUORUM, 0);
   }
 

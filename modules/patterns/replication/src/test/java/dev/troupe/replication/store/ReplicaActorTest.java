@@ -112,7 +112,8 @@ class ReplicaActorTest {
   private static Reply put(
       EventSourcedBehaviorTestKit<Command, Event, ReplicaState> replica, String key, Content what) {
     return replica
-        .<Reply>runCommand(to -> new Update(1, 7, key, what, NOTHING, to, Optional.empty(), 0))
+        .<Reply>runCommand(
+            to -> new Update(1, 7, key, what, NOTHING, to, Optional.empty(), 0, false))
         .reply();
   }
 
@@ -175,7 +176,8 @@ class ReplicaActorTest {
         Stream.generate(
             () -> {
               replica.tell(
-                  new Update(1, 7, "a", text("eggs"), NOTHING, answers.ref(), Optional.empty(), 0));
+                  new Update(
+                      1, 7, "a", text("eggs"), NOTHING, answers.ref(), Optional.empty(), 0, false));
               return answers.receiveMessage();
             });
     assertThat(dot(replies.iterator()::next).replica()).isNotEqualTo(first.replica());
@@ -203,7 +205,7 @@ class ReplicaActorTest {
     var answers = kit.createTestProbe(Reply.class);
     PersistenceTestKit.create(kit.system()).failNextPersisted("store|n1/7");
     replica.tell(
-        new Update(1, 7, "a", text("milk"), NOTHING, answers.getRef(), Optional.empty(), 0));
+        new Update(1, 7, "a", text("milk"), NOTHING, answers.getRef(), Optional.empty(), 0, false));
     kit.createTestProbe().expectTerminated(replica, Duration.ofSeconds(20));
     answers.expectNoMessage();
     assertThat(node.traced()).isEmpty();
@@ -233,14 +235,14 @@ class ReplicaActorTest {
     var from = kit.createTestProbe(Store.CopiesFrom.class);
     var back =
         kit.spawn(
-            ReplicaActor.create(
-                node,
-                Settings.store(""),
-                directory,
-                7,
-                List.of(n2),
-                Optional.of(List.of(n2)),
-                from.ref()::tell));
+            Behaviors.<Command>setup(
+                actor ->
+                    new ReplicaActor(
+                        new ReplicaContext(node, Settings.store(""), directory, 7),
+                        List.of(n2),
+                        Optional.of(List.of(n2)),
+                        from.ref()::tell,
+                        actor)));
     var answers = kit.createTestProbe(Reply.class);
     back.tell(new Fetch(1, 7, "a", answers.ref(), false, 0));
     assertThat(answers.receiveMessage()).isInstanceOf(Replica.Copying.class);
@@ -268,8 +270,14 @@ class ReplicaActorTest {
 
   private static Behavior<Replica.Command> replica(NodeContext node, StoreSettings settings) {
     var others = settings.ring().homes(7).stream().filter(it -> !it.equals(node.id())).toList();
-    return ReplicaActor.create(
-        node, settings, settings.ring().directory(), 7, others, Optional.empty(), from -> {});
+    return Behaviors.<Command>setup(
+        actor ->
+            new ReplicaActor(
+                new ReplicaContext(node, settings, settings.ring().directory(), 7),
+                others,
+                Optional.empty(),
+                from -> {},
+                actor));
   }
 
   @Test
@@ -281,7 +289,8 @@ class ReplicaActorTest {
     var replies = kit.createTestProbe(Reply.class);
     replica.tell(new FetchGiven(0, 7, dot, replies.ref()));
     replies.expectMessageClass(Page.class); // it has recovered
-    var update = new Update(1, 7, "a", text("eggs"), NOTHING, replies.ref(), Optional.empty(), 0);
+    var update =
+        new Update(1, 7, "a", text("eggs"), NOTHING, replies.ref(), Optional.empty(), 0, false);
     nanos.set(Duration.ofSeconds(5).toNanos());
     replica.tell(update);
     replies.expectMessageClass(Replica.Outdated.class);

@@ -53,7 +53,9 @@ class ReplicaStateTest {
   private Reply put(String key, String value, VersionVector seen) {
     return persistAndReply(
         here.update(
-            new Update(1, 0, key, Content.of(Bytes.of(value)), seen, null, Optional.empty(), 0)));
+            new Update(
+                1, 0, key, Content.of(Bytes.of(value)), seen, null, Optional.empty(), 0, false),
+            true));
   }
 
   private Reply merge(String key, Siblings<Content> state) {
@@ -84,7 +86,9 @@ class ReplicaStateTest {
     var tombstone = new Content(Optional.empty(), token);
     persistAndReply(
         here.update(
-            new Update(1, 0, key, tombstone, stored(key).context(), null, Optional.empty(), 0)));
+            new Update(
+                1, 0, key, tombstone, stored(key).context(), null, Optional.empty(), 0, false),
+            true));
   }
 
   @Test
@@ -127,7 +131,9 @@ class ReplicaStateTest {
     var old = stored("a");
     persistAndReply(
         here.update(
-            new Update(1, 0, "a", Content.TOMBSTONE, old.context(), null, Optional.empty(), 0)));
+            new Update(
+                1, 0, "a", Content.TOMBSTONE, old.context(), null, Optional.empty(), 0, false),
+            true));
     merge("a", old);
     assertThat(stored("a").values()).containsExactly(Content.TOMBSTONE);
   }
@@ -188,7 +194,7 @@ class ReplicaStateTest {
     String from = "";
     int pages = 0;
     for (boolean last = false; !last; pages++) {
-      var page = source.page(new FetchPage(1, 0, from, null));
+      var page = source.page(new FetchPage(1, 0, from, null, 0));
       assertThat(
               page.keys().size() == 1 || page.keys().stream().mapToInt(Stored::size).sum() <= 1_000)
           .isTrue();
@@ -254,8 +260,9 @@ class ReplicaStateTest {
         var seen = random.nextBoolean() ? NOTHING : stored(key).context();
         if (random.nextInt(4) == 0) {
           var restored = home(N1, 100_000).restore(here.snapshot());
-          var next = new Update(1, 0, key, Content.TOMBSTONE, seen, null, Optional.empty(), 0);
-          assertThat(restored.update(next)).isEqualTo(here.update(next));
+          var next =
+              new Update(1, 0, key, Content.TOMBSTONE, seen, null, Optional.empty(), 0, false);
+          assertThat(restored.update(next, true)).isEqualTo(here.update(next, true));
           here = restored;
         }
         assertThat(given.add(dot(put(key, "v" + i, seen)))).isTrue();
@@ -281,13 +288,15 @@ class ReplicaStateTest {
     var young = new Content(Optional.of(Bytes.of("new")), 2);
     var copy = Siblings.<Content>none().update(NOTHING, old, "n2");
     merge("a", copy);
-    persistAndReply(here.update(new Update(1, 0, "a", young, NOTHING, null, Optional.empty(), 0)));
+    persistAndReply(
+        here.update(new Update(1, 0, "a", young, NOTHING, null, Optional.empty(), 0, false), true));
     assertThat(stored("a").values()).containsExactly(young);
     merge("a", Siblings.<Content>none().update(NOTHING, old, "n3"));
     assertThat(stored("a").values()).containsExactly(young);
     assertThat(
             persistAndReply(
-                here.update(new Update(1, 0, "a", old, NOTHING, null, Optional.empty(), 0))))
+                here.update(
+                    new Update(1, 0, "a", old, NOTHING, null, Optional.empty(), 0, false), true)))
         .isInstanceOf(Rejected.class);
   }
 

@@ -40,8 +40,14 @@ class RingKeeperTest {
             Behaviors.setup(
                 context -> {
                   var keeper =
-                      RingKeeper.create(
-                          new NodeId("n1"), ring, true, known -> told.getRef().tell("fits"));
+                      Behaviors.<RingKeeper.Command>setup(
+                          actor ->
+                              new RingKeeper(
+                                  actor,
+                                  new NodeId("n1"),
+                                  ring,
+                                  true,
+                                  known -> told.getRef().tell("fits")));
                   context.watch(context.spawn(keeper, "ring"));
                   return Behaviors.receive(Object.class)
                       .onSignal(

@@ -58,7 +58,7 @@ class StoredFormTest {
 
   @Test
   void version3IsReadWithTheSameMeaning() {
-    var aged = new Aged(1_800_000_000_000L, VersionVector.EMPTY.with(new Dot("node-1~k2x", 17)));
+    var aged = new Aged(1_800_000_000_000L, VersionVector.EMPTY.with(new Dot("node-1~k2x", 17)), 0);
     List<Object> expected =
         List.of(
             aged,

@@ -21,7 +21,8 @@ class ZoneTest {
       Settings.store(
           "zones { here = [client, %s, %s], there = [%s] }"
               .formatted(homes.get(0), homes.get(2), homes.get(1)));
-  private final CoordinatorState state = new CoordinatorState(new NodeId("client"), settings);
+  private final CoordinatorState state =
+      new CoordinatorState(new NodeId("client"), settings, settings.ring().directory());
 
   private static List<NodeId> homes() {
     var ring = Settings.store("").ring();
@@ -31,7 +32,7 @@ class ZoneTest {
   private static List<NodeId> asked(List<Effect> effects) {
     return effects.stream()
         .filter(SendFetch.class::isInstance)
-        .map(effect -> ((SendFetch) effect).home())
+        .map(effect -> ((SendFetch) effect).replica())
         .toList();
   }
 
@@ -68,7 +69,7 @@ class ZoneTest {
 
   @Test
   void zoneWithoutReplicasCountsAll() {
-    var far = new CoordinatorState(new NodeId("elsewhere"), settings);
+    var far = new CoordinatorState(new NodeId("elsewhere"), settings, settings.ring().directory());
     assertThat(asked(far.read(1, "k", Level.ZONE, 0))).hasSize(3);
   }
 

@@ -144,7 +144,7 @@ final class RepairRun implements AutoCloseable {
                     0,
                     ring.nodes().get(1),
                     Replica.KEY,
-                    to -> new Replica.FetchPage(1, asked, from, to));
+                    to -> new Replica.FetchPage(1, asked, from, to, 0));
         keys += page.keys().size();
         isLast = page.last();
         after = isLast ? after : page.keys().getLast().key();

@@ -11,6 +11,7 @@ import dev.troupe.membership.gossip.GossipState;
 import dev.troupe.membership.gossip.Listing;
 import dev.troupe.membership.gossip.Profile;
 import dev.troupe.membership.gossip.Range;
+import dev.troupe.membership.gossip.Signer;
 import dev.troupe.membership.gossip.Sizes;
 import dev.troupe.membership.gossip.Stamp;
 import dev.troupe.membership.gossip.View;
@@ -72,8 +73,10 @@ final class Digests {
             ConfigFactory.parseString(
                     "troupe.gossip { retransmit-multiplier = 0, max-message-bytes = 200000, bytes-per-second = 1000000000 }")
                 .withFallback(ConfigFactory.load()));
-    var first = new GossipState(ONE, settings, 1, Profile.BLANK, View.of(one), 0, random);
-    var second = new GossipState(OTHER, settings, 1, Profile.BLANK, View.of(other), 0, random);
+    var first =
+        new GossipState(ONE, settings, Signer.NONE, 1, Profile.BLANK, View.of(one), 0, random);
+    var second =
+        new GossipState(OTHER, settings, Signer.NONE, 1, Profile.BLANK, View.of(other), 0, random);
     Range all = first.view().range();
     var opening = new Exchange(ONE, true, List.of(), List.of(all), List.of(), List.of());
     Deque<Effect> due = new ArrayDeque<>(List.of(new Send(OTHER, opening)));

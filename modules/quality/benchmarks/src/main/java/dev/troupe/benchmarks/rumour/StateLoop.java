@@ -5,6 +5,7 @@ import dev.troupe.membership.gossip.Effect;
 import dev.troupe.membership.gossip.Effect.Send;
 import dev.troupe.membership.gossip.GossipState;
 import dev.troupe.membership.gossip.Profile;
+import dev.troupe.membership.gossip.Signer;
 import dev.troupe.membership.gossip.Sizes;
 import dev.troupe.membership.gossip.View;
 import java.util.ArrayDeque;
@@ -37,7 +38,8 @@ final class StateLoop {
     var settings = run.settings();
     for (int i = 1; i <= run.nodes(); i++) {
       var state =
-          new GossipState(Case.node(i), settings, 1, Profile.BLANK, known, 0, random.split());
+          new GossipState(
+              Case.node(i), settings, Signer.NONE, 1, Profile.BLANK, known, 0, random.split());
       states.put(Case.node(i), state);
       wakings.add(new Waking(state, state.wakeAt(), i));
     }
