@@ -90,6 +90,6 @@ public final class Transactions implements Extension {
 
   /** Starts a view. If the nodes share a journal, they must also share the database. */
   public ReadModel view(DataSource database, Projection projection, Projection... older) {
-    return ReadModel.start(placement, database, projection, older);
+    return ReadModel.start(placement, false, database, projection, older);
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.choreography;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.idempotent.IdempotentReceiver;
 import dev.troupe.core.idempotent.RequestKey;
@@ -140,22 +141,15 @@ public final class Ensemble {
         node,
         name,
         startOutbox ->
-            Behaviors.setup(
-                context ->
-                    Behaviors.withTimers(
-                        timers -> {
-                          timers.startTimerWithFixedDelay(
-                              new ParticipationActor.RetryTick(), timeout);
-                          node.discovery()
-                              .announce(
-                                  key(name),
-                                  context.messageAdapter(Delivery.class, EventDelivery::of));
-                          startOutbox.tell(tag(name));
-                          return IdempotentReceiver.withGroupCommit(
-                              new ParticipationActor(this, node, name, context),
-                              node.wall(),
-                              sessions);
-                        })));
+            Actors.withTimers(
+                (context, timers) -> {
+                  timers.startTimerWithFixedDelay(new ParticipationActor.RetryTick(), timeout);
+                  var deliveries = context.messageAdapter(Delivery.class, EventDelivery::of);
+                  node.discovery().announce(key(name), deliveries);
+                  startOutbox.tell(tag(name));
+                  var actor = new ParticipationActor(this, node, name, context);
+                  return IdempotentReceiver.withGroupCommit(actor, node.wall(), sessions);
+                }));
   }
 
   /**
@@ -196,14 +190,17 @@ public final class Ensemble {
                       String.class,
                       tag -> {
                         started.add(tag);
-                        Outbox.startWithUnlimitedAttempts(
+                        Outbox.start(
                                 context,
                                 node,
                                 tag,
                                 tag,
                                 event -> ((Publishable) event.event()).outboxLane(),
                                 event -> Optional.of(((Publishable) event.event()).event().json()),
-                                sinks.apply(broadcast(context.getSystem(), node, name)))
+                                sinks.apply(broadcast(context.getSystem(), node, name)),
+                                policy ->
+                                    policy.withMaxAttempts(
+                                        Integer.MAX_VALUE)) // outlasts any outage
                             .retryAll(); // a deployment may have fixed what was refused
                         return Behaviors.same();
                       })
@@ -287,10 +284,6 @@ public final class Ensemble {
                       .findFirst()
                       .orElse(new Taken()));
     };
-  }
-
-  long snapshotEvery() {
-    return settings.snapshotEvery();
   }
 
   /** Creates the actor of an owner node: {@link #home} under its standard name. */

@@ -61,7 +61,7 @@ final class ParticipationActor extends PersistentActor<Object, Event, Participat
     super(
         PersistenceId.of("choreography", ensemble.tag(participant)),
         context,
-        ensemble.snapshotEvery());
+        ensemble.settings().snapshotEvery());
     this.ensemble = ensemble;
     this.node = node;
     this.participant = participant;

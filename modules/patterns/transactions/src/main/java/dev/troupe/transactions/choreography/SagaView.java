@@ -140,7 +140,7 @@ final class SagaView extends PersistentActor<Object, SagaView.Event, SagaIndex> 
     super(
         PersistenceId.of("choreography", ensemble.tag(Ensemble.OWNER) + "-" + node.id()),
         context,
-        ensemble.snapshotEvery());
+        ensemble.settings().snapshotEvery());
     this.ensemble = ensemble;
     this.current = ensemble.versions().current();
     this.node = node;

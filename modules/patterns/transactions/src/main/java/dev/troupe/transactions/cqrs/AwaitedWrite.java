@@ -3,7 +3,6 @@ package dev.troupe.transactions.cqrs;
 import dev.troupe.transactions.offsets.Cursor;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -40,7 +39,7 @@ record AwaitedWrite(
     return view.events(generation, start, false)
         .takeWhile(it -> !applied.isDone())
         .filter(it -> it.persistenceId().equals(persistenceId) && it.sequenceNr() <= sequenceNr)
-        .scan(start, (cursor, it) -> cursor.after(List.of(it)));
+        .scan(start, Cursor::after);
   }
 
   private void poll(Cursor target, long delayMillis) {

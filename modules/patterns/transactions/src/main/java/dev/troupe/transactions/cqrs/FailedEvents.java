@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.journal.EventCodec;
 import dev.troupe.transactions.jdbc.Sql;
+import dev.troupe.transactions.offsets.Envelopes;
 import dev.troupe.transactions.offsets.Offsets;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.query.EventEnvelope;
-import org.apache.pekko.persistence.query.Offset;
 
 /**
  * The events that a generation has read but not applied, in two tables of its schema that are
@@ -84,11 +84,6 @@ record FailedEvents(Connection connection, Generation generation) {
         : codec.encode(event.getEventMetaData().map(plain::withMetadata).orElse(plain));
   }
 
-  static EventEnvelope envelope(PersistentRepr it, Offset offset, long timestamp) {
-    return new EventEnvelope(
-        offset, it.persistenceId(), it.sequenceNr(), it.payload(), timestamp, it.metadata());
-  }
-
   List<String> persistenceIds() throws SQLException {
     return select(
         row -> URLDecoder.decode(row.getString(1), UTF_8), "SELECT entity FROM $.troupe_failed");
@@ -144,7 +139,7 @@ record FailedEvents(Connection connection, Generation generation) {
         row -> {
           var it = codec.decodeOfAnyBuild(id, row.getLong(2), row.getBytes(5));
           var offset = Offsets.parse(row.getString(3));
-          return new Stored(row.getLong(1), envelope(it, offset, row.getLong(4)));
+          return new Stored(row.getLong(1), Envelopes.of(it, offset, row.getLong(4)));
         },
         "SELECT ordinal, sequence_nr, seen_at, written, event FROM $.troupe_waiting WHERE entity = ? ORDER BY entity, ordinal LIMIT "
             + max,
@@ -200,12 +195,8 @@ record FailedEvents(Connection connection, Generation generation) {
 
   /** Returns whether an event has failed, or waits behind one that has. */
   boolean contains(Head head) throws SQLException {
-    return !select(
-            row -> true,
-            "SELECT 1 FROM $.troupe_waiting WHERE entity = ? AND ordinal = ?",
-            head.entity(),
-            head.ordinal())
-        .isEmpty();
+    String sql = "SELECT 1 FROM $.troupe_waiting WHERE entity = ? AND ordinal = ?";
+    return !select(row -> true, sql, head.entity(), head.ordinal()).isEmpty();
   }
 
   /** Returns the timestamp of the first event that is still retried, if there is one. */

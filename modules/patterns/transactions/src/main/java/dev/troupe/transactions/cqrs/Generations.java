@@ -136,20 +136,19 @@ final class Generations {
         (connection, views) -> {
           run(connection, TABLE.formatted(views));
           replaceUnfinished(connection, views);
-          return run(
-              connection,
-              "UPDATE %s SET source = 'reset' WHERE name = ? AND state = 'SERVING'"
-                  .formatted(views),
-              projection.name());
+          return update(connection, views, "source = 'reset' WHERE state = 'SERVING'");
         });
   }
 
   private int replaceUnfinished(Connection connection, String views) throws SQLException {
+    return update(
+        connection, views, "state = 'REPLACED' WHERE state IN ('BUILDING', 'INCOMPLETE')");
+  }
+
+  /** Changes those rows of this view that meet the condition at the end of the clause. */
+  private int update(Connection connection, String views, String clause) throws SQLException {
     return run(
-        connection,
-        "UPDATE %s SET state = 'REPLACED' WHERE name = ? AND state IN ('BUILDING', 'INCOMPLETE')"
-            .formatted(views),
-        projection.name());
+        connection, "UPDATE %s SET %s AND name = ?".formatted(views, clause), projection.name());
   }
 
   private boolean isOurs(Generation it) {
@@ -178,7 +177,7 @@ final class Generations {
           Cursor cursor = progress.cursor();
           long ordinal = before.events();
           for (EventEnvelope event : events) {
-            Cursor position = cursor.after(List.of(event));
+            Cursor position = cursor.after(event);
             ordinal++;
             if (subBatches.stream().noneMatch(it -> it.covers(event, position))) {
               handler.apply(pinned, event, ordinal);
@@ -289,23 +288,7 @@ final class Generations {
       var serving = serving(all);
       check.accept(all);
       try {
-        T found =
-            transact(
-                Optional.of(serving),
-                Connection.TRANSACTION_SERIALIZABLE,
-                (connection, views) -> {
-                  var now =
-                      all(connection, views).stream()
-                          .filter(it -> it.number() == serving.number())
-                          .findFirst()
-                          .orElseThrow(() -> new SQLException(serving + " was deleted"));
-                  var pinned =
-                      Dialect.of(connection)
-                          .pinned(now.schema(), Connection.TRANSACTION_SERIALIZABLE);
-                  T rows = query.read(pinned, now);
-                  connection.rollback(); // discard any writes of the query
-                  return rows;
-                });
+        T found = readSnapshot(serving, query);
         if (serving(all()).number() == serving.number()) {
           return found;
         }
@@ -316,6 +299,23 @@ final class Generations {
       }
       // Another generation took over, and the tables may have been dropped during the query.
     }
+  }
+
+  private <T> T readSnapshot(Generation serving, ReadModel.Query<T> query) throws SQLException {
+    int isolation = Connection.TRANSACTION_SERIALIZABLE;
+    return transact(
+        Optional.of(serving),
+        isolation,
+        (connection, views) -> {
+          var now =
+              all(connection, views).stream()
+                  .filter(it -> it.number() == serving.number())
+                  .findFirst()
+                  .orElseThrow(() -> new SQLException(serving + " was deleted"));
+          T rows = query.read(Dialect.of(connection).pinned(now.schema(), isolation), now);
+          connection.rollback(); // discard any writes of the query
+          return rows;
+        });
   }
 
   private Generation serving(List<Generation> all) {

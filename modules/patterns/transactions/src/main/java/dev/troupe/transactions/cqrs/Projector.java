@@ -1,11 +1,13 @@
 package dev.troupe.transactions.cqrs;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.resilience.Guard;
 import dev.troupe.transactions.cqrs.Generation.State;
 import dev.troupe.transactions.offsets.Cursor;
+import dev.troupe.transactions.offsets.Envelopes;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,16 +19,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
@@ -43,7 +43,7 @@ import org.apache.pekko.stream.javadsl.Source;
  * request, a failure or a finished build, it reads the generations again and starts a stream for
  * each that has none.
  */
-final class Projector extends AbstractBehavior<Projector.Message> {
+final class Projector {
 
   sealed interface Message {}
 
@@ -58,28 +58,14 @@ final class Projector extends AbstractBehavior<Projector.Message> {
     RELEASE
   }
 
-  private record Refreshed(
-      List<Generation> generations, List<Rebuild> rebuilds, Optional<Throwable> failure)
-      implements Message {}
+  /** An asynchronous call has completed. */
+  private record Completed(Runnable continuation) implements Message {}
 
-  /** The stream of a generation has stopped, because its build finished or something failed. */
-  private record StreamEnded(
-      int generation,
-      SharedKillSwitch killSwitch,
-      Optional<State> state,
-      Optional<Throwable> failure)
-      implements Message {}
-
-  private record Measured(Optional<ReadModel.Status> status) implements Message {}
-
+  private final ActorContext<Message> context;
   private final View view;
   private final NodeContext node;
   private final String copy;
   private final Optional<ViewWorkers> workers;
-  private final CqrsSettings settings;
-  private final Generations database;
-  private final SortedMap<Integer, Projection> versions;
-  private final Blocking blocking;
   private final TimerScheduler<Message> timers;
   private final Materializer materializer;
   private final ReadJournal journal;
@@ -102,10 +88,8 @@ final class Projector extends AbstractBehavior<Projector.Message> {
    * @param copy distinguishes several copies of a view as consumers of one journal; else empty
    */
   static Behavior<Message> create(View view, String copy, Optional<ViewWorkers> workers) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new Projector(context, timers, view, copy, workers).refresh()));
+    return Actors.withTimers(
+        (context, timers) -> new Projector(context, timers, view, copy, workers).start());
   }
 
   private Projector(
@@ -114,76 +98,81 @@ final class Projector extends AbstractBehavior<Projector.Message> {
       View view,
       String copy,
       Optional<ViewWorkers> workers) {
-    super(context);
+    this.context = context;
     this.view = view;
     this.node = view.node();
     this.copy = copy;
     this.workers = workers;
-    this.settings = view.settings();
-    this.database = view.database();
-    this.versions = view.versions();
-    this.blocking = view.blocking();
     this.upToDateAt = node.wall().now();
     this.timers = timers;
-    ActorSystem<?> system = context.getSystem();
     // Resolved here, because its first use waits for an actor, which a callback must not do.
-    this.materializer = SystemMaterializer.get(system).materializer();
+    this.materializer = SystemMaterializer.get(view.system()).materializer();
     this.journal = view.journal();
     timers.startTimerWithFixedDelay(Tick.RELEASE, Cursor.RELEASE_INTERVAL);
   }
 
-  @Override
-  public Receive<Message> createReceive() {
-    return newReceiveBuilder()
-        .onMessageEquals(Tick.REFRESH, this::refresh)
-        .onMessageEquals(Tick.RELEASE, () -> releaseIfCaughtUp().measure())
-        .onMessage(Measured.class, this::measured)
-        .onMessage(Rebuild.class, this::rebuild)
-        .onMessage(
-            RequestRebuild.class,
-            request -> {
-              var begun = new CompletableFuture<Done>();
-              begun.thenAccept(request.replyTo()::tell);
-              return rebuild(new Rebuild(request.isReset(), begun));
-            })
-        .onMessage(Refreshed.class, this::startStreams)
-        .onMessage(StreamEnded.class, this::ended)
-        .onSignal(
-            PostStop.class,
-            stopped -> {
-              stop();
-              view.failures().stopped();
-              node.trace().measure("view-lag", "view", view.name());
-              return this;
-            })
+  private Behavior<Message> start() {
+    refresh();
+    return Behaviors.receive(Message.class)
+        .onAnyMessage(this::receive)
+        .onSignal(PostStop.class, signal -> stopped())
         .build();
   }
 
-  private Projector rebuild(Rebuild rebuild) {
+  private Behavior<Message> receive(Message message) {
+    switch (message) {
+      case Tick.REFRESH -> refresh();
+      case Tick.RELEASE -> {
+        serving.filter(it -> streams.containsKey(it.number())).ifPresent(this::releaseIfCaughtUp);
+        measure();
+      }
+      case Completed(var continuation) -> continuation.run();
+      case Rebuild it -> rebuild(it);
+      case RequestRebuild(var isReset, var replyTo) -> {
+        var begun = new CompletableFuture<Done>();
+        begun.thenAccept(replyTo::tell);
+        rebuild(new Rebuild(isReset, begun));
+      }
+    }
+    return Behaviors.same();
+  }
+
+  private Behavior<Message> stopped() {
+    stop();
+    view.failures().stopped();
+    node.trace().measure("view-lag", "view", view.name());
+    return Behaviors.same();
+  }
+
+  /** Continues in this actor, with the call's result or its failure. */
+  private <T> void whenComplete(CompletionStage<T> call, BiConsumer<T, Throwable> next) {
+    context.pipeToSelf(
+        call, (result, failure) -> new Completed(() -> next.accept(result, failure)));
+  }
+
+  private void rebuild(Rebuild rebuild) {
     rebuilds.add(rebuild);
-    return refresh();
+    refresh();
   }
 
   /** Runs one at a time, or two calls could create generations with the same number. */
-  private Projector refresh() {
+  private void refresh() {
     needsRefresh = isRefreshing;
     if (!isRefreshing) {
       isRefreshing = true;
       var now = rebuilds;
       rebuilds = new ArrayList<>();
-      getContext()
-          .pipeToSelf(
-              blocking.call(() -> prepare(now)).thenCompose(this::withoutReplaced),
-              (found, failure) -> new Refreshed(found, now, Optional.ofNullable(failure)));
+      whenComplete(
+          view.blocking().call(() -> prepare(now)).thenCompose(this::withoutReplaced),
+          (found, failure) -> refreshed(now, found, failure));
     }
-    return this;
   }
 
   private List<Generation> prepare(List<Rebuild> requests) throws SQLException {
     if (requests.stream().anyMatch(Rebuild::isReset)) {
-      database.reset();
+      view.database().reset();
     }
-    return database.prepare(!requests.isEmpty());
+    return view.database().prepare(!requests.isEmpty());
   }
 
   /**
@@ -197,70 +186,72 @@ final class Projector extends AbstractBehavior<Projector.Message> {
         done = done.thenCompose(before -> forget(it));
       }
       if (it.state() == State.REPLACED) {
-        done = done.thenCompose(forgotten -> blocking.call(() -> database.drop(it)));
+        done = done.thenCompose(forgotten -> view.blocking().call(() -> view.database().drop(it)));
       }
     }
     return done.thenApply(last -> all.stream().filter(it -> it.state() != State.REPLACED).toList());
   }
 
-  private Projector startStreams(Refreshed refreshed) {
+  private void refreshed(List<Rebuild> requests, List<Generation> all, Throwable failure) {
     isRefreshing = false;
-    if (refreshed.failure().isPresent()) {
-      rebuilds.addAll(refreshed.rebuilds());
-      return pause(refreshed.failure().get());
+    if (failure != null) {
+      rebuilds.addAll(requests);
+      pause(failure);
+      return;
     }
-    refreshed.rebuilds().forEach(rebuild -> rebuild.begun().complete(Done.getInstance()));
+    requests.forEach(rebuild -> rebuild.begun().complete(Done.getInstance()));
     if (needsRefresh) {
-      return refresh();
+      refresh();
+    } else {
+      startStreams(all);
     }
-    var all = refreshed.generations();
+  }
+
+  private void startStreams(List<Generation> all) {
     serving = all.stream().filter(it -> it.state() == State.SERVING).findFirst();
     serving
-        .filter(it -> !versions.containsKey(it.version()))
+        .filter(it -> !view.versions().containsKey(it.version()))
         .ifPresent(
             it -> node.trace().emit("view-frozen", "view", it.view(), "version", it.version()));
     writers.keySet().retainAll(all.stream().map(Generation::number).toList());
     for (Generation it : all) {
-      if (versions.containsKey(it.version())
+      if (view.versions().containsKey(it.version())
           && it.state() != State.INCOMPLETE
           && !streams.containsKey(it.number())) {
         var killSwitch = KillSwitches.shared(it.schema());
         streams.put(it.number(), killSwitch);
         var writer = writers.computeIfAbsent(it.number(), number -> new EventWriter(view, it));
-        getContext()
-            .pipeToSelf(
-                it.state() == State.SERVING
-                    ? follow(it, writer, killSwitch)
-                    : build(it, writer, killSwitch),
-                (now, failure) ->
-                    new StreamEnded(
-                        it.number(),
-                        killSwitch,
-                        Optional.ofNullable(now).map(Generation::state),
-                        Optional.ofNullable(failure)));
+        whenComplete(
+            it.state() == State.SERVING
+                ? follow(it, writer, killSwitch)
+                : build(it, writer, killSwitch),
+            (now, failure) -> {
+              // Otherwise this actor stopped the stream itself.
+              if (streams.remove(it.number(), killSwitch)) {
+                ended(now, failure);
+              }
+            });
       }
     }
-    return this;
   }
 
-  private Projector ended(StreamEnded ended) {
-    if (!streams.remove(ended.generation(), ended.killSwitch())) {
-      return this; // this actor stopped the stream itself
+  /** The stream of a generation has stopped, because its build finished or something failed. */
+  private void ended(Generation it, Throwable failure) {
+    if (failure != null) {
+      pause(failure);
+      return;
     }
-    if (ended.failure().isPresent()) {
-      return pause(ended.failure().get());
-    }
-    switch (ended.state().orElseThrow()) {
+    switch (it.state()) {
       case SERVING -> stop(); // it has replaced all others
       case INCOMPLETE ->
-          getContext()
+          context
               .getLog()
               .error(
                   "generation {} does not take over: the journal no longer has all events that the serving generation has applied. To accept that, call ReadModel.reset",
-                  ended.generation());
+                  it.number());
       default -> {} // it has more to read
     }
-    return refresh();
+    refresh();
   }
 
   private void stop() {
@@ -270,7 +261,7 @@ final class Projector extends AbstractBehavior<Projector.Message> {
     streams.clear();
   }
 
-  private Projector pause(Throwable failure) {
+  private void pause(Throwable failure) {
     String remedy =
         Guard.cause(failure) instanceof IllegalArgumentException
             ? ". If the journal rejects the view's offset, call ReadModel.reset"
@@ -278,10 +269,9 @@ final class Projector extends AbstractBehavior<Projector.Message> {
     view.failures()
         .attemptFailed(
             "all events (the view is paused, and retries in %s%s)"
-                .formatted(settings.pause(), remedy),
+                .formatted(view.settings().pause(), remedy),
             failure);
-    timers.startSingleTimer(Tick.REFRESH, settings.pause());
-    return this;
+    timers.startSingleTimer(Tick.REFRESH, view.settings().pause());
   }
 
   /**
@@ -293,11 +283,12 @@ final class Projector extends AbstractBehavior<Projector.Message> {
     return follow(report("view-building", it), writer, until)
         .thenCompose(
             built ->
-                blocking.call(
-                    () -> {
-                      writer.requireServedEvents();
-                      return database.takeOver(built, target);
-                    }))
+                view.blocking()
+                    .call(
+                        () -> {
+                          writer.requireServedEvents();
+                          return view.database().takeOver(built, target);
+                        }))
         .thenApply(
             now ->
                 switch (now.state()) {
@@ -310,7 +301,7 @@ final class Projector extends AbstractBehavior<Projector.Message> {
   /** Applies the events after the cursor, in batches of those that arrived meanwhile. */
   private CompletionStage<Generation> follow(
       Generation it, EventWriter writer, SharedKillSwitch until) {
-    return blocking
+    return view.blocking()
         .call(writer::resume)
         .thenCompose(cursor -> release(it, cursor.resumeAfter()).thenApply(done -> cursor))
         .thenCompose(
@@ -327,16 +318,10 @@ final class Projector extends AbstractBehavior<Projector.Message> {
     var batches =
         view.events(it, cursor, isLive)
             .via(until.flow())
-            .<List<EventEnvelope>>batch(
-                settings.batch(),
-                first -> new ArrayList<>(List.of(first)),
-                (batch, next) -> {
-                  batch.add(next);
-                  return batch;
-                });
+            .via(Envelopes.batches(view.settings().batch()));
     List<EventEnvelope> retry = List.of();
     return isLive
-        ? batches.merge(Source.tick(settings.pause(), settings.pause(), retry), true)
+        ? batches.merge(Source.tick(view.settings().pause(), view.settings().pause(), retry), true)
         : batches.concat(Source.single(retry));
   }
 
@@ -372,57 +357,43 @@ final class Projector extends AbstractBehavior<Projector.Message> {
   /** Lets the journal discard deleted events up to this offset, and makes it retain later ones. */
   private CompletionStage<Generation> release(Generation it, Offset upTo) {
     return journal instanceof ConsumerOffsets log
-            && versions.get(it.version()).events() instanceof Events.Tagged
+            && view.versions().get(it.version()).events() instanceof Events.Tagged
         ? log.seen(it.schema() + copy, upTo).thenApply(done -> it)
         : CompletableFuture.completedStage(it);
   }
 
   /** A failure only makes the journal retain events until the next time. */
-  private Projector releaseIfCaughtUp() {
-    serving
-        .filter(it -> streams.containsKey(it.number()))
-        .ifPresent(
-            it -> {
-              if (journal instanceof ConsumerOffsets log
-                  && versions.get(it.version()).events() instanceof Events.Tagged(String tag)) {
-                blocking
-                    .call(() -> database.cursor(it))
-                    .thenCompose(
-                        cursor ->
-                            cursor.releaseIfCaughtUp(log, it.schema() + copy, tag, materializer));
-              }
-            });
-    return this;
-  }
-
-  private Projector measure() {
-    if (isMeasuring) {
-      return reportLag();
+  private void releaseIfCaughtUp(Generation it) {
+    if (journal instanceof ConsumerOffsets log
+        && view.versions().get(it.version()).events() instanceof Events.Tagged(String tag)) {
+      view.blocking()
+          .call(() -> view.database().cursor(it))
+          .thenCompose(
+              cursor -> cursor.releaseIfCaughtUp(log, it.schema() + copy, tag, materializer));
     }
-    isMeasuring = true;
-    getContext()
-        .pipeToSelf(
-            view.status(materializer),
-            (status, failure) -> new Measured(Optional.ofNullable(status)));
-    return this;
   }
 
-  private Projector measured(Measured measured) {
+  private void measure() {
+    if (isMeasuring) {
+      reportLag();
+    } else {
+      isMeasuring = true;
+      whenComplete(view.status(materializer), this::measured);
+    }
+  }
+
+  private void measured(ReadModel.Status status, Throwable failure) {
     isMeasuring = false;
-    measured
-        .status()
-        .ifPresent(
-            it -> {
-              upToDateAt = node.wall().now().minus(it.lag());
-              view.failures().deadLetters(it.deadLetters());
-            });
-    return reportLag();
+    if (failure == null) {
+      upToDateAt = node.wall().now().minus(status.lag());
+      view.failures().deadLetters(status.deadLetters());
+    }
+    reportLag();
   }
 
-  private Projector reportLag() {
+  private void reportLag() {
     long lag = Duration.between(upToDateAt, node.wall().now()).toSeconds();
     node.trace().measure("view-lag", "view", view.name(), "seconds", lag);
-    return this;
   }
 
   private CompletionStage<?> forget(Generation it) {

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.cqrs;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.DeadLetters;
@@ -91,8 +92,8 @@ public final class ReadModel {
     var view =
         View.of(system, node, system.settings().config(), false, database, projection, older);
     var projector =
-        context.spawn(Projector.create(view, "", Optional.empty()), "view-" + projection.name());
-    context.watch(projector);
+        Actors.spawnWatched(
+            context, Projector.create(view, "", Optional.empty()), "view-" + projection.name());
     return new ReadModel(
         view,
         isReset -> {
@@ -108,11 +109,6 @@ public final class ReadModel {
    */
   @API(status = API.Status.INTERNAL)
   public static ReadModel start(
-      Placement placement, DataSource database, Projection projection, Projection... older) {
-    return start(placement, false, database, projection, older);
-  }
-
-  static ReadModel start(
       Placement placement,
       boolean isPerNode,
       DataSource database,

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.cqrs;
 
 import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.transactions.jdbc.Sql;
 import dev.troupe.transactions.placement.Placement;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -35,7 +36,7 @@ public final class ViewBuilder {
     @Override
     public void create(Connection connection) throws SQLException {
       for (String sql : schema) {
-        execute(connection, sql, List.of());
+        Sql.execute(connection, sql);
       }
     }
 
@@ -43,18 +44,8 @@ public final class ViewBuilder {
     public void apply(Connection connection, EventEnvelope envelope) throws SQLException {
       for (Rule rule : rules) {
         if (rule.type().isInstance(envelope.event())) {
-          execute(connection, rule.sql(), rule.parameters().apply(envelope.event()));
+          Sql.execute(connection, rule.sql(), rule.parameters().apply(envelope.event()).toArray());
         }
-      }
-    }
-
-    private static void execute(Connection connection, String sql, List<?> values)
-        throws SQLException {
-      try (var statement = connection.prepareStatement(sql)) {
-        for (int i = 0; i < values.size(); i++) {
-          statement.setObject(i + 1, values.get(i));
-        }
-        statement.execute();
       }
     }
   }
@@ -154,7 +145,8 @@ public final class ViewBuilder {
 
   /** Starts the view. If the nodes share a journal, they must also share the database. */
   public ReadModel start(DataSource database) {
-    return ReadModel.start(placement, database, projection(), older.toArray(Projection[]::new));
+    return ReadModel.start(
+        placement, false, database, projection(), older.toArray(Projection[]::new));
   }
 
   /**

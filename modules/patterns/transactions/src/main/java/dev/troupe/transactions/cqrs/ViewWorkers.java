@@ -5,6 +5,7 @@ import dev.troupe.core.extension.Callbacks;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.transactions.jdbc.Sql;
 import dev.troupe.transactions.offsets.Cursor;
+import dev.troupe.transactions.offsets.Envelopes;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.placement.Workers;
 import java.sql.Connection;
@@ -163,7 +164,7 @@ final class ViewWorkers {
     long[] space = new long[count];
     Arrays.fill(space, workers.maxBytes());
     for (EventEnvelope it : batch) {
-      cursor = cursor.after(List.of(it));
+      cursor = cursor.after(it);
       int worker = worker(it);
       String id = it.persistenceId();
       byte[] bytes =
@@ -216,8 +217,7 @@ final class ViewWorkers {
     try (var watchdog = new Watchdog(view.system(), connection, timeout, () -> {})) {
       for (Encoded it : subBatch.events()) {
         var event = codec.decode(it.persistenceId(), it.sequenceNr(), it.event().array());
-        var envelope =
-            FailedEvents.envelope(event, Cursor.parse(it.cursor()).last(), it.timestamp());
+        var envelope = Envelopes.of(event, Cursor.parse(it.cursor()).last(), it.timestamp());
         view.versions().get(subBatch.version()).apply(watchdog.connection(), envelope);
         if (deadline.hasPassed()) {
           return it.cursor();

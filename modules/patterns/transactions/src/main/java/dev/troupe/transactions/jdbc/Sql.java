@@ -132,6 +132,14 @@ public final class Sql {
     }
   }
 
+  /** Runs any statement, and discards its result. */
+  public static void execute(Connection connection, String sql, Object... values)
+      throws SQLException {
+    try (var statement = connection.prepareStatement(sql)) {
+      bound(statement, values).execute();
+    }
+  }
+
   /** Returns the first column. */
   public static List<String> select(Connection connection, String sql, Object... values)
       throws SQLException {

@@ -2,7 +2,6 @@ package dev.troupe.transactions.offsets;
 
 import dev.troupe.journal.query.ConsumerOffsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -47,16 +46,11 @@ public record Cursor(Offset last, Offset resumeAfter, int parts) {
     return Offsets.text(last) + "|" + Offsets.text(resumeAfter) + "|" + parts;
   }
 
-  /** Returns the cursor after these further envelopes. */
-  public Cursor after(List<EventEnvelope> envelopes) {
-    Cursor cursor = this;
-    for (EventEnvelope envelope : envelopes) {
-      cursor =
-          envelope.offset().equals(cursor.last)
-              ? new Cursor(cursor.last, cursor.resumeAfter, cursor.parts + 1)
-              : new Cursor(envelope.offset(), cursor.last, 1);
-    }
-    return cursor;
+  /** Returns the cursor after one more envelope. */
+  public Cursor after(EventEnvelope envelope) {
+    return envelope.offset().equals(last)
+        ? new Cursor(last, resumeAfter, parts + 1)
+        : new Cursor(envelope.offset(), last, 1);
   }
 
   /** Returns the cursor just before the last envelope. */

@@ -109,7 +109,7 @@ final class JournalReader {
         problem = Optional.empty();
         demand = Optional.of(batch.demand());
         for (EventEnvelope event : batch.events()) {
-          cursor = cursor.after(List.of(event));
+          cursor = cursor.after(event);
           consumer.accept(event, cursor);
         }
       }

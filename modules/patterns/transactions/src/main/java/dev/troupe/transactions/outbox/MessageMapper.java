@@ -3,6 +3,7 @@ package dev.troupe.transactions.outbox;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.text.Texts;
+import dev.troupe.transactions.offsets.Envelopes;
 import dev.troupe.transactions.offsets.Offsets;
 import dev.troupe.transactions.offsets.UnreadableEvents;
 import dev.troupe.transactions.outbox.OutboxState.Unmapped;
@@ -102,13 +103,7 @@ record MessageMapper(
     var read =
         new EventCodec(serialization.system())
             .decodeOfAnyBuild(it.persistenceId(), it.sequenceNr(), unreadable.encoded());
-    return new EventEnvelope(
-        it.offset(),
-        it.persistenceId(),
-        it.sequenceNr(),
-        read.payload(),
-        it.timestamp(),
-        read.metadata());
+    return Envelopes.of(read, it.offset(), it.timestamp());
   }
 
   /** Maps a stored copy of an event again. */

@@ -1,9 +1,11 @@
 package dev.troupe.transactions.outbox;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.Handles;
 import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.extension.UnavailableException;
@@ -27,7 +29,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -86,23 +88,14 @@ public final class Outbox {
     }
   }
 
-  private final ActorSystem<?> system;
-  private final String name;
+  private final OutboxContext shared;
   private final ActorRef<Command> actor;
   private final boolean isOfExtension;
-  private final Optional<Duration> retention;
 
-  private Outbox(
-      ActorSystem<?> system,
-      String name,
-      ActorRef<Command> actor,
-      boolean isOfExtension,
-      Optional<Duration> retention) {
-    this.retention = retention;
-    this.name = name;
-    this.isOfExtension = isOfExtension;
-    this.system = system;
+  private Outbox(OutboxContext shared, ActorRef<Command> actor, boolean isOfExtension) {
+    this.shared = shared;
     this.actor = actor;
+    this.isOfExtension = isOfExtension;
   }
 
   /**
@@ -147,44 +140,30 @@ public final class Outbox {
       Function<EventEnvelope, String> lane,
       Function<EventEnvelope, Optional<String>> payload,
       Sink sink) {
-    var settings = OutboxSettings.from(context.getSystem().settings().config());
-    return start(context, node, settings, name, tag, lane, payload, sink);
+    return start(context, node, name, tag, lane, payload, sink, UnaryOperator.identity());
   }
 
-  /** Starts an outbox that ignores {@code max-attempts}: it outlasts any outage of the receiver. */
+  /** Starts an outbox with a change to the retry policy of {@code troupe.outbox}. */
   @API(status = API.Status.INTERNAL)
-  public static Outbox startWithUnlimitedAttempts(
+  public static Outbox start(
       ActorContext<?> context,
       NodeContext node,
       String name,
       String tag,
       Function<EventEnvelope, String> lane,
       Function<EventEnvelope, Optional<String>> payload,
-      Sink sink) {
-    var settings = OutboxSettings.from(context.getSystem().settings().config());
-    return start(context, node, settings.withUnlimitedAttempts(), name, tag, lane, payload, sink);
-  }
-
-  private static Outbox start(
-      ActorContext<?> context,
-      NodeContext node,
-      OutboxSettings settings,
-      String name,
-      String tag,
-      Function<EventEnvelope, String> lane,
-      Function<EventEnvelope, Optional<String>> payload,
-      Sink sink) {
+      Sink sink,
+      UnaryOperator<RetryPolicy> retries) {
     ActorSystem<?> system = context.getSystem();
-    var events =
-        new TaggedEvents(system, node.trace(), name, tag, settings.readJournal(), lane != NO_LANES);
+    var given = OutboxSettings.from(system.settings().config());
+    var settings = given.with(retries.apply(given.retries()), given.retention(), given.workers());
     var mapper = new MessageMapper(lane, payload, SerializationExtension.get(system));
-    Supplier<Sender> sender =
-        () -> new Sender(system, node, settings, name, mapper, sink, Optional.empty());
+    var shared = new OutboxContext(system, node, settings, name, mapper);
+    var events = new TaggedEvents(shared, tag, lane != NO_LANES);
     var actor =
-        context.spawn(
-            OutboxActor.create(node, settings, name, events, mapper, sender), "outbox-" + name);
-    context.watch(actor);
-    return new Outbox(system, name, actor, false, settings.retention()).register();
+        OutboxActor.create(shared, events, () -> new Sender(shared, sink, Optional.empty()));
+    var outbox = new Outbox(shared, Actors.spawnWatched(context, actor, "outbox-" + name), false);
+    return Handles.register(system, name, outbox);
   }
 
   /** Starts an outbox once per journal. */
@@ -196,41 +175,33 @@ public final class Outbox {
       Function<EventEnvelope, Optional<String>> payload,
       Sink sink) {
     ActorSystem<?> system = placement.system();
-    var node = Troupe.get(system).node();
-
-    var events = new TaggedEvents(system, node.trace(), name, tag, settings.readJournal(), false);
     var mapper = new MessageMapper(NO_LANES, payload, SerializationExtension.get(system));
+    var shared = new OutboxContext(system, Troupe.get(system).node(), settings, name, mapper);
+    var events = new TaggedEvents(shared, tag, false);
     Sink guarded =
         sink instanceof UpgradeAwareSink
             ? sink
             : GuardedSink.perWorker(system, sink, settings.workers());
-    Function<Optional<Workers>, Sender> sender =
-        it -> new Sender(system, node, settings, name, mapper, guarded, it);
     Optional<Workers> workers =
         settings.workers() == 1 || !placement.isShared()
             ? Optional.empty()
             : Optional.of(
                 new Workers(
-                    placement, "sends-" + name, true, sender.apply(Optional.empty())::serve));
-    var behavior =
-        OutboxActor.create(node, settings, name, events, mapper, () -> sender.apply(workers));
-    return new Outbox(
-            system,
-            name,
-            placement.oncePerJournal("outbox-" + name, behavior),
-            true,
-            settings.retention())
-        .register();
-  }
-
-  private Outbox register() {
-    return Handles.register(system, name, this);
+                    placement,
+                    "sends-" + name,
+                    true,
+                    new Sender(shared, guarded, Optional.empty())::serve));
+    var actor = OutboxActor.create(shared, events, () -> new Sender(shared, guarded, workers));
+    var outbox = new Outbox(shared, placement.oncePerJournal("outbox-" + name, actor), true);
+    return Handles.register(system, name, outbox);
   }
 
   private <R> CompletionStage<R> ask(
       Function<ActorRef<R>, Command> request, Function<String, TroupeException> onTimeout) {
-    var reply = Asks.get(system).ask(actor, request, TIMEOUT);
-    return isOfExtension ? Placement.orFail(reply, "outbox '" + name + "'", onTimeout) : reply;
+    var reply = Asks.get(shared.system()).ask(actor, request, TIMEOUT);
+    return isOfExtension
+        ? Placement.orFail(reply, "outbox '" + shared.name() + "'", onTimeout)
+        : reply;
   }
 
   /** Returns the outboxes that were started in an actor system, by name. */
@@ -240,16 +211,7 @@ public final class Outbox {
 
   /** Returns the current state. */
   public CompletionStage<Status> status() {
-    return this.<Metrics>ask(GetMetrics::new, UnavailableException::new)
-        .thenApply(
-            it ->
-                new Status(
-                    it.sent(),
-                    it.waiting(),
-                    it.inFlight(),
-                    it.lag(),
-                    it.deadLetters(),
-                    it.problem()));
+    return this.<Metrics>ask(GetMetrics::new, UnavailableException::new).thenApply(Metrics::status);
   }
 
   /**
@@ -266,7 +228,7 @@ public final class Outbox {
             it -> new ListDeadLetters(from, it), UnavailableException::new)
         .thenCompose(
             page -> {
-              page.keys().forEach(it -> all.add(deadLetter(it)));
+              page.keys().forEach(it -> all.add(it.deadLetter()));
               return page.next()
                   .filter(next -> all.size() < max)
                   .map(next -> deadLetters(next, max, all))
@@ -280,7 +242,7 @@ public final class Outbox {
    */
   @API(status = API.Status.EXPERIMENTAL)
   public DeadLetters deadLetterQueue() {
-    var outbox = new Outbox(system, name, actor, true, retention);
+    var outbox = new Outbox(shared, actor, true);
     return new DeadLetters() {
       @Override
       public CompletionStage<List<Entry>> list(int max) {
@@ -310,13 +272,9 @@ public final class Outbox {
 
       @Override
       public Optional<Duration> retention() {
-        return retention;
+        return shared.settings().retention();
       }
     };
-  }
-
-  private static DeadLetter deadLetter(OutboxProtocol.Blocked it) {
-    return new DeadLetter(it.message(), it.reason(), it.attempts(), it.at(), it.behind());
   }
 
   /**

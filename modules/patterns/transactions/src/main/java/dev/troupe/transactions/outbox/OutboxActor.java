@@ -1,5 +1,6 @@
 package dev.troupe.transactions.outbox;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
@@ -98,19 +99,11 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
    * loses nothing.
    */
   static Behavior<Command> create(
-      NodeContext node,
-      OutboxSettings settings,
-      String name,
-      TaggedEvents events,
-      MessageMapper mapper,
-      Supplier<Sender> sender) {
-    return Behaviors.supervise(
-            Behaviors.<Command>setup(
-                context ->
-                    Behaviors.withTimers(
-                        timers ->
-                            new OutboxActor(
-                                context, timers, node, settings, name, events, mapper, sender))))
+      OutboxContext outbox, TaggedEvents events, Supplier<Sender> sender) {
+    Behavior<Command> actor =
+        Actors.withTimers(
+            (context, timers) -> new OutboxActor(context, timers, outbox, events, sender.get()));
+    return Behaviors.supervise(actor)
         .onFailure(
             EventRejectedException.class,
             SupervisorStrategy.restartWithBackoff(RESTART_DELAY, MAX_RESTART_DELAY, 0)
@@ -120,21 +113,18 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   private OutboxActor(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
-      NodeContext node,
-      OutboxSettings settings,
-      String name,
+      OutboxContext outbox,
       TaggedEvents events,
-      MessageMapper mapper,
-      Supplier<Sender> sender) {
-    super(PersistenceId.of("outbox", name), context, settings.snapshotEvery());
+      Sender sender) {
+    super(PersistenceId.of("outbox", outbox.name()), context, outbox.settings().snapshotEvery());
     this.context = context;
     this.timers = timers;
-    this.node = node;
-    this.settings = settings;
-    this.name = name;
-    this.mapper = mapper;
-    this.failures = FailureReporter.of(context.getSystem(), FailureReporter.Kind.OUTBOX, name);
-    this.sender = sender.get();
+    this.node = outbox.node();
+    this.settings = outbox.settings();
+    this.name = outbox.name();
+    this.mapper = outbox.mapper();
+    this.failures = outbox.failures();
+    this.sender = sender;
     this.inFlight = new InFlight(settings);
     var self = context.getSelf();
     var streams = Materializer.createMaterializer(context);
@@ -183,7 +173,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
 
   @Override
   public SnapshotAdapter<OutboxState> snapshotAdapter() {
-    return new OutboxState.Snapshots();
+    return snapshotsAs(OutboxState.Snapshot.class, OutboxState::snapshot, OutboxState::restore);
   }
 
   @Override

@@ -25,7 +25,11 @@ final class OutboxProtocol {
   /** The components of the public status. */
   record Metrics(
       long sent, int waiting, int inFlight, Duration lag, int deadLetters, Optional<String> problem)
-      implements Wire {}
+      implements Wire {
+    Outbox.Status status() {
+      return new Outbox.Status(sent, waiting, inFlight, lag, deadLetters, problem);
+    }
+  }
 
   /** Requests the dead letters from a key on. */
   record ListDeadLetters(String from, ActorRef<DeadLetters> replyTo) implements Command, Wire {}
@@ -59,7 +63,11 @@ final class OutboxProtocol {
   }
 
   /** The components of a public dead letter. */
-  record Blocked(Message message, String reason, int attempts, Instant at, int behind) {}
+  record Blocked(Message message, String reason, int attempts, Instant at, int behind) {
+    Outbox.DeadLetter deadLetter() {
+      return new Outbox.DeadLetter(message, reason, attempts, at, behind);
+    }
+  }
 
   record Redrive(String key, ActorRef<Boolean> replyTo) implements Command, Wire {}
 

@@ -41,10 +41,6 @@ record OutboxSettings(
         otherWorkers);
   }
 
-  OutboxSettings withUnlimitedAttempts() {
-    return with(retries.withMaxAttempts(Integer.MAX_VALUE), retention, workers);
-  }
-
   /**
    * @throws dev.troupe.core.settings.SettingsException if a value is invalid
    */

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.pekko.persistence.typed.SnapshotAdapter;
 
 /**
  * The persistent state of an outbox: its offset, and the dead letters with the messages queued
@@ -349,43 +348,36 @@ final class OutboxState {
     return Optional.ofNullable(unmapped.get(message.id()));
   }
 
-  /** Converts between the mutable state and its snapshot. */
-  static final class Snapshots implements SnapshotAdapter<OutboxState> {
+  Snapshot snapshot() {
+    return new Snapshot(
+        offset,
+        settlements,
+        sent,
+        List.copyOf(settled.values()),
+        copy(queues),
+        List.copyOf(unmapped.values()),
+        readTo,
+        upgradedAt);
+  }
 
-    @Override
-    public Object toJournal(OutboxState state) {
-      return new Snapshot(
-          state.offset,
-          state.settlements,
-          state.sent,
-          List.copyOf(state.settled.values()),
-          copy(state.queues),
-          List.copyOf(state.unmapped.values()),
-          state.readTo,
-          state.upgradedAt);
-    }
+  static OutboxState restore(Snapshot snapshot) {
+    var state = new OutboxState();
+    state.offset = snapshot.offset();
+    state.readTo = snapshot.readTo();
+    state.upgradedAt = snapshot.upgradedAt();
+    state.settlements = snapshot.settlements();
+    state.sent = snapshot.sent();
+    snapshot.settled().forEach(it -> state.settled.put(it.key(), it));
+    state.queues.putAll(copy(snapshot.queues()));
+    state.queues.values().forEach(it -> state.storedMessages += it.messages().size());
+    snapshot.unmapped().forEach(state::apply);
+    return state;
+  }
 
-    @Override
-    public OutboxState fromJournal(Object from) {
-      var snapshot = (Snapshot) from;
-      var state = new OutboxState();
-      state.offset = snapshot.offset();
-      state.readTo = snapshot.readTo();
-      state.upgradedAt = snapshot.upgradedAt();
-      state.settlements = snapshot.settlements();
-      state.sent = snapshot.sent();
-      snapshot.settled().forEach(it -> state.settled.put(it.key(), it));
-      state.queues.putAll(copy(snapshot.queues()));
-      state.queues.values().forEach(it -> state.storedMessages += it.messages().size());
-      snapshot.unmapped().forEach(state::apply);
-      return state;
-    }
-
-    private static SortedMap<String, DeadLetterQueue> copy(
-        SortedMap<String, DeadLetterQueue> queues) {
-      var copy = new TreeMap<>(queues);
-      copy.replaceAll((key, queue) -> queue.copy());
-      return copy;
-    }
+  private static SortedMap<String, DeadLetterQueue> copy(
+      SortedMap<String, DeadLetterQueue> queues) {
+    var copy = new TreeMap<>(queues);
+    copy.replaceAll((key, queue) -> queue.copy());
+    return copy;
   }
 }

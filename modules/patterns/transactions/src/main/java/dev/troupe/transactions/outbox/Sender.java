@@ -25,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Makes single delivery attempts, and decides whether and when to retry. Used by one actor. */
 final class Sender {
@@ -65,21 +64,14 @@ final class Sender {
   private final RandomGenerator jitter;
   private final FailureReporter failures;
 
-  Sender(
-      ActorSystem<?> system,
-      NodeContext node,
-      OutboxSettings settings,
-      String name,
-      MessageMapper mapper,
-      Sink sink,
-      Optional<Workers> workers) {
-    this.node = node;
-    this.settings = settings;
-    this.failures = FailureReporter.of(system, FailureReporter.Kind.OUTBOX, name);
+  Sender(OutboxContext outbox, Sink sink, Optional<Workers> workers) {
+    this.node = outbox.node();
+    this.settings = outbox.settings();
+    this.failures = outbox.failures();
     this.workers = workers;
-    this.mapper = mapper;
+    this.mapper = outbox.mapper();
     this.sink = sink;
-    this.limiter = new TimeLimiter(system, settings.timeout(), /* reserve= */ 0);
+    this.limiter = new TimeLimiter(outbox.system(), settings.timeout(), /* reserve= */ 0);
     this.jitter = node.random("outbox-" + failures.name());
   }
 
@@ -160,13 +152,9 @@ final class Sender {
                   case Refused(String reason) -> throw new RejectedException(reason);
                 })
         .exceptionally(
-            failure ->
+            e ->
                 failed(
-                    message.id(),
-                    Callbacks.cause(failure),
-                    FailureReporter.reason(failure),
-                    isLast,
-                    backoff));
+                    message.id(), Callbacks.cause(e), FailureReporter.reason(e), isLast, backoff));
   }
 
   private Outcome failed(

@@ -1,22 +1,20 @@
 package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.settings.SettingsException;
-import dev.troupe.core.trace.Trace;
 import dev.troupe.journal.query.AbstractReadJournal;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.journal.store.ConsumerCutOffException;
 import dev.troupe.resilience.Guard;
 import dev.troupe.transactions.offsets.Cursor;
+import dev.troupe.transactions.offsets.Envelopes;
 import dev.troupe.transactions.offsets.Offsets;
 import dev.troupe.transactions.offsets.UnreadableEvents;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.javadsl.EventsByTagQuery;
@@ -33,29 +31,22 @@ final class TaggedEvents {
   /** The maximum size of a batch. */
   private static final int BATCH_SIZE = 500;
 
-  private final Trace trace;
-  private final String outbox;
+  private final OutboxContext outbox;
   private final String tag;
   private final String consumer;
   private final EventsByTagQuery journal;
   private final Optional<AbstractReadJournal> lenient;
 
   /**
-   * @param outbox the name of the outbox
    * @param hasLanes if so, the key of an unreadable event is unknown, and reading stops there
    * @throws SettingsException if the journal cannot query events by tag
    */
-  TaggedEvents(
-      ActorSystem<?> system,
-      Trace trace,
-      String outbox,
-      String tag,
-      String readJournal,
-      boolean hasLanes) {
-    this.trace = trace;
+  TaggedEvents(OutboxContext outbox, String tag, boolean hasLanes) {
+    var system = outbox.system();
+    String readJournal = outbox.settings().readJournal();
     this.outbox = outbox;
     this.tag = tag;
-    this.consumer = "outbox-" + outbox;
+    this.consumer = "outbox-" + outbox.name();
     ReadJournal found =
         PersistenceQuery.get(system).getReadJournalFor(ReadJournal.class, readJournal);
     if (!(found instanceof EventsByTagQuery byTag)) {
@@ -89,7 +80,7 @@ final class TaggedEvents {
                     .orElseGet(() -> journal.eventsByTag(tag, cursor.resumeAfter()))
                     .via(cursor.skipConsumed())
                     .map(TaggedEvents::storable)
-                    .batch(BATCH_SIZE, first -> new ArrayList<>(List.of(first)), TaggedEvents::with)
+                    .via(Envelopes.batches(BATCH_SIZE))
                     .mapAsync(1, handler::apply)
                     .runWith(Sink.ignore(), materializer));
   }
@@ -98,11 +89,6 @@ final class TaggedEvents {
   private static EventEnvelope storable(EventEnvelope event) {
     Offsets.text(event.offset());
     return event;
-  }
-
-  private static ArrayList<EventEnvelope> with(ArrayList<EventEnvelope> some, EventEnvelope next) {
-    some.add(next);
-    return some;
   }
 
   /**
@@ -121,7 +107,7 @@ final class TaggedEvents {
   }
 
   private CompletionStage<Done> registerAgain(ConsumerOffsets log, String offset) {
-    trace.emit("outbox-cut-off", "outbox", outbox, "offset", offset);
+    outbox.node().trace().emit("outbox-cut-off", "outbox", outbox.name(), "offset", offset);
     return log.forget(consumer).thenCompose(forgotten -> log.seen(consumer, Offsets.parse(offset)));
   }
 

@@ -7,10 +7,10 @@ import dev.troupe.transactions.outbox.Receipt.Taken;
 import dev.troupe.transactions.outbox.Sink.Delivery;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -35,7 +35,7 @@ public final class Topic {
   private static final int SNAPSHOT_EVERY = 1000;
 
   /**
-   * The snapshot.
+   * The state, and its snapshot: how far each key has got. Mutable.
    *
    * @param timestamps absent in version 1
    */
@@ -45,46 +45,21 @@ public final class Topic {
     Last {
       timestamps = timestamps == null ? new TreeMap<>() : timestamps;
     }
-  }
 
-  /** How far one key has got. */
-  private record Position(long sequence, Optional<Instant> latest) {
-
-    static final Position START = new Position(0, Optional.empty());
-
-    boolean isBefore(Message message) {
-      return message.sequence() > sequence || latest.filter(message.at()::isAfter).isPresent();
+    boolean precedes(Message message) {
+      Instant latest = timestamps.getOrDefault(message.key(), Instant.MAX);
+      return message.sequence() > sequences.getOrDefault(message.key(), 0L)
+          || message.at().isAfter(latest);
     }
 
-    Position after(Message message) {
-      Instant at = latest.filter(message.at()::isBefore).orElse(message.at());
-      return new Position(message.sequence(), Optional.of(at));
-    }
-  }
-
-  private static final class Snapshots implements SnapshotAdapter<SortedMap<String, Position>> {
-    @Override
-    public Object toJournal(SortedMap<String, Position> positions) {
-      var last = new Last(new TreeMap<>(), new TreeMap<>());
-      positions.forEach(
-          (key, position) -> {
-            last.sequences().put(key, position.sequence());
-            position.latest().ifPresent(at -> last.timestamps().put(key, at));
-          });
-      return last;
+    Last advance(Message message) {
+      sequences.put(message.key(), message.sequence());
+      timestamps.merge(message.key(), message.at(), BinaryOperator.maxBy(Instant::compareTo));
+      return this;
     }
 
-    @Override
-    public SortedMap<String, Position> fromJournal(Object from) {
-      var last = (Last) from;
-      var positions = new TreeMap<String, Position>();
-      last.sequences()
-          .forEach(
-              (key, sequence) ->
-                  positions.put(
-                      key,
-                      new Position(sequence, Optional.ofNullable(last.timestamps().get(key)))));
-      return positions;
+    Last copy() {
+      return new Last(new TreeMap<>(sequences), new TreeMap<>(timestamps));
     }
   }
 
@@ -101,16 +76,15 @@ public final class Topic {
   }
 
   /** Persists, in batches, the deliveries that arrived during the previous write. */
-  private static final class Writer
-      extends PersistentActor<Delivery, Message, SortedMap<String, Position>> {
+  private static final class Writer extends PersistentActor<Delivery, Message, Last> {
 
     private final String name;
-    private final GroupCommit<Message, SortedMap<String, Position>> batch;
+    private final GroupCommit<Message, Last> batch;
 
     Writer(ActorContext<Delivery> context, String name) {
       super(PersistenceId.of("topic", name), context, SNAPSHOT_EVERY);
       this.name = name;
-      this.batch = new GroupCommit<>(context, Effect(), Writer::advance);
+      this.batch = new GroupCommit<>(context, Effect(), Last::advance);
     }
 
     /** Subscribers read the events. */
@@ -120,36 +94,28 @@ public final class Topic {
     }
 
     @Override
-    public SortedMap<String, Position> emptyState() {
-      return new TreeMap<>();
+    public Last emptyState() {
+      return new Last(new TreeMap<>(), new TreeMap<>());
     }
 
     @Override
-    public CommandHandler<Delivery, Message, SortedMap<String, Position>> commandHandler() {
+    public CommandHandler<Delivery, Message, Last> commandHandler() {
       return batch.commandHandler(
-          (positions, delivery) -> {
+          (last, delivery) -> {
             Message message = delivery.message();
-            boolean isNew = positions.getOrDefault(message.key(), Position.START).isBefore(message);
-            var write = isNew ? Effect().persist(message) : Effect().none();
+            var write = last.precedes(message) ? Effect().persist(message) : Effect().none();
             return write.thenReply(delivery.replyTo(), durable -> new Taken());
           });
     }
 
     @Override
-    protected EventHandler<SortedMap<String, Position>, Message> applyEvent() {
+    protected EventHandler<Last, Message> applyEvent() {
       return batch.eventHandler();
     }
 
-    private static SortedMap<String, Position> advance(
-        SortedMap<String, Position> positions, Message message) {
-      Position before = positions.getOrDefault(message.key(), Position.START);
-      positions.put(message.key(), before.after(message));
-      return positions;
-    }
-
     @Override
-    public SnapshotAdapter<SortedMap<String, Position>> snapshotAdapter() {
-      return new Snapshots();
+    public SnapshotAdapter<Last> snapshotAdapter() {
+      return snapshotsAs(Last.class, Last::copy, Last::copy);
     }
 
     @Override

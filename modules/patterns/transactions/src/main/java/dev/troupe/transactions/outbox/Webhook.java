@@ -22,7 +22,11 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** POSTs messages to an HTTP endpoint; the implementation of {@code Sink.webhook}. */
-final class Webhook {
+record Webhook(
+    ActorSystem<?> system,
+    HttpClient client,
+    HttpRequest request,
+    Function<Message, String> idempotencyKey) {
 
   /** Defined by the IETF draft "The Idempotency-Key HTTP Header Field". */
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
@@ -45,24 +49,11 @@ final class Webhook {
     }
   }
 
-  private final ActorSystem<?> system;
-  private final HttpClient client;
-  private final HttpRequest request;
-  private final Function<Message, String> idempotencyKey;
-
-  Webhook(
-      ActorSystem<?> system,
-      HttpClient client,
-      HttpRequest request,
-      Function<Message, String> idempotencyKey) {
+  Webhook {
     if (client.followRedirects() != Redirect.NEVER) {
       throw new IllegalArgumentException(
           "a redirected POST can lose its body: use a client with followRedirects(NEVER)");
     }
-    this.system = system;
-    this.client = client;
-    this.request = request;
-    this.idempotencyKey = idempotencyKey;
   }
 
   CompletionStage<Receipt> send(Message message, Deadline deadline) {

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.passivation;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.transactions.passivation.Pages.Page;
 import dev.troupe.transactions.passivation.Passivation.Item;
@@ -76,8 +77,9 @@ final class PageStore {
 
   private void submit(int slot, Operation operation) {
     if (queue == null) {
-      queue = owner.spawn(Placement.stoppingSilently(Behaviors.setup(this::queue)), "pages");
-      owner.watch(queue);
+      queue =
+          Actors.spawnWatched(
+              owner, Placement.stoppingSilently(Behaviors.setup(this::queue)), "pages");
     }
     queue.tell(new Request(slot, operation));
   }
@@ -90,9 +92,8 @@ final class PageStore {
           Operation operation = pending.get(slot).getFirst();
           var slotId = PersistenceId.of(id.entityTypeHint() + "-page", id.entityId() + "#" + slot);
           var behavior = Behaviors.<Operation>setup(it -> new Slot(slotId, it, operation));
-          var actor = context.spawn(Placement.stoppingSilently(behavior), "" + slot);
-          context.watch(actor);
-          actor.tell(operation);
+          Actors.spawnWatched(context, Placement.stoppingSilently(behavior), "" + slot)
+              .tell(operation);
         };
     return Behaviors.receive(Request.class)
         .onAnyMessage(

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.placement;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.transactions.placement.Candidate.Command;
 import java.time.Duration;
 import java.util.Collections;
@@ -90,10 +91,8 @@ final class Locator {
    */
   static Behavior<Object> create(
       String name, Optional<Behavior<Object>> work, AtomicReference<ActorRef<Object>> location) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new Locator(context, timers, name, location).start(work)));
+    return Actors.withTimers(
+        (context, timers) -> new Locator(context, timers, name, location).start(work));
   }
 
   private Locator(

@@ -2,6 +2,7 @@ package dev.troupe.transactions.placement;
 
 import com.typesafe.config.Config;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.transactions.placement.PartitionHost.Report;
 import dev.troupe.transactions.placement.Partitions.Table;
 import java.time.Duration;
@@ -89,10 +90,8 @@ final class PartitionCoordinator {
   private boolean isPollingOften;
 
   static Behavior<Object> create(String name, Partitions shared, Partitions.Work work) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new PartitionCoordinator(context, timers, name, shared).start(work)));
+    return Actors.withTimers(
+        (context, timers) -> new PartitionCoordinator(context, timers, name, shared).start(work));
   }
 
   private PartitionCoordinator(

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.placement;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.transactions.placement.Partitions.Addressed;
 import dev.troupe.transactions.placement.Partitions.Table;
 import java.time.Duration;
@@ -109,10 +110,9 @@ final class PartitionHost {
    */
   static Behavior<Object> create(
       Partitions shared, Partitions.Work work, Consumer<Object> toCoordinator) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new PartitionHost(context, timers, shared, work, toCoordinator).start()));
+    return Actors.withTimers(
+        (context, timers) ->
+            new PartitionHost(context, timers, shared, work, toCoordinator).start());
   }
 
   private PartitionHost(

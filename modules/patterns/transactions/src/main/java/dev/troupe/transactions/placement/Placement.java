@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -25,7 +27,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.BehaviorBuilder;
@@ -64,8 +65,7 @@ public final class Placement {
   private final boolean isShared;
   private final Map<String, Placed> actors = new ConcurrentSkipListMap<>();
   private final Map<String, Placed> observed = new TreeMap<>();
-  private final Map<String, ActorRef<?>> instances = new ConcurrentSkipListMap<>();
-  private final Map<String, CompletionStage<Done>> drains = new ConcurrentSkipListMap<>();
+  private final Set<String> drains = new ConcurrentSkipListSet<>();
   private final Map<String, Partitions> spread = new ConcurrentSkipListMap<>();
   private volatile boolean isDraining;
 
@@ -168,29 +168,17 @@ public final class Placement {
   }
 
   /**
-   * Sets how a started actor finishes its work in a graceful shutdown. The function is called only
-   * if the actor runs on this node, so its messages need no serializer. It has the time of the
-   * phase {@code service-stop}, after which the actor stops and another node takes over.
+   * Sets how a name finishes its work on this node in a graceful shutdown, unless that is set. It
+   * has the time of the phase {@code service-stop}. The next node repeats what was not finished.
    */
-  public <M> void drainOnShutdown(String name, Function<ActorRef<M>, CompletionStage<?>> drain) {
-    var begin = new CompletableFuture<Done>();
-    CompletionStage<Done> end =
-        begin
-            .thenApply(any -> instances.get(name))
-            .thenCompose(
-                it ->
-                    it == null
-                        ? begin
-                        : drain.apply(it.unsafeUpcast()).thenApply(any -> Done.done()))
-            .exceptionally(failure -> Done.done()); // The next node repeats what was not finished.
-    if (drains.putIfAbsent(name, end) == null) {
+  public void drainOnShutdown(String name, Supplier<CompletionStage<?>> drain) {
+    if (drains.add(name)) {
       onShutdown(
           CoordinatedShutdown.PhaseServiceStop(),
           name,
           () -> {
             isDraining = true;
-            begin.complete(Done.done());
-            return end;
+            return drain.get().handle((result, failure) -> Done.done());
           });
     }
   }
@@ -283,17 +271,10 @@ public final class Placement {
                   context.spawn(
                       stoppingSilently(behavior), "instance", DispatcherSelector.sameAsParent());
               context.watch(child);
-              instances.put(name, child);
               return BehaviorBuilder.create()
                   .onAnyMessage(
                       message -> {
                         child.unsafeUpcast().tell(message);
-                        return Behaviors.same();
-                      })
-                  .onSignal(
-                      PostStop.class,
-                      stop -> {
-                        instances.remove(name);
                         return Behaviors.same();
                       })
                   .onSignal(ChildFailed.class, failed -> restart(name, failed.cause()))
@@ -313,7 +294,6 @@ public final class Placement {
   }
 
   private <M> Behavior<M> restart(String name, Throwable failure) {
-    instances.remove(name);
     logFailure(system, name, failure);
     throw new IllegalStateException(name + " has failed", failure);
   }

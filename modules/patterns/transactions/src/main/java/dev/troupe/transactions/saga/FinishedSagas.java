@@ -2,6 +2,7 @@ package dev.troupe.transactions.saga;
 
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.idempotent.SessionSettings;
+import dev.troupe.core.idempotent.Sessions;
 import dev.troupe.transactions.saga.SagaSnapshot.Outcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -116,16 +117,16 @@ final class FinishedSagas {
   }
 
   /** Stores all keys as expired sessions, so that earlier builds do not start them again. */
-  SagaSnapshot addTo(SagaSnapshot rest) {
+  SagaSnapshot snapshot(SagaTable table, Sessions<Integer> starts) {
     var floors = new ArrayList<RequestKey>();
     outcomes.keySet().forEach(client -> floors.add(RequestKey.of(client)));
-    rest.sagas().stream().map(Progress::id).filter(this::covers).forEach(floors::add);
-    floors.addAll(rest.startFloors());
+    table.all().stream().map(Progress::id).filter(this::covers).forEach(floors::add);
+    floors.addAll(starts.floors());
     return new SagaSnapshot(
-        rest.sequence(),
-        rest.sagas(),
-        rest.ended(),
-        rest.starts(),
+        table.sequence(),
+        table.all(),
+        table.ended(),
+        starts.entries(),
         floors,
         List.copyOf(outcomes.values()));
   }

@@ -11,6 +11,7 @@ import dev.troupe.transactions.saga.Saga.SagaTurned;
 import dev.troupe.transactions.saga.Saga.StepDecided;
 import dev.troupe.transactions.saga.Saga.StepRefused;
 import dev.troupe.transactions.saga.Saga.StepUnknown;
+import dev.troupe.transactions.saga.scheduling.SagaTimers;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +82,9 @@ final class Planner {
     if (saga.pastDeadline() && place < 0 && !doing.isEmpty()) {
       // Compensate as if they had succeeded. The pivot has no compensation, so its reply is
       // awaited.
-      return all(doing, step -> unknown(saga, step));
+      return all(
+          doing,
+          it -> new StepUnknown(saga.id(), it.name(), "no answer before the deadline", true, now));
     }
     if (!failed.isEmpty()) {
       boolean cannotCompensate =
@@ -187,10 +190,6 @@ final class Planner {
             onFailure.apply(
                 Saga.cut(
                     "the request for '%s' could not be built: %s".formatted(action.what(), e))));
-  }
-
-  private Event unknown(Progress saga, StepProgress step) {
-    return new StepUnknown(saga.id(), step.name(), "no answer before the deadline", true, now);
   }
 
   private Event turned(Progress saga, String reason) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
 
 /**
@@ -60,22 +61,8 @@ public record Progress(
     Instant at = event.at();
     return switch (event) {
       case SagaStarted e -> of(e);
-      case StepEvent e ->
-          with(steps.stream().map(s -> s.name().equals(e.step()) ? s.apply(e) : s).toList());
-      case DeadlinePassed e ->
-          new Progress(
-              id,
-              definition,
-              version,
-              facts,
-              started,
-              deadline,
-              true,
-              turned,
-              status,
-              note,
-              since,
-              steps);
+      case StepEvent e -> withEach(s -> s.name().equals(e.step()) ? s.apply(e) : s);
+      case DeadlinePassed e -> with(steps, true);
       case SagaTurned e -> to(SagaStatus.COMPENSATING, true, e.reason(), at);
       case SagaParked e -> to(SagaStatus.PARKED, turned, e.reason(), at);
       case SagaAbandoned e ->
@@ -84,16 +71,18 @@ public record Progress(
               turned,
               "%s: %s (was: %s)".formatted(e.by(), e.reason(), note),
               at);
-      case SagaEnded e ->
-          with(steps.stream().map(StepProgress::withoutData).toList())
-              .to(e.outcome(), turned, note, at);
+      case SagaEnded e -> withEach(StepProgress::withoutData).to(e.outcome(), turned, note, at);
       case SagaResumed e ->
-          with(steps.stream().map(s -> e.again().contains(s.name()) ? s.again(at) : s).toList())
+          withEach(s -> e.again().contains(s.name()) ? s.again(at) : s)
               .to(turned ? SagaStatus.COMPENSATING : SagaStatus.RUNNING, turned, note, at);
     };
   }
 
-  private Progress with(List<StepProgress> others) {
+  private Progress withEach(UnaryOperator<StepProgress> change) {
+    return with(steps.stream().map(change).toList(), pastDeadline);
+  }
+
+  private Progress with(List<StepProgress> others, boolean isLate) {
     return new Progress(
         id,
         definition,
@@ -101,7 +90,7 @@ public record Progress(
         facts,
         started,
         deadline,
-        pastDeadline,
+        isLate,
         turned,
         status,
         note,
@@ -109,7 +98,7 @@ public record Progress(
         others);
   }
 
-  Progress to(SagaStatus next, boolean back, String why, Instant at) {
+  Progress to(SagaStatus next, boolean back, String reason, Instant at) {
     return new Progress(
         id,
         definition,
@@ -120,7 +109,7 @@ public record Progress(
         pastDeadline,
         back,
         next,
-        why,
+        reason,
         at,
         steps);
   }

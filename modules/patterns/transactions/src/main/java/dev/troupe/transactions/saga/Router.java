@@ -1,5 +1,6 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
@@ -43,15 +44,12 @@ final class Router {
     int lists = owners.lists().size();
     for (int list = 0; list < lists; list++) {
       entrances.add(node.discovery().peers(key(list)));
-      owners
-          .lists()
-          .get(list)
-          .forEach(entrances.getLast()::find); // start discovery before the first command
+      // Start discovery before the first command.
+      owners.lists().get(list).forEach(entrances.getLast()::find);
     }
     // Includes the next list, which other owners may adopt first.
     for (int list = 0; list <= lists; list++) {
-      var entrance = context.spawn(entrance(list), "list-" + list);
-      context.watch(entrance);
+      var entrance = Actors.spawnWatched(context, entrance(list), "list-" + list);
       node.discovery().announce(key(list), entrance);
     }
   }
@@ -66,6 +64,12 @@ final class Router {
           visit(list, (OfOne) command, layout.of(((OfOne) command).id()));
           return Behaviors.same();
         });
+  }
+
+  /** Returns an actor that answers the query from this node's shards. */
+  Behavior<Saga.Page> list(Saga.ListSagas query) {
+    return ListAggregator.create(
+        shardActors.size(), (it, shard) -> shardActors.get(shard).tell(new Routed(it)), query);
   }
 
   void route(OfOne command) {

@@ -8,6 +8,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Defines one kind of saga: its steps, and the functions that build their requests.
@@ -46,7 +47,7 @@ public record SagaDefinition(
     refuse(version < 1, "%s: version = %d: use 1 or more", name, version);
     deadline.ifPresent(
         d -> refuse(d.isNegative() || d.isZero(), "%s: deadline = %s: more than 0", name, d));
-    var steps = stages.stream().flatMap(stage -> stage.steps().stream()).toList();
+    var steps = stepsOf(stages).toList();
     refuse(
         steps.isEmpty() || steps.size() > MOST_STEPS,
         "%s: %d steps: use 1 to %d",
@@ -86,14 +87,11 @@ public record SagaDefinition(
             + " or a number of attempts",
         name,
         step.name());
-    step.undo()
-        .ifPresent(
-            undo ->
-                refuse(
-                    undo.policy().maxAttempts() == Integer.MAX_VALUE,
-                    "%s: the deadline does not limit the compensation of '%s': use a number of attempts",
-                    name,
-                    step.name()));
+    refuse(
+        step.undo().filter(it -> it.policy().maxAttempts() == Integer.MAX_VALUE).isPresent(),
+        "%s: the deadline does not limit the compensation of '%s': use a number of attempts",
+        name,
+        step.name());
   }
 
   /** Returns a builder for a definition. */
@@ -103,17 +101,12 @@ public record SagaDefinition(
 
   /** Returns the names of all steps, in order. */
   public List<String> steps() {
-    return stages.stream().flatMap(stage -> stage.steps().stream()).map(Step::name).toList();
+    return stepsOf(stages).map(Step::name).toList();
   }
 
   /** Returns the participants of all steps, sorted. */
   public List<String> participants() {
-    return stages.stream()
-        .flatMap(stage -> stage.steps().stream())
-        .map(Step::participant)
-        .distinct()
-        .sorted()
-        .toList();
+    return stepsOf(stages).map(Step::participant).distinct().sorted().toList();
   }
 
   /** Returns the index of the pivot stage, or the number of stages if there is no pivot. */
@@ -143,6 +136,10 @@ public record SagaDefinition(
     throw new NoSuchElementException("no step '%s'".formatted(name));
   }
 
+  private static Stream<Step> stepsOf(List<Stage> stages) {
+    return stages.stream().flatMap(stage -> stage.steps().stream());
+  }
+
   private static int pivot(List<Stage> stages) {
     return IntStream.range(0, stages.size())
         .filter(i -> stages.get(i).pivot())
@@ -150,9 +147,9 @@ public record SagaDefinition(
         .orElse(stages.size());
   }
 
-  private static void refuse(boolean bad, String why, Object... values) {
+  private static void refuse(boolean bad, String reason, Object... values) {
     if (bad) {
-      throw new IllegalArgumentException("saga " + why.formatted(values));
+      throw new IllegalArgumentException("saga " + reason.formatted(values));
     }
   }
 

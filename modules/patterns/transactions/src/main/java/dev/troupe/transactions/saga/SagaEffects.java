@@ -2,11 +2,7 @@ package dev.troupe.transactions.saga;
 
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.Discovery;
-import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.Peers;
-import dev.troupe.transactions.saga.RetryDecision.Exhausted;
-import dev.troupe.transactions.saga.RetryDecision.Obsolete;
-import dev.troupe.transactions.saga.RetryDecision.RetryAfterDelay;
 import dev.troupe.transactions.saga.Saga.AwaitEnd;
 import dev.troupe.transactions.saga.Saga.CompensationDecided;
 import dev.troupe.transactions.saga.Saga.DeadlinePassed;
@@ -23,6 +19,10 @@ import dev.troupe.transactions.saga.Saga.StepRetried;
 import dev.troupe.transactions.saga.SagaShard.AttemptTimedOut;
 import dev.troupe.transactions.saga.SagaShard.DeadlineDue;
 import dev.troupe.transactions.saga.SagaShard.RetryDue;
+import dev.troupe.transactions.saga.SagaState.RetryDecision.Exhausted;
+import dev.troupe.transactions.saga.SagaState.RetryDecision.Obsolete;
+import dev.troupe.transactions.saga.SagaState.RetryDecision.RetryAfterDelay;
+import dev.troupe.transactions.saga.scheduling.SagaTimers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -52,7 +52,7 @@ final class SagaEffects {
   private final SagaSettings settings;
   private final RandomGenerator jitter;
   private final ActorRef<Participant.Reply> replies;
-  private final SagaTimers timers;
+  private final SagaTimers<SagaShard.Message> timers;
   private final TreeMap<String, Peers<Participant.Perform>> participants = new TreeMap<>();
   private final Waiters waiting;
 
@@ -63,28 +63,23 @@ final class SagaEffects {
   private int deadLetters = -1;
 
   /**
-   * @param names the participants to discover
-   * @param replies receives their replies
+   * @param replies receives the replies of the participants
    */
   SagaEffects(
-      NodeContext node,
-      Optional<SagaHost> host,
-      int shard,
-      SagaSettings settings,
-      List<String> names,
-      RandomGenerator jitter,
+      SagaShard.Spec spec,
       ActorRef<Participant.Reply> replies,
-      SagaTimers timers) {
-    this.host = host;
-    this.shard = shard;
-    this.trace = new SagaTrace(node.trace());
-    this.discovery = node.discovery();
-    this.settings = settings;
-    this.jitter = jitter;
+      SagaTimers<SagaShard.Message> timers) {
+    this.host = spec.host();
+    this.shard = spec.shard();
+    this.trace = new SagaTrace(spec.node().trace());
+    this.discovery = spec.node().discovery();
+    this.settings = spec.settings();
+    this.jitter = spec.node().random("saga-" + shard);
     this.replies = replies;
     this.timers = timers;
     this.waiting = new Waiters(settings.mostWaiting());
     // Start discovery now, or the first request would be lost.
+    var names = spec.definitions().participants();
     names.stream().filter(it -> !it.equals(LocalStep.WAITS)).forEach(this::participant);
   }
 
@@ -107,12 +102,7 @@ final class SagaEffects {
       switch (event) {
         case StepDecided e -> requests.add(e.request().key());
         case CompensationDecided e -> requests.add(e.request().key());
-        case StepRetried e ->
-            state
-                .table()
-                .find(e.saga())
-                .flatMap(it -> it.step(e.step()).request())
-                .ifPresent(it -> requests.add(it.key()));
+        case StepRetried e -> state.table().requestOf(e).ifPresent(it -> requests.add(it.key()));
         case SagaResumed e -> requests.addAll(state.table().awaited(e.saga()));
         case SagaStarted e -> awaitDeadline(state, e.saga(), now);
         case SagaParked e -> waiting.notifyOf(state.table(), e.saga());
@@ -131,12 +121,8 @@ final class SagaEffects {
   }
 
   private void cancelWait(SagaState state, StepEvent end) {
-    state
-        .table()
-        .find(end.saga())
-        .flatMap(it -> it.step(end.step()).request())
-        .filter(it -> it.waitsUntil().isPresent())
-        .ifPresent(it -> timers.cancel(it.key()));
+    var wait = state.table().requestOf(end).filter(it -> it.waitsUntil().isPresent());
+    wait.ifPresent(it -> timers.cancel(it.key()));
   }
 
   /**
@@ -165,7 +151,8 @@ final class SagaEffects {
    * @return whether a request was sent, so that a reply or a timeout will follow
    */
   boolean resend(SagaState state, RequestKey saga, Instant now) {
-    var stranded = state.table().find(saga).filter(state::awaitsDefinition);
+    Optional<Progress> found = state.table().find(saga);
+    var stranded = found.filter(state::awaitsDefinition);
     if (stranded.isPresent()) {
       String reason =
           "version %d of its definition is missing in this build, or has other steps"
@@ -179,11 +166,7 @@ final class SagaEffects {
     awaited.forEach(key -> send(state, key, now));
     awaitDeadline(state, saga, now);
     return !awaited.isEmpty()
-        && state
-            .table()
-            .find(saga)
-            .filter(s -> s.status() != SagaStatus.PARKED && !s.isWaiting())
-            .isPresent();
+        && found.filter(s -> s.status() != SagaStatus.PARKED && !s.isWaiting()).isPresent();
   }
 
   /** Sends or resends a request, unless its saga is parked. */
@@ -235,16 +218,13 @@ final class SagaEffects {
    */
   List<Event> overloaded(SagaState state, RequestKey key, Instant now) {
     inFlight.remove(key);
-    if (state.table().asked(key).filter(this::isHosted).isPresent()) {
+    var asked = state.table().asked(key);
+    if (asked.filter(this::isHosted).isPresent()) {
       String reason =
           "a participant on another node is shutting down or cannot read the request: see its log";
       return setBack(state, key, new Setback(Setback.Kind.NOT_DEPLOYED, reason), now);
     }
-    return state
-        .table()
-        .asked(key)
-        .map(asked -> attemptFailed(state, key, asked.step().attempts(), now))
-        .orElse(List.of());
+    return asked.map(it -> attemptFailed(state, key, it.step().attempts(), now)).orElse(List.of());
   }
 
   private boolean isHosted(PendingRequest asked) {
@@ -265,14 +245,15 @@ final class SagaEffects {
 
   private Setback explainTimeout(SagaState state, SagaHost node, PendingRequest asked) {
     String participant = asked.request().participant();
-    if (node.isDraining()) {
+    String actor = Participant.key(participant).name();
+    if (node.placement().isDraining()) {
       return new Setback(Setback.Kind.DRAINING, "its node is shutting down");
     }
-    if (node.isMoving(participant)) {
+    if (node.placement().isMoving(actor)) {
       return new Setback(
           Setback.Kind.DRAINING, "'%s' is moving to another node".formatted(participant));
     }
-    if (isHosted(asked) && !node.isLocated(participant)) {
+    if (isHosted(asked) && !node.placement().isLocated(actor)) {
       String reason = "no node runs the participant '%s'".formatted(participant);
       trace.waiting(asked.saga(), reason);
       return new Setback(Setback.Kind.NOT_DEPLOYED, reason);
@@ -299,7 +280,8 @@ final class SagaEffects {
       return List.of();
     }
     state.table().setbacks().add(asked.get().saga(), setback);
-    if (setback.kind() == Setback.Kind.FAILED && host.filter(SagaHost::isDraining).isEmpty()) {
+    if (setback.kind() == Setback.Kind.FAILED
+        && host.filter(it -> it.placement().isDraining()).isEmpty()) {
       return attemptFailed(state, key, asked.get().step().attempts(), now);
     }
     timers.start(

@@ -4,6 +4,7 @@ import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.transactions.placement.Partitions;
+import dev.troupe.transactions.placement.Placement;
 import java.time.Duration;
 import org.apiguardian.api.API;
 
@@ -23,18 +24,12 @@ public interface SagaHost extends NodeContext {
   /** Returns {@code troupe.saga.max-failing}. */
   int maxFailing();
 
-  /** Returns whether a participant is known to run on some node. */
-  boolean isLocated(String participant);
-
-  /** Returns whether a partition of a participant is moving, or on an unreachable node. */
-  boolean isMoving(String participant);
-
   /** Returns {@code troupe.saga.max-resident-sagas}. */
   int maxResident();
 
   Partitions partitions();
 
-  boolean isDraining();
+  Placement placement();
 
   FailureReporter failures();
 

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.transactions.saga.Saga.Command;
@@ -11,6 +12,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apiguardian.api.API;
 
 /**
  * Runs the sagas of a node. It routes each command to the shard of its saga, and fails if a shard
@@ -53,16 +55,14 @@ public final class SagaOrchestrator {
     definitions.participants().forEach(settings::home);
     return Behaviors.<Object>setup(
             context -> {
-              var shards =
-                  context.spawn(
-                      Behaviors.<Shards.Use>setup(it -> new Shards(node.id(), it)), "shards");
-              context.watch(shards);
+              var stored = Behaviors.<Shards.Use>setup(it -> new Shards(node.id(), it));
+              var shards = Actors.spawnWatched(context, stored, "shards");
               shards.tell(new Shards.Use(settings.shards(), homes, context.getSelf()::tell));
               return Behaviors.receive(Object.class)
                   .onMessage(
                       Shards.Layout.class,
                       layout -> open(node, settings, definitions, homes, layout))
-                  .onSignal(ChildFailed.class, SagaOrchestrator::fail)
+                  .onSignal(ChildFailed.class, Actors::failWith)
                   .build();
             })
         .narrow();
@@ -78,9 +78,8 @@ public final class SagaOrchestrator {
         context -> {
           List<ActorRef<Message>> shardActors = new ArrayList<>();
           for (int shard = 0; shard < layout.shardCount(); shard++) {
-            var child = SagaShard.create(node, settings, definitions, shard);
-            shardActors.add(context.spawn(child, "keeper-" + shard));
-            context.watch(shardActors.getLast());
+            var child = SagaShard.create(new SagaShard.Spec(node, settings, definitions, shard));
+            shardActors.add(Actors.spawnWatched(context, child, "keeper-" + shard));
           }
           var router = new Router(context, node, homes, layout, shardActors);
           node.discovery().announce(Saga.KEY, context.getSelf().narrow());
@@ -93,28 +92,18 @@ public final class SagaOrchestrator {
                       case Saga.OfOne c -> router.route(c);
                       case ListSagas c ->
                           context.watchWith(
-                              context.spawnAnonymous(
-                                  ListAggregator.create(
-                                      shardActors.size(),
-                                      (it, shard) ->
-                                          shardActors.get(shard).tell(new SagaShard.Routed(it)),
-                                      c)),
-                              new AggregatorStopped());
+                              context.spawnAnonymous(router.list(c)), new AggregatorStopped());
                     }
                     return Behaviors.same();
                   })
-              .onSignal(ChildFailed.class, SagaOrchestrator::fail)
+              .onSignal(ChildFailed.class, Actors::failWith)
               .build();
         });
   }
 
-  /** Keeps the cause, which the node reports when it exits. */
-  private static Behavior<Object> fail(ChildFailed child) {
-    throw new IllegalStateException(child.getRef().path() + " failed", child.cause());
-  }
-
   /** Locates stored sagas, so it must give the same result on every JVM and in every release. */
-  static int shard(RequestKey saga, int shards) {
+  @API(status = API.Status.INTERNAL)
+  public static int shard(RequestKey saga, int shards) {
     long mixed = (saga.client().hashCode() * 31L + saga.sequence()) * 0x9E3779B97F4A7C15L;
     return Math.floorMod((int) (mixed >>> 32), shards);
   }

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.troupe.core.Wire;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
+import dev.troupe.transactions.passivation.Pages;
 import dev.troupe.transactions.passivation.Passivation;
 import dev.troupe.transactions.placement.Partitions;
 import dev.troupe.transactions.saga.Saga.Abandon;
@@ -17,7 +19,10 @@ import dev.troupe.transactions.saga.Saga.Get;
 import dev.troupe.transactions.saga.Saga.ListSagas;
 import dev.troupe.transactions.saga.Saga.Resume;
 import dev.troupe.transactions.saga.Saga.Start;
+import dev.troupe.transactions.saga.SagaSnapshot.WithPages;
 import dev.troupe.transactions.saga.SagaState.Decision;
+import dev.troupe.transactions.saga.scheduling.Recovery;
+import dev.troupe.transactions.saga.scheduling.SagaTimers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,7 +31,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
@@ -42,6 +47,17 @@ import org.apache.pekko.serialization.SerializationExtension;
  * decides, this actor persists, and {@link SagaEffects} sends.
  */
 final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState> {
+
+  /** Says which shard to run, and with what. */
+  record Spec(NodeContext node, SagaSettings settings, Definitions definitions, int shard) {
+    Optional<SagaHost> host() {
+      return Optional.ofNullable(node instanceof SagaHost it ? it : null);
+    }
+
+    PersistenceId id() {
+      return PersistenceId.of("saga", node.id().name() + "-" + shard);
+    }
+  }
 
   sealed interface Message {}
 
@@ -111,16 +127,15 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   record PermitExpired(RequestKey saga) implements Message {}
 
   /** One part of a long timer has elapsed; see {@link SagaTimers}. */
-  record TimerContinues(Object key, Message message, Duration left) implements Message {}
+  record TimerContinues(Runnable startNext) implements Message {}
 
-  private final NodeContext node;
+  private final Spec spec;
   private final Optional<SagaHost> host;
-  private final SagaSettings settings;
-  private final SagaSnapshots snapshots;
+  private final String client;
   private final Recovery recovery;
   private final ActorRef<Message> self;
   private final SagaEffects effects;
-  private final SagaTimers timers;
+  private final SagaTimers<Message> timers;
   private final Duration permitTimeout;
 
   /** For the extension's shards, whose journal needs a round trip between nodes for each write. */
@@ -128,7 +143,6 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   private final WaitingSagas waiting;
   private final Passivation<SagaState> passivation;
-  private final int shard;
   private final List<Integer> layout;
   private final Instant began;
   private final long beganNanos;
@@ -138,94 +152,55 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
    *
    * @throws dev.troupe.core.settings.SettingsException if a participant has no node
    */
-  static Behavior<Message> create(
-      NodeContext node, SagaSettings settings, Definitions definitions, int shard) {
-    return create(node, settings, definitions, shard, Recovery.PERMIT_TIMEOUT);
+  static Behavior<Message> create(Spec spec) {
+    return create(spec, Recovery.PERMIT_TIMEOUT);
   }
 
-  static Behavior<Message> create(
-      NodeContext node,
-      SagaSettings settings,
-      Definitions definitions,
-      int shard,
-      Duration permitTimeout) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new SagaShard(
-                        node,
-                        settings,
-                        definitions,
-                        shard,
-                        permitTimeout,
-                        context,
-                        new SagaTimers(timers))));
+  static Behavior<Message> create(Spec spec, Duration permitTimeout) {
+    return Actors.withTimers(
+        (context, timers) -> new SagaShard(spec, permitTimeout, context, timers));
   }
 
   private SagaShard(
-      NodeContext node,
-      SagaSettings settings,
-      Definitions definitions,
-      int shard,
+      Spec spec,
       Duration permitTimeout,
       ActorContext<Message> context,
-      SagaTimers timers) {
-    super(id(node, shard), context, settings.snapshotEvery());
-    this.node = node;
-    this.host = Optional.ofNullable(node instanceof SagaHost it ? it : null);
+      TimerScheduler<Message> scheduler) {
+    super(spec.id(), context, spec.settings().snapshotEvery());
+    this.spec = spec;
+    this.host = spec.host();
     context.messageAdapter(Setback.Of.class, SetBack::new); // shares the address of the replies
 
-    this.settings = settings;
-    this.timers = timers;
+    this.timers = new SagaTimers<>(scheduler, TimerContinues::new);
     this.permitTimeout = permitTimeout;
     // Participants remember request keys, but the counter in them goes back if the journal is lost
     // or restored from a backup. So new requests use a client name that is new at every start.
-    String client =
-        "%s@%016x".formatted(persistenceId().id(), node.random("saga-client-" + shard).nextLong());
-    this.snapshots = new SagaSnapshots(settings, definitions, client, host);
-    this.recovery = new Recovery(settings.mostRecovering());
+    long incarnation = spec.node().random("saga-client-" + spec.shard()).nextLong();
+    this.client = "%s@%016x".formatted(persistenceId().id(), incarnation);
+    this.recovery = new Recovery(spec.settings().mostRecovering());
     this.self = context.getSelf();
-    this.effects =
-        new SagaEffects(
-            node,
-            host,
-            shard,
-            settings,
-            definitions.participants(),
-            node.random("saga-" + shard),
-            context.messageAdapter(Participant.Reply.class, Replied::new),
-            timers);
-    this.shard = shard;
+    var replies = context.messageAdapter(Participant.Reply.class, Replied::new);
+    this.effects = new SagaEffects(spec, replies, timers);
     this.group = host.map(it -> new GroupCommit<>(context, Effect(), SagaState::apply));
     this.layout = host.map(it -> it.partitions().layout()).orElse(List.of());
     this.waiting =
         new WaitingSagas(SerializationExtension.get(context.getSystem()), effects, this::now);
+    int maxResident = host.map(SagaHost::maxResident).orElse(0);
     this.passivation =
         new Passivation<>(
-            context,
-            timers.timers(),
-            persistenceId(),
-            Effect(),
-            waiting,
-            Continue::new,
-            host.map(SagaHost::maxResident).orElse(0));
-    this.began = node.wall().now();
-    this.beganNanos = node.monotonic().nanos();
-  }
-
-  private static PersistenceId id(NodeContext node, int shard) {
-    return PersistenceId.of("saga", node.id().name() + "-" + shard);
+            context, scheduler, persistenceId(), Effect(), waiting, Continue::new, maxResident);
+    this.began = spec.node().wall().now();
+    this.beganNanos = spec.node().monotonic().nanos();
   }
 
   /** Follows the monotonic clock, so a jump of the wall clock moves no deadline until a restart. */
   private Instant now() {
-    return began.plusNanos(node.monotonic().nanos() - beganNanos);
+    return began.plusNanos(spec.node().monotonic().nanos() - beganNanos);
   }
 
   @Override
   public SagaState emptyState() {
-    return snapshots.empty();
+    return new SagaState(spec.settings(), spec.definitions(), client, host);
   }
 
   @Override
@@ -240,7 +215,8 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   @Override
   protected SignalHandlerBuilder<SagaState> onSignals(SignalHandlerBuilder<SagaState> signals) {
-    host.ifPresent(it -> signals.onSignal(PostStop.instance(), state -> it.deadLetters(shard, 0)));
+    host.ifPresent(
+        it -> signals.onSignal(PostStop.instance(), state -> it.deadLetters(spec.shard(), 0)));
     return onChildTerminated(signals, state -> {}, this::failWithChild)
         .onSignal(
             RecoveryCompleted.instance(),
@@ -255,7 +231,18 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   @Override
   public SnapshotAdapter<SagaState> snapshotAdapter() {
-    return snapshots;
+    return snapshotsAs(Wire.class, SagaShard::snapshot, this::restore);
+  }
+
+  private static Wire snapshot(SagaState state) {
+    Pages pages = state.table().pages();
+    return pages.size() == 0 ? state.snapshot() : new WithPages(state.snapshot(), pages.snapshot());
+  }
+
+  private SagaState restore(Wire snapshot) {
+    return snapshot instanceof WithPages it
+        ? emptyState().restore(it.resident()).apply(it.pages())
+        : emptyState().restore((SagaSnapshot) snapshot);
   }
 
   @Override
@@ -277,34 +264,22 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
           state.knows(command)
               ? handleCommand(state, command, now)
               : Effect().none().thenRun(otherwise::run);
-      case Replied(Participant.Overloaded(var key)) -> {
-        Optional<RequestKey> saga = saga(state, key);
-        yield persistAndRun(effects.overloaded(state, key, now)).thenRun(s -> releasePermit(saga));
-      }
+      case Replied(Participant.Overloaded(var key)) ->
+          endAttempt(state, key, effects.overloaded(state, key, now));
       case Replied(var reply) -> {
-        Optional<RequestKey> saga = saga(state, reply.key());
         effects.replied(reply.key());
-        yield persistAndRun(state.answered(reply, now)).thenRun(s -> releasePermit(saga));
+        yield endAttempt(state, reply.key(), state.answered(reply, now));
       }
-      case AttemptTimedOut(var key, var attempt) -> {
-        Optional<RequestKey> saga = saga(state, key);
-        yield persistAndRun(effects.attemptTimedOut(state, key, attempt, now))
-            .thenRun(s -> releasePermit(saga));
-      }
-      case SetBack(Setback.Of(var key, var setback)) -> {
-        Optional<RequestKey> saga = saga(state, key);
-        yield persistAndRun(effects.setBack(state, key, setback, now))
-            .thenRun(s -> releasePermit(saga));
-      }
+      case AttemptTimedOut(var key, var attempt) ->
+          endAttempt(state, key, effects.attemptTimedOut(state, key, attempt, now));
+      case SetBack(Setback.Of(var key, var setback)) ->
+          endAttempt(state, key, effects.setBack(state, key, setback, now));
       case ResendDue(var key) -> Effect().none().thenRun(s -> effects.send(s, key, now));
       case RetryDue(var key) -> persistAndRun(state.retry(key, now));
       case DeadlineDue(var saga) ->
           persistAndRun(state.deadline(saga, now))
-              .thenRun(
-                  s -> {
-                    effects.awaitDeadline(s, saga, now);
-                    releasePermit(Optional.of(saga));
-                  });
+              .thenRun(s -> effects.awaitDeadline(s, saga, now))
+              .thenRun(s -> releasePermit(Optional.of(saga)));
       case Recovered(var saga) ->
           persistAndRun(state.recovered(saga, now))
               .thenRun(
@@ -318,8 +293,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
                   });
       case PermitExpired(var saga) ->
           Effect().none().thenRun(s -> releasePermit(Optional.of(saga)));
-      case TimerContinues(var key, var due, var left) ->
-          Effect().none().thenRun(s -> timers.start(key, due, left));
+      case TimerContinues(var startNext) -> Effect().none().thenRun(startNext::run);
     };
   }
 
@@ -335,7 +309,8 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
           limit,
           again,
           found ->
-              Effect().reply(query.replyTo(), state.table().list(query, waiting.decode(found))));
+              Effect()
+                  .reply(query.replyTo(), state.table().list(query, waiting.decode(state, found))));
     }
     RequestKey id = SpreadOrchestrator.idOf(message.content());
     boolean isKnown = state.knows(message.content());
@@ -348,14 +323,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
           Partitions partitions = host.orElseThrow().partitions();
           return switch (message.content()) {
             case Get it when !found.isEmpty() ->
-                Effect()
-                    .reply(
-                        it.replyTo(),
-                        state
-                            .table()
-                            .setbacks()
-                            .explained(waiting.decode(found).getFirst())
-                            .standing());
+                Effect().reply(it.replyTo(), waiting.decode(state, found).getFirst().standing());
             case Wire it when !found.isEmpty() -> passivation.activate(found, again);
             case Wire it when next.isPresent() ->
                 Effect().none().thenRun(() -> partitions.tell(next.get()));
@@ -396,8 +364,10 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     }
   }
 
-  private static Optional<RequestKey> saga(SagaState state, RequestKey request) {
-    return state.table().asked(request).map(PendingRequest::id);
+  /** Persists the outcome of an attempt, after which its saga needs no recovery permit. */
+  private Effect<Wire, SagaState> endAttempt(SagaState state, RequestKey key, List<Event> events) {
+    Optional<RequestKey> saga = state.table().asked(key).map(PendingRequest::id);
+    return persistAndRun(events).thenRun(s -> releasePermit(saga));
   }
 
   /** Releases the recovery permit of a saga, if it holds one. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.idempotent.Sessions;
+import dev.troupe.transactions.passivation.Pages;
 import java.util.List;
 import org.apiguardian.api.API;
 
@@ -48,16 +49,10 @@ public record SagaSnapshot(
     }
   }
 
+  /** Commit 8d105fb8 cannot read this, and so cannot miss the passivated sagas. */
+  record WithPages(SagaSnapshot resident, Pages.Rewritten pages) implements Wire {}
+
   public SagaSnapshot {
     outcomes = outcomes == null ? List.of() : outcomes;
-  }
-
-  public SagaSnapshot(
-      long sequence,
-      List<Progress> sagas,
-      List<RequestKey> ended,
-      List<Sessions.Entry<Integer>> starts,
-      List<RequestKey> startFloors) {
-    this(sequence, sagas, ended, starts, startFloors, List.of());
   }
 }

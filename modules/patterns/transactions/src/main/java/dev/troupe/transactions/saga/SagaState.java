@@ -27,6 +27,7 @@ import dev.troupe.transactions.saga.Saga.StartExpired;
 import dev.troupe.transactions.saga.Saga.StartReply;
 import dev.troupe.transactions.saga.Saga.Started;
 import dev.troupe.transactions.saga.Saga.StepRetried;
+import dev.troupe.transactions.saga.scheduling.SagaTimers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,6 +46,18 @@ final class SagaState {
     static <R> Decision<R> of(R reply) {
       return new Decision<>(List.of(), reply);
     }
+  }
+
+  /** What to do after an attempt has timed out. */
+  sealed interface RetryDecision {
+    /** Retry after this delay. */
+    record RetryAfterDelay(Duration delay) implements RetryDecision {}
+
+    /** That was the last attempt: persist these events. */
+    record Exhausted(List<Event> events) implements RetryDecision {}
+
+    /** Nothing: the reply has arrived, or a later attempt is in flight. */
+    record Obsolete() implements RetryDecision {}
   }
 
   private final SagaSettings settings;
@@ -256,11 +269,8 @@ final class SagaState {
     return table
         .find(id)
         .filter(saga -> !saga.status().ended() && !saga.pastDeadline())
-        .filter(
-            saga ->
-                saga.deadline()
-                    .filter(due -> !now.isBefore(due) || now.isBefore(saga.started()))
-                    .isPresent())
+        .filter(saga -> saga.deadline().isPresent())
+        .filter(saga -> !now.isBefore(saga.deadline().get()) || now.isBefore(saga.started()))
         .map(saga -> followed(new DeadlinePassed(id, now), saga, now))
         .orElse(List.of());
   }
@@ -295,26 +305,21 @@ final class SagaState {
   }
 
   Decision<OperatorReply> resume(Resume command, Instant now) {
-    return parked(
-        command.id(),
-        saga ->
-            definition(saga)
-                .map(definition -> resumed(saga, definition, command, now))
-                .orElseGet(
-                    () ->
-                        Decision.of(
-                            new NotRegistered(saga.id(), saga.definition(), saga.version()))));
+    return parked(command.id(), saga -> resumed(saga, command, now));
   }
 
-  private Decision<OperatorReply> resumed(
-      Progress saga, SagaDefinition definition, Resume command, Instant now) {
+  private Decision<OperatorReply> resumed(Progress saga, Resume command, Instant now) {
+    Optional<SagaDefinition> definition = definition(saga);
+    if (definition.isEmpty()) {
+      return Decision.of(new NotRegistered(saga.id(), saga.definition(), saga.version()));
+    }
     List<String> again =
         saga.steps().stream()
             .filter(
                 step ->
                     saga.turned()
                         ? step.status() == StepStatus.COMPENSATION_FAILED
-                        : step.failed() && definition.place(step.name()) >= 0)
+                        : step.failed() && definition.get().place(step.name()) >= 0)
             .map(StepProgress::name)
             .toList();
     var event = new SagaResumed(saga.id(), command.by(), again, now);
@@ -322,12 +327,8 @@ final class SagaState {
   }
 
   Decision<OperatorReply> abandon(Abandon command, Instant now) {
-    return parked(
-        command.id(),
-        saga ->
-            new Decision<>(
-                List.of(new SagaAbandoned(saga.id(), command.by(), command.reason(), now)),
-                new Accepted(saga.id())));
+    var event = new SagaAbandoned(command.id(), command.by(), command.reason(), now);
+    return parked(command.id(), saga -> new Decision<>(List.of(event), new Accepted(saga.id())));
   }
 
   private Decision<OperatorReply> parked(
@@ -348,9 +349,8 @@ final class SagaState {
 
   /** Returns the event and its consequences. A parked saga only records the event. */
   List<Event> followed(Event event, Progress before, Instant now) {
-    var events = new ArrayList<Event>();
-    events.add(event);
-    Progress after = event instanceof SagaStarted ? before : before.apply(event);
+    var events = new ArrayList<>(List.of(event));
+    Progress after = before.apply(event);
     definition(after).ifPresent(d -> events.addAll(planner(d, now).from(after)));
     return events;
   }
@@ -401,10 +401,7 @@ final class SagaState {
   }
 
   SagaSnapshot snapshot() {
-    var rest =
-        new SagaSnapshot(
-            table.sequence(), table.all(), table.ended(), starts.entries(), starts.floors());
-    return finished.addTo(rest);
+    return finished.snapshot(table, starts);
   }
 
   /** Loads a snapshot into this empty state. */

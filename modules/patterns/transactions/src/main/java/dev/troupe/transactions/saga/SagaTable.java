@@ -25,13 +25,11 @@ final class SagaTable {
   static final Comparator<RequestKey> BY_ID =
       Comparator.comparing(RequestKey::client).thenComparingLong(RequestKey::sequence);
 
-  private record StepId(RequestKey saga, String step) {}
-
   private final int maxFinished;
   private final NavigableMap<RequestKey, Progress> sagas = new TreeMap<>(BY_ID);
   private final NavigableMap<SagaStatus, Long> counts = new TreeMap<>();
   private final SequencedSet<RequestKey> ended = new LinkedHashSet<>();
-  private final NavigableMap<Long, StepId> awaited = new TreeMap<>();
+  private final NavigableMap<Long, PendingRequest> awaited = new TreeMap<>();
   private final Setbacks setbacks = new Setbacks();
   private final FinishedSagas finished;
   private final Pages pages = new Pages();
@@ -94,8 +92,7 @@ final class SagaTable {
     for (StepProgress step : saga.steps()) {
       sequence = Math.max(sequence, step.request().map(r -> r.key().sequence()).orElse(0L));
     }
-    saga.awaitingReply()
-        .forEach(step -> awaited.put(number(step), new StepId(saga.id(), step.name())));
+    saga.awaitingReply().forEach(step -> awaited.put(number(step), new PendingRequest(saga, step)));
   }
 
   private void leave(Progress saga) {
@@ -119,8 +116,12 @@ final class SagaTable {
   /** Returns the request with this key, if a reply to it still matters. */
   Optional<PendingRequest> asked(RequestKey key) {
     return Optional.ofNullable(awaited.get(key.sequence()))
-        .map(place -> asked(sagas.get(place.saga()), place.step()))
         .filter(asked -> asked.request().key().equals(key));
+  }
+
+  /** Returns the latest request of the event's step. */
+  Optional<Request> requestOf(Saga.StepEvent event) {
+    return find(event.saga()).flatMap(it -> it.step(event.step()).request());
   }
 
   /** Returns the keys of the pending requests of a saga. */
@@ -129,10 +130,6 @@ final class SagaTable {
         .flatMap(found -> found.inFlight().stream())
         .map(step -> step.request().orElseThrow().key())
         .toList();
-  }
-
-  private static PendingRequest asked(Progress saga, String step) {
-    return new PendingRequest(saga, saga.step(step));
   }
 
   /** Returns the unfinished sagas, the failing ones last. */
@@ -169,7 +166,7 @@ final class SagaTable {
     if (pages.items() > 0) {
       count.put(SagaStatus.RUNNING, pages.items());
     }
-    var summaries = passivated.stream().map(setbacks::explained).map(Progress::summary).toList();
+    var summaries = passivated.stream().map(Progress::summary).toList();
     return ListAggregator.merged(
         List.of(list(query), new Page(summaries, false, count)), query.limit());
   }
@@ -185,10 +182,7 @@ final class SagaTable {
             .map(setbacks::explained)
             .map(Progress::summary)
             .toList();
-    return new Page(
-        List.copyOf(found.subList(0, Math.min(limit, found.size()))),
-        found.size() > limit,
-        new TreeMap<>(counts));
+    return ListAggregator.merged(List.of(new Page(found, false, counts)), limit);
   }
 
   private boolean isListedAs(Progress saga, SagaStatus status) {

@@ -46,7 +46,7 @@ public record SpreadOrchestrator(SagaHost host, SagaSettings settings, Definitio
 
   @Override
   public Behavior<?> partition(int index) {
-    return SagaShard.create(host, settings, definitions, index);
+    return SagaShard.create(new SagaShard.Spec(host, settings, definitions, index));
   }
 
   /** A shard has timers. */

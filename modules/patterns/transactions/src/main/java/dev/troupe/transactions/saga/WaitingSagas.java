@@ -44,8 +44,10 @@ record WaitingSagas(Serialization serialization, SagaEffects effects, Supplier<I
             .get();
   }
 
-  List<Progress> decode(List<Item> items) {
-    return items.stream().map(it -> activation(it).saga()).toList();
+  /** Returns the sagas as a query reports them. */
+  List<Progress> decode(SagaState state, List<Item> items) {
+    var setbacks = state.table().setbacks();
+    return items.stream().map(it -> setbacks.explained(activation(it).saga())).toList();
   }
 
   @Override

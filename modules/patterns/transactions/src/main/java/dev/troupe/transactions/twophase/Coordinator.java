@@ -1,9 +1,8 @@
 package dev.troupe.transactions.twophase;
 
 import dev.troupe.consensus.state.Outcome;
-import dev.troupe.consensus.state.StateClient;
-import dev.troupe.consensus.state.StateClient.Asked;
 import dev.troupe.consensus.state.StateGroup;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
@@ -30,10 +29,8 @@ import java.util.zip.CRC32;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Terminated;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
@@ -41,7 +38,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * the group decide, and announces the decision. It persists nothing. If it is lost, the prepared
  * participants ask the group, which aborts unless the commit is already in its log.
  */
-final class Coordinator extends AbstractBehavior<Coordinator.Message> {
+final class Coordinator {
 
   private static final Duration DISCOVERY_INTERVAL = Duration.ofMillis(50);
 
@@ -56,10 +53,8 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
 
   private record VotesTimedOut() implements Message {}
 
-  private final NodeContext node;
+  private final TwoPhaseContext shared;
   private final TimerScheduler<Message> timers;
-  private final TwoPhaseSettings settings;
-  private final ActorRef<StateClient.Message> group;
   private final Begin request;
 
   /** The attempt's id: {@code NODE-RANDOM#CHECKSUM}, with a checksum of the orders. */
@@ -80,20 +75,18 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
    * Creates the actor that spawns a coordinator for each request. One that fails is like one that
    * crashed: its client times out, and its participants ask the group.
    */
-  static Behavior<Begin> spawner(
-      NodeContext node, TwoPhaseSettings settings, ActorRef<StateClient.Message> group) {
+  static Behavior<Begin> spawner(TwoPhaseContext shared) {
+    NodeContext node = shared.node();
     RandomGenerator random = node.random("two-phase");
     return Behaviors.receive(
         (parent, request) -> {
           String attempt =
               "%s-%016x%s".formatted(node.id(), random.nextLong(), checksum(request.orders()));
           Behavior<Message> coordinator =
-              Behaviors.setup(
-                  context ->
-                      Behaviors.withTimers(
-                          timers ->
-                              new Coordinator(
-                                  context, timers, node, settings, group, request, attempt)));
+              Actors.withTimers(
+                  (context, timers) ->
+                      Behaviors.receiveMessage(
+                          new Coordinator(context, timers, shared, request, attempt)::receive));
           parent.watch(parent.spawnAnonymous(coordinator));
           return Behaviors.same();
         },
@@ -104,23 +97,18 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
   private Coordinator(
       ActorContext<Message> context,
       TimerScheduler<Message> timers,
-      NodeContext node,
-      TwoPhaseSettings settings,
-      ActorRef<StateClient.Message> group,
+      TwoPhaseContext shared,
       Begin request,
       String attempt) {
-    super(context);
-    this.node = node;
+    this.shared = shared;
     this.timers = timers;
-    this.settings = settings;
-    this.group = group;
     this.request = request.orNamed(attempt);
     this.attempt = attempt;
-    this.participants = node.discovery().peers(Participant.KEY);
+    this.participants = shared.node().discovery().peers(Participant.KEY);
     this.replies = StateGroup.answers(context, GroupReplied::new);
     this.votes = context.messageAdapter(Vote.class, Voted::new);
     this.unsent = new ArrayList<>(request.orders());
-    ask(new Find(this.request.transaction()));
+    shared.ask(new Find(this.request.transaction()), replies);
   }
 
   /** Tells a retry from a different transaction that reuses the name. */
@@ -139,11 +127,6 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
     return mark < 0 || attempt.endsWith(otherAttempt.substring(mark));
   }
 
-  @Override
-  public Receive<Message> createReceive() {
-    return newReceiveBuilder().onMessage(Message.class, this::receive).build();
-  }
-
   private Behavior<Message> receive(Message message) {
     switch (message) {
       case GroupReplied(Outcome.Answered<Reply>(Undecided(long newest, long expired))) -> {
@@ -153,8 +136,8 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
         if (undecidedAt < expired) {
           return reply(TwoPhase.Unknown.EXPIRED);
         }
-        trace("transaction-began");
-        timers.startSingleTimer(new VotesTimedOut(), settings.patience());
+        shared.trace("transaction-began", request.transaction());
+        timers.startSingleTimer(new VotesTimedOut(), shared.settings().timeout());
         prepare();
       }
       case GroupReplied(Outcome.Answered<Reply>(Decided decision)) -> {
@@ -167,14 +150,15 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
       case Voted(Yes(NodeId by, var values)) -> {
         prepared.put(by, values);
         if (prepared.size() == request.orders().size() && !isDeciding) {
-          trace("transaction-promised"); // All voted to commit; nothing is decided yet.
+          // All voted to commit; nothing is decided yet.
+          shared.trace("transaction-promised", request.transaction());
           decide(new Commit(request.transaction(), attempt, names(), undecidedAt));
         }
       }
       case Voted(No(NodeId by, String reason)) -> abort(by + ": " + reason);
       case VotesTimedOut timeout -> abort("no answer from " + missingVotes());
     }
-    return this;
+    return Behaviors.same();
   }
 
   /** Sends each participant its order, exactly once. */
@@ -211,11 +195,11 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
   private void decide(Decision.Request proposal) {
     isDeciding = true;
     timers.cancelAll();
-    ask(proposal);
+    shared.ask(proposal, replies);
   }
 
   private Behavior<Message> finish(Decided decision) {
-    trace("transaction-ended");
+    shared.trace("transaction-ended", request.transaction());
     boolean isMine = decision.commits(attempt);
     announce(isMine);
     if (decision.aborted()) {
@@ -245,13 +229,5 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
   private Behavior<Message> reply(TwoPhase.End outcome) {
     request.replyTo().tell(outcome);
     return Behaviors.stopped();
-  }
-
-  private void ask(Decision.Request query) {
-    group.tell(new Asked<>(query, settings.patience(), replies));
-  }
-
-  private void trace(String event) {
-    node.trace().emit(event, "transaction", request.transaction());
   }
 }

@@ -25,11 +25,10 @@ final class EnlistedResource {
   /** The last call of each unfinished branch. */
   private final SortedMap<String, CompletionStage<?>> lastCalls = new TreeMap<>();
 
-  EnlistedResource(
-      Resource resource, ActorSystem<?> system, MonotonicClock clock, Duration timeout) {
+  EnlistedResource(Resource resource, ActorSystem<?> system, TwoPhaseContext shared) {
     this.resource = resource;
-    this.clock = clock;
-    this.timeout = timeout;
+    this.clock = shared.node().monotonic();
+    this.timeout = shared.settings().timeout();
     this.limiter = new TimeLimiter(system, timeout, /* reserve= */ 0);
   }
 

@@ -1,9 +1,8 @@
 package dev.troupe.transactions.twophase;
 
 import dev.troupe.consensus.state.Outcome;
-import dev.troupe.consensus.state.StateClient;
-import dev.troupe.consensus.state.StateClient.Asked;
 import dev.troupe.consensus.state.StateGroup;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.node.NodeContext;
@@ -35,10 +34,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
@@ -65,10 +64,9 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
   private record Tick() implements Message {}
 
   private final NodeContext node;
-  private final TwoPhaseSettings settings;
+  private final TwoPhaseContext shared;
   private final Work work;
   private final Optional<EnlistedResource> resource;
-  private final ActorRef<StateClient.Message> group;
   private final ActorRef<Message> self;
   private final ActorRef<Outcome<Reply>> replies;
 
@@ -87,39 +85,28 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
   /**
    * @param resource if present, it must vote too, and it applies the decision first
    */
-  static Behavior<Message> create(
-      NodeContext node,
-      TwoPhaseSettings settings,
-      Work work,
-      Optional<Resource> resource,
-      ActorRef<StateClient.Message> group) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(new Tick(), settings.inDoubtAfter());
-                  node.discovery().announce(Participant.KEY, context.getSelf());
-                  return new ParticipantActor(context, node, settings, work, resource, group);
-                }));
+  static Behavior<Message> create(TwoPhaseContext shared, Work work, Optional<Resource> resource) {
+    return Actors.withTimers(
+        (context, timers) -> {
+          timers.startTimerWithFixedDelay(new Tick(), shared.settings().inDoubtAfter());
+          shared.node().discovery().announce(Participant.KEY, context.getSelf());
+          return new ParticipantActor(context, shared, work, resource);
+        });
   }
 
   private ParticipantActor(
       ActorContext<Message> context,
-      NodeContext node,
-      TwoPhaseSettings settings,
+      TwoPhaseContext shared,
       Work work,
-      Optional<Resource> resource,
-      ActorRef<StateClient.Message> group) {
-    super(PersistenceId.of("two-phase", node.id().name()), context, settings.snapshotEvery());
-    this.node = node;
-    this.settings = settings;
+      Optional<Resource> resource) {
+    super(
+        PersistenceId.of("two-phase", shared.node().id().name()),
+        context,
+        shared.settings().snapshotEvery());
+    this.node = shared.node();
+    this.shared = shared;
     this.work = work;
-    this.resource =
-        resource.map(
-            it ->
-                new EnlistedResource(
-                    it, context.getSystem(), node.monotonic(), settings.patience()));
-    this.group = group;
+    this.resource = resource.map(it -> new EnlistedResource(it, context.getSystem(), shared));
     this.batch = new GroupCommit<>(context, Effect(), ParticipantState::apply);
     this.self = context.getSelf();
     this.replies = StateGroup.answers(context, GroupReplied::new);
@@ -149,7 +136,8 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
 
   @Override
   public SnapshotAdapter<ParticipantState> snapshotAdapter() {
-    return new ParticipantState.Snapshots();
+    return snapshotsAs(
+        Participant.Snapshot.class, ParticipantState::snapshot, ParticipantState::restore);
   }
 
   @Override
@@ -212,7 +200,7 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
               .persist(new Prepared(request.transaction(), request.attempt(), values))
               .thenRun(
                   now -> {
-                    trace("transaction-prepared", request.transaction());
+                    shared.trace("transaction-prepared", request.transaction());
                     vote(request, new Yes(node.id(), values));
                   });
     };
@@ -267,27 +255,19 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
     if (resource.isEmpty()) {
       return end(branch, committed);
     }
+    BiConsumer<Object, Throwable> report =
+        (done, failure) -> {
+          if (failure == null) {
+            self.tell(new ResourceFinished(branch, committed));
+          } else {
+            String reason = Guard.cause(failure).toString();
+            node.trace()
+                .emit("resource-failed", "transaction", branch.transaction(), "why", reason);
+          }
+        };
     return Effect()
         .none()
-        .thenRun(
-            now ->
-                resource
-                    .get()
-                    .finish(branch.attempt(), committed)
-                    .whenComplete(
-                        (done, failure) -> {
-                          if (failure == null) {
-                            self.tell(new ResourceFinished(branch, committed));
-                          } else {
-                            node.trace()
-                                .emit(
-                                    "resource-failed",
-                                    "transaction",
-                                    branch.transaction(),
-                                    "why",
-                                    Guard.cause(failure).toString());
-                          }
-                        }));
+        .thenRun(now -> resource.get().finish(branch.attempt(), committed).whenComplete(report));
   }
 
   private Effect<Event, ParticipantState> end(Prepared branch, boolean committed) {
@@ -296,7 +276,7 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
         .thenRun(
             now -> {
               resource.ifPresent(it -> it.release(branch.attempt()));
-              trace(
+              shared.trace(
                   committed ? "transaction-committed" : "transaction-aborted",
                   branch.transaction());
             });
@@ -311,8 +291,10 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
     }
     ticksPrepared = ticks;
     for (Prepared branch : inDoubt(state)) {
-      trace("transaction-in-doubt", branch.transaction());
-      ask(Decision.abort(branch.transaction(), node.id() + " timed out waiting for the decision"));
+      shared.trace("transaction-in-doubt", branch.transaction());
+      shared.ask(
+          Decision.abort(branch.transaction(), node.id() + " timed out waiting for the decision"),
+          replies);
     }
     acknowledgesByName = false;
     acknowledge(state);
@@ -322,10 +304,11 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
     var commits = state.unacknowledged().values().stream().limit(MAX_ACKNOWLEDGED).toList();
     if (!commits.isEmpty()) {
       String name = node.id().name();
-      ask(
+      shared.ask(
           acknowledgesByName
               ? new Acknowledge(name, commits.stream().map(Applied::transaction).toList())
-              : new AcknowledgeAttempts(name, commits));
+              : new AcknowledgeAttempts(name, commits),
+          replies);
     }
   }
 
@@ -354,13 +337,5 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
     var locked = new TreeMap<String, List<String>>();
     inDoubt(state).forEach(it -> locked.put(it.transaction(), List.copyOf(it.values().keySet())));
     return locked;
-  }
-
-  private void ask(Decision.Request request) {
-    group.tell(new Asked<>(request, settings.patience(), replies));
-  }
-
-  private void trace(String event, String transaction) {
-    node.trace().emit(event, "transaction", transaction);
   }
 }

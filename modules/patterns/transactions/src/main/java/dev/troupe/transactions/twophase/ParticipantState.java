@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -96,34 +95,27 @@ record ParticipantState(
     return Optional.ofNullable(prepared.get(transaction));
   }
 
-  /** Converts between the state and its snapshot. */
-  static final class Snapshots implements SnapshotAdapter<ParticipantState> {
+  Snapshot snapshot() {
+    return new Snapshot(
+        new TreeMap<>(values),
+        List.copyOf(prepared.values()),
+        List.of(),
+        List.copyOf(unacknowledged.values()));
+  }
 
-    @Override
-    public Object toJournal(ParticipantState state) {
-      return new Snapshot(
-          new TreeMap<>(state.values),
-          List.copyOf(state.prepared.values()),
-          List.of(),
-          List.copyOf(state.unacknowledged.values()));
+  static ParticipantState restore(Snapshot snapshot) {
+    var unacknowledged = new TreeMap<String, Applied>();
+    snapshot.owed().forEach(name -> unacknowledged.put(name, new Applied(name, "")));
+    snapshot.unacknowledged().forEach(it -> unacknowledged.put(it.transaction(), it));
+    var state =
+        new ParticipantState(
+            TreePMap.from(snapshot.values()),
+            TreePMap.empty(),
+            TreePMap.empty(),
+            TreePMap.from(unacknowledged));
+    for (Prepared branch : snapshot.prepared()) {
+      state = state.apply(branch);
     }
-
-    @Override
-    public ParticipantState fromJournal(Object from) {
-      var snapshot = (Snapshot) from;
-      var unacknowledged = new TreeMap<String, Applied>();
-      snapshot.owed().forEach(name -> unacknowledged.put(name, new Applied(name, "")));
-      snapshot.unacknowledged().forEach(it -> unacknowledged.put(it.transaction(), it));
-      var state =
-          new ParticipantState(
-              TreePMap.from(snapshot.values()),
-              TreePMap.empty(),
-              TreePMap.empty(),
-              TreePMap.from(unacknowledged));
-      for (Prepared branch : snapshot.prepared()) {
-        state = state.apply(branch);
-      }
-      return state;
-    }
+    return state;
   }
 }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.StateClient;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
@@ -140,14 +141,12 @@ public final class TwoPhase {
     system = context.getSystem();
     groupTimeout = settings.patience();
     timeout = settings.patience().multipliedBy(3);
-    group = context.spawn(decisions, GROUP);
-    context.watch(group);
+    group = Actors.spawnWatched(context, decisions, GROUP);
+    var shared = new TwoPhaseContext(node, settings, group);
     participant =
-        context.spawn(
-            ParticipantActor.create(node, settings, work, resource, group), "participant");
-    context.watch(participant);
-    coordinator = context.spawn(Coordinator.spawner(node, settings, group), "coordinator");
-    context.watch(coordinator);
+        Actors.spawnWatched(
+            context, ParticipantActor.create(shared, work, resource), "participant");
+    coordinator = Actors.spawnWatched(context, Coordinator.spawner(shared), "coordinator");
   }
 
   /**

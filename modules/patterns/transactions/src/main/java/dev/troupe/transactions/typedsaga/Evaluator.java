@@ -1,5 +1,6 @@
 package dev.troupe.transactions.typedsaga;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.typedsaga.ParticipantState.Change;
@@ -95,8 +96,7 @@ final class Evaluator {
 
   /** Returns an actor that runs a task for each of its messages. */
   static Behavior<Object> stateless(Function<Object, Task> toTask) {
-    return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new Evaluator(context, timers).behavior(toTask)));
+    return Actors.withTimers((context, timers) -> new Evaluator(context, timers).behavior(toTask));
   }
 
   private Behavior<Object> behavior(Function<Object, Task> toTask) {

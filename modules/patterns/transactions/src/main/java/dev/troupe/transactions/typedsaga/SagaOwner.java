@@ -13,7 +13,6 @@ import dev.troupe.core.node.WallClock;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.transactions.placement.Partitions;
 import dev.troupe.transactions.placement.Placement;
-import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.SagaHost;
 import java.time.Duration;
 import java.util.Map;
@@ -75,21 +74,6 @@ record SagaOwner(
   @Override
   public boolean isKey(RequestKey saga) {
     return saga.sequence() == 1 && saga.client().startsWith(failures.name() + ":");
-  }
-
-  @Override
-  public boolean isLocated(String participant) {
-    return placement.isLocated(Participant.key(participant).name());
-  }
-
-  @Override
-  public boolean isMoving(String participant) {
-    return placement.isMoving(Participant.key(participant).name());
-  }
-
-  @Override
-  public boolean isDraining() {
-    return placement.isDraining();
   }
 
   @Override

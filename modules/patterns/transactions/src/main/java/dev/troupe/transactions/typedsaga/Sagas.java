@@ -18,7 +18,6 @@ import dev.troupe.transactions.saga.Intervention;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaDefinition;
-import dev.troupe.transactions.saga.SagaEvents;
 import dev.troupe.transactions.saga.SagaSettings;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.SpreadOrchestrator;

@@ -34,23 +34,19 @@ final class ServiceCalls {
   /** Starts the actor of a service on this node. */
   static <T> void start(
       Placement placement, String name, JsonValues<T> json, SagaService<T> service) {
-    start(
-        placement,
-        name,
-        message -> {
-          var request = (Perform) message;
-          LocalStep.Code code =
-              (system, known, stepId) ->
-                  service
-                      .perform(
-                          new SagaService.Call(request.what(), stepId),
-                          json.readOfAnyBuild(known.facts().text(Sagas.DATA)))
-                      .thenApply(any -> Facts.NONE);
-          return new LocalStep.Invoke(
-              request,
-              code,
-              new Known(request.saga(), request.facts(), Collections.emptySortedMap()));
-        });
+    start(placement, name, request -> invocation((Perform) request, json, service));
+  }
+
+  private static <T> LocalStep.Invoke invocation(
+      Perform request, JsonValues<T> json, SagaService<T> service) {
+    LocalStep.Code code =
+        (system, known, stepId) -> {
+          T data = json.readOfAnyBuild(known.facts().text(Sagas.DATA));
+          var call = new SagaService.Call(request.what(), stepId);
+          return service.perform(call, data).thenApply(any -> Facts.NONE);
+        };
+    var input = new Known(request.saga(), request.facts(), Collections.emptySortedMap());
+    return new LocalStep.Invoke(request, code, input);
   }
 
   /** Starts the actor that calls the functions of this node's flows. */
@@ -66,7 +62,7 @@ final class ServiceCalls {
         actor,
         Evaluator.stateless(
             toCall.andThen(it -> Evaluator.Task.of(it.request(), any -> calls.perform(it)))));
-    placement.drainOnShutdown(actor, any -> calls.drain());
+    placement.drainOnShutdown(actor, calls::drain);
   }
 
   private void perform(LocalStep.Invoke call) {

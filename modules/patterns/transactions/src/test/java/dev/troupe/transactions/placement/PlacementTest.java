@@ -209,7 +209,7 @@ class PlacementTest {
       var host = sim.node(byAge.getFirst());
       var drained = new CompletableFuture<Void>();
       host.call(
-          "set", it -> placements.get(host.id().name()).drainOnShutdown("work", actor -> drained));
+          "set", it -> placements.get(host.id().name()).drainOnShutdown("work", () -> drained));
       sim.runFor(ofSeconds(1));
       stop(sim, 0);
       sim.runFor(ofSeconds(3));

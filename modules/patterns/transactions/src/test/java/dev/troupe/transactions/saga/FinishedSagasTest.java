@@ -10,6 +10,7 @@ import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.Delegated;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.transactions.placement.Partitions;
+import dev.troupe.transactions.placement.Placement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +30,7 @@ class FinishedSagasTest {
       FailureReporter failures,
       Duration finishedTtl,
       int maxFailing,
-      boolean isDraining,
+      Placement placement,
       int maxResident,
       Partitions partitions)
       implements Delegated, SagaHost {
@@ -39,21 +40,11 @@ class FinishedSagasTest {
     }
 
     @Override
-    public boolean isLocated(String participant) {
-      return true;
-    }
-
-    @Override
-    public boolean isMoving(String participant) {
-      return false;
-    }
-
-    @Override
     public void deadLetters(int shard, long count) {}
   }
 
   private static final Optional<SagaHost> HOST =
-      Optional.of(new Host(null, null, ofDays(1), 0, false, 0, null));
+      Optional.of(new Host(null, null, ofDays(1), 0, null, 0, null));
   private static final Definitions ORDER =
       Definitions.of(SagaDefinition.named("order", 1).pivot(Step.of("shop", "ship")).build());
 

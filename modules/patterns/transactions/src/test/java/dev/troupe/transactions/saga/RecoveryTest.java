@@ -2,6 +2,7 @@ package dev.troupe.transactions.saga;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.transactions.saga.scheduling.Recovery;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

@@ -57,7 +57,8 @@ class SagaShardTest {
     node.discovery().announce(Participant.key("service"), service.getRef());
     return EventSourcedBehaviorTestKit.create(
         kit.system(),
-        SagaShard.create(node, settings, Definitions.of(definition), 0, Duration.ofHours(1)),
+        SagaShard.create(
+            new SagaShard.Spec(node, settings, Definitions.of(definition), 0), Duration.ofHours(1)),
         EventSourcedBehaviorTestKit.enabledSerializationSettings()
             .withVerifyCommands(
                 false) // the shard's own; those of the protocol cross nodes in the simulation
@@ -170,7 +171,10 @@ class SagaShardTest {
   @Test
   void failedWriteIsNeitherSentNorAnswered() {
     node.discovery().announce(Participant.key("service"), service.getRef());
-    var shardActor = kit.spawn(SagaShard.create(node, settings, Definitions.of(Plans.order(1)), 0));
+    var shardActor =
+        kit.spawn(
+            SagaShard.create(
+                new SagaShard.Spec(node, settings, Definitions.of(Plans.order(1)), 0)));
     var answers = kit.createTestProbe(StartReply.class);
     PersistenceTestKit.create(kit.system()).failNextPersisted("saga|n1-0");
     shardActor.tell(start(1, answers.getRef()));

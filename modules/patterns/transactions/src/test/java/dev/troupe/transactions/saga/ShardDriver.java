@@ -7,6 +7,7 @@ import dev.troupe.transactions.saga.Saga.Event;
 import dev.troupe.transactions.saga.Saga.OperatorReply;
 import dev.troupe.transactions.saga.Saga.StartReply;
 import dev.troupe.transactions.saga.SagaState.Decision;
+import dev.troupe.transactions.saga.SagaState.RetryDecision;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

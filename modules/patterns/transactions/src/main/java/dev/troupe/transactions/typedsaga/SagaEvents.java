@@ -1,6 +1,8 @@
-package dev.troupe.transactions.saga;
+package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.SagaOrchestrator;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -10,11 +12,9 @@ import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.stream.javadsl.Sink;
-import org.apiguardian.api.API;
 
 /** Reads the events of one saga from the journal of its shard. */
-@API(status = API.Status.INTERNAL)
-public final class SagaEvents {
+final class SagaEvents {
 
   private static final int MAX_EVENTS = 500;
   private static final int MAX_LISTED_ATTEMPTS = 10;
@@ -27,7 +27,7 @@ public final class SagaEvents {
    * list is empty if a snapshot has replaced the first event, if the saga has more than 500, or if
    * it started under another number of shards.
    */
-  public static CompletionStage<List<Saga.Event>> read(
+  static CompletionStage<List<Saga.Event>> read(
       ActorSystem<?> system, String readJournal, String owner, RequestKey saga) {
     int shard =
         SagaOrchestrator.shard(saga, system.settings().config().getInt("troupe.saga.shards"));

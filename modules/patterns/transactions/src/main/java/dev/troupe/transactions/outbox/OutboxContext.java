@@ -1,0 +1,17 @@
+package dev.troupe.transactions.outbox;
+
+import dev.troupe.core.extension.FailureReporter;
+import dev.troupe.core.node.NodeContext;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** What the parts of one outbox share on a node. */
+record OutboxContext(
+    ActorSystem<?> system,
+    NodeContext node,
+    OutboxSettings settings,
+    String name,
+    MessageMapper mapper) {
+  FailureReporter failures() {
+    return FailureReporter.of(system, FailureReporter.Kind.OUTBOX, name);
+  }
+}
