@@ -78,7 +78,13 @@ public record RetryPolicy(
 
   /** Returns the delay after a failed attempt. It takes one {@code nextDouble()} for the jitter. */
   public Duration delay(int attempt, RandomGenerator random) {
-    return backoff(initialDelay, multiplier, maxDelay, jitter, attempt, random.nextDouble());
+    return delay(attempt, random.nextDouble());
+  }
+
+  /** Returns the delay for a random number in [0, 1). */
+  @API(status = API.Status.INTERNAL)
+  public Duration delay(int attempt, double random) {
+    return backoff(initialDelay, multiplier, maxDelay, jitter, attempt, random);
   }
 
   /** The formula of every backoff, for a random number in [0, 1). */

@@ -16,14 +16,12 @@ import java.util.TreeSet;
 /** The members that are up, in join order. Not thread-safe. */
 final class EmergentState {
 
-  private record Place(long joined, NodeId node) {}
-
   // Members that joined concurrently can have the same position. Their ids break the tie.
-  private static final Comparator<Place> OLDEST_FIRST =
-      Comparator.comparingLong(Place::joined).thenComparing(Place::node);
+  private static final Comparator<Entry> OLDEST_FIRST =
+      Comparator.comparingLong(Entry::joined).thenComparing(Entry::origin);
 
-  private final SortedMap<NodeId, Place> places = new TreeMap<>();
-  private final SortedSet<Place> byAge = new TreeSet<>(OLDEST_FIRST);
+  private final SortedMap<NodeId, Entry> byNode = new TreeMap<>();
+  private final SortedSet<Entry> byAge = new TreeSet<>(OLDEST_FIRST);
 
   void observe(Gossip.Event event) {
     switch (event) {
@@ -33,19 +31,18 @@ final class EmergentState {
   }
 
   private void place(Entry entry) {
-    Place former = places.remove(entry.origin());
+    Entry former = byNode.remove(entry.origin());
     if (former != null) {
       byAge.remove(former);
     }
     if (entry.status() == Status.UP) {
-      var place = new Place(entry.joined(), entry.origin());
-      places.put(entry.origin(), place);
-      byAge.add(place);
+      byNode.put(entry.origin(), entry);
+      byAge.add(entry);
     }
   }
 
   /** Returns the oldest member that is up. */
   Optional<NodeId> leader() {
-    return byAge.isEmpty() ? Optional.empty() : Optional.of(byAge.first().node());
+    return byAge.isEmpty() ? Optional.empty() : Optional.of(byAge.first().origin());
   }
 }

@@ -80,16 +80,10 @@ public final class GossipKeeper {
     // As in Cassandra, the wall clock makes each start newer than all earlier incarnations. If the
     // clock went back, the member finds its old entry in other views and raises its incarnation.
     long incarnation = node.wall().now().toEpochMilli();
+    var signer = Signer.of(settings.keys(), node.id(), node.wall());
+    long now = node.monotonic().nanos();
     this.state =
-        new GossipState(
-            node.id(),
-            settings,
-            Signer.of(settings.keys(), node.id(), node.wall()),
-            incarnation,
-            profile,
-            known,
-            node.monotonic().nanos(),
-            random);
+        new GossipState(node.id(), settings, signer, incarnation, profile, known, now, random);
   }
 
   private Behavior<Command> start() {

@@ -4,6 +4,7 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.replication.merkle.MerkleTree;
 import dev.troupe.replication.store.Replica.FetchHashes;
 import dev.troupe.replication.store.Replica.Hashes;
+import dev.troupe.replication.store.Replica.Settled;
 import dev.troupe.replication.store.Replica.Stored;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -52,27 +53,18 @@ final class Exchange extends RequestSequence {
   }
 
   private void compare(List<String> paths) {
-    hashes(
-        there,
-        paths,
-        theirs ->
-            hashes(
-                here,
-                paths,
-                ours -> {
-                  for (int i = 0; i < paths.size(); i++) {
-                    compare(paths.get(i), ours.below().get(i), theirs.below().get(i));
-                  }
-                  goOn();
-                }));
+    hashes(there, paths, theirs -> hashes(here, paths, ours -> compare(paths, ours, theirs)));
+  }
+
+  private void compare(List<String> paths, Hashes ours, Hashes theirs) {
+    for (int i = 0; i < paths.size(); i++) {
+      compare(paths.get(i), ours.below().get(i), theirs.below().get(i));
+    }
+    goOn();
   }
 
   private void hashes(NodeId of, List<String> paths, Consumer<Hashes> next) {
-    ask(
-        of,
-        (request, replyTo) -> new FetchHashes(request, partition, paths, replyTo),
-        Hashes.class,
-        next);
+    ask(of, (id, replyTo) -> new FetchHashes(id, partition, paths, replyTo), Hashes.class, next);
   }
 
   private void compare(String path, List<Long> ours, List<Long> theirs) {
@@ -91,24 +83,20 @@ final class Exchange extends RequestSequence {
    * lacks. Each reply says how many of the leaves fitted into it.
    */
   private void settle(List<String> paths) {
-    settle(
-        there,
-        paths,
-        List.of(),
-        theirs -> {
-          moved += theirs.beyond().size();
-          settle(
-              here,
-              paths.subList(0, theirs.paths()),
-              theirs.beyond(),
-              ours -> {
-                brought += ours.learnt();
-                for (int i = 0; i < ours.paths(); i++) {
-                  leaves.remove();
-                }
-                send(ours.beyond());
-              });
-        });
+    settle(there, paths, List.of(), theirs -> pull(paths.subList(0, theirs.paths()), theirs));
+  }
+
+  private void pull(List<String> paths, Settled theirs) {
+    moved += theirs.beyond().size();
+    settle(here, paths, theirs.beyond(), this::pulled);
+  }
+
+  private void pulled(Settled ours) {
+    brought += ours.learnt();
+    for (int i = 0; i < ours.paths(); i++) {
+      leaves.remove();
+    }
+    send(ours.beyond());
   }
 
   private void send(List<Stored> unknown) {

@@ -49,10 +49,6 @@ abstract sealed class RequestSequence permits TombstoneCollection, Exchange {
 
   /** Sends states to merge, and asks for newer ones below these nodes of the Merkle tree. */
   final void settle(NodeId to, List<String> paths, List<Stored> told, Consumer<Settled> next) {
-    ask(
-        to,
-        (request, replyTo) -> new Settle(request, partition, paths, told, replyTo),
-        Settled.class,
-        next);
+    ask(to, (id, replyTo) -> new Settle(id, partition, paths, told, replyTo), Settled.class, next);
   }
 }

@@ -31,18 +31,16 @@ public final class HashRing {
       throw new IllegalArgumentException("A ring needs at least one node.");
     }
     this.nodes = virtualNodes.size();
-    new TreeMap<>(virtualNodes)
-        .forEach(
-            (node, count) -> {
-              if (count < 1) {
-                throw new IllegalArgumentException(
-                    "%s has %d virtual nodes: use 1 or more, or leave it out"
-                        .formatted(node, count));
-              }
-              for (int i = 0; i < count; i++) {
-                this.virtualNodes.put(MerkleTree.hash(node + "/" + i), node);
-              }
-            });
+    for (NodeId node : new TreeMap<>(virtualNodes).keySet()) {
+      int count = virtualNodes.get(node);
+      if (count < 1) {
+        throw new IllegalArgumentException(
+            "%s has %d virtual nodes: use 1 or more, or leave it out".formatted(node, count));
+      }
+      for (int i = 0; i < count; i++) {
+        this.virtualNodes.put(MerkleTree.hash(node + "/" + i), node);
+      }
+    }
   }
 
   /**

@@ -296,13 +296,10 @@ public final class PartitioningActor {
     var loads = new TreeMap<NodeId, Integer>();
     parts.keySet().forEach(node -> loads.put(node, 0));
     table.values().forEach(it -> it.all().forEach(node -> loads.merge(node, 1, Integer::sum)));
-    return new Ring(
-        loads.entrySet().stream()
-            .map(
-                it ->
-                    new Kept(it.getKey(), parts.getOrDefault(it.getKey(), Part.IN), it.getValue()))
-            .toList(),
-        (int) table.values().stream().filter(Homes::isMoving).count(),
-        table.size());
+    var kept = new ArrayList<Kept>();
+    loads.forEach(
+        (node, load) -> kept.add(new Kept(node, parts.getOrDefault(node, Part.IN), load)));
+    int moving = (int) table.values().stream().filter(Homes::isMoving).count();
+    return new Ring(kept, moving, table.size());
   }
 }

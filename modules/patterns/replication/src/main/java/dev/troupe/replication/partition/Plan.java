@@ -37,15 +37,9 @@ public interface Plan {
     table.values().forEach(it -> it.next().forEach(node -> loads.merge(node, 1, Integer::sum)));
     int mine = loads.get(self);
     int all = loads.values().stream().mapToInt(Integer::intValue).sum();
-    var donors =
-        new ArrayList<>(
-            loads.keySet().stream()
-                .filter(
-                    node ->
-                        staying.contains(node)
-                            ? loads.get(node) > mine + 1
-                            : (mine - 1) * staying.size() < all)
-                .toList());
+    var donors = new ArrayList<>(loads.keySet());
+    boolean hasCapacity = (mine - 1) * staying.size() < all;
+    donors.removeIf(node -> staying.contains(node) ? loads.get(node) <= mine + 1 : !hasCapacity);
     donors.sort(Comparator.comparing(staying::contains).thenComparing(node -> -loads.get(node)));
     for (NodeId donor : donors) {
       for (var entry : from(self, table, staying)) {

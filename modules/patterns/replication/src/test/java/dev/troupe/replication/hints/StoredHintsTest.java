@@ -1,7 +1,5 @@
 package dev.troupe.replication.hints;
 
-import java.util.ArrayList;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.StoredForms;
@@ -12,6 +10,7 @@ import dev.troupe.replication.hints.Hints.PageErased;
 import dev.troupe.replication.hints.Hints.PageOpened;
 import dev.troupe.replication.hints.Hints.PageSealed;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;

@@ -118,8 +118,10 @@ record FailedEvents(Connection connection, Generation generation) {
     return heads("ordinal = ?", ordinal, 1).stream().findFirst();
   }
 
-  Optional<Head> first() throws SQLException {
-    return heads("reason <> ? ORDER BY ordinal", "", 1).stream().findFirst();
+  /** Returns the id of the first failed event, with its last failure. */
+  Optional<String> problem() throws SQLException {
+    var first = heads("reason <> ? ORDER BY ordinal", "", 1).stream().findFirst();
+    return first.map(it -> id(generation, it.ordinal()) + ": " + it.reason());
   }
 
   private List<Head> heads(String condition, Object value, int max) throws SQLException {

@@ -134,13 +134,12 @@ record View(
         .thenCompose(
             events ->
                 events.map(EventEnvelope::timestamp).take(1).runWith(Sink.seq(), materializer))
-        .thenCompose(
-            unread ->
-                blocking.call(
-                    () ->
-                        database.transact(
-                            (connection, views) ->
-                                status(failedEvents(connection, views), unread))));
+        .thenCompose(unread -> blocking.call(() -> status(unread)));
+  }
+
+  private ReadModel.Status status(List<Long> unread) throws SQLException {
+    return database.transact(
+        (connection, views) -> status(failedEvents(connection, views), unread));
   }
 
   private Source<EventEnvelope, NotUsed> unread() throws SQLException {
@@ -169,11 +168,7 @@ record View(
       waiting += it.waiting();
       dead += it.deadLetters();
       timestamps.addAll(Generations.serves(it.generation()) ? it.oldest() : List.of());
-      it.first()
-          .ifPresent(
-              head ->
-                  problems.add(
-                      FailedEvents.id(it.generation(), head.ordinal()) + ": " + head.reason()));
+      it.problem().ifPresent(problems::add);
     }
     Duration lag = Duration.ofMillis(now - timestamps.stream().reduce(now, Math::min));
     return new ReadModel.Status(lag, waiting, dead, problems.stream().findFirst());

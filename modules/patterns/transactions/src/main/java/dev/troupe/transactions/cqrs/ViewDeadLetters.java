@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -35,18 +36,11 @@ record ViewDeadLetters(View view) implements DeadLetters {
     var entries = new ArrayList<Entry>();
     for (var head : events.deadSince(Long.MAX_VALUE, max)) {
       for (var stored : events.events(head, 1, view.codec())) {
-        String payload =
-            Callbacks.call(
-                () ->
-                    Texts.cut(
-                        UnreadableEvents.requireReadable(stored.event()).event().toString(), 1_000),
-                e -> "");
-        entries.add(
-            new Entry(
-                FailedEvents.id(events.generation(), head.ordinal()),
-                payload,
-                head.reason(),
-                head.attempts()));
+        String id = FailedEvents.id(events.generation(), head.ordinal());
+        Callable<String> text =
+            () -> UnreadableEvents.requireReadable(stored.event()).event().toString();
+        String payload = Callbacks.call(() -> Texts.cut(text.call(), 1_000), e -> "");
+        entries.add(new Entry(id, payload, head.reason(), head.attempts()));
       }
     }
     return entries;

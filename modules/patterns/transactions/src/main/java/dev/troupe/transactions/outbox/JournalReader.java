@@ -1,6 +1,5 @@
 package dev.troupe.transactions.outbox;
 
-import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.resilience.Guard;
 import dev.troupe.transactions.offsets.Cursor;
 import java.util.List;
@@ -30,7 +29,6 @@ final class JournalReader {
   private final TaggedEvents events;
   private final Materializer materializer;
   private final Consumer<Signal> actor;
-  private final FailureReporter failures;
   private Cursor cursor;
 
   /** Identifies the current stream, so that signals of earlier ones are ignored. */
@@ -42,12 +40,7 @@ final class JournalReader {
   /**
    * @param actor called on any thread
    */
-  JournalReader(
-      TaggedEvents events,
-      Materializer materializer,
-      FailureReporter failures,
-      Consumer<Signal> actor) {
-    this.failures = failures;
+  JournalReader(TaggedEvents events, Materializer materializer, Consumer<Signal> actor) {
     this.events = events;
     this.materializer = materializer;
     this.actor = actor;
@@ -119,7 +112,7 @@ final class JournalReader {
         demand = Optional.empty();
         problem = Optional.of(describe(cause));
         if (cause != null) {
-          failures.attemptFailed("reading the journal", cause);
+          events.outbox.failures().attemptFailed("reading the journal", cause);
         }
         return false;
       }

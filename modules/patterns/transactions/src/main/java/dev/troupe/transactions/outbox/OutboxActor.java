@@ -128,10 +128,9 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     this.inFlight = new InFlight(settings);
     var self = context.getSelf();
     var streams = Materializer.createMaterializer(context);
-    this.reader = new JournalReader(events, streams, failures, it -> self.tell(new Read(it)));
+    this.reader = new JournalReader(events, streams, it -> self.tell(new Read(it)));
     this.overflow =
-        new Overflow(
-            new JournalReader(events, streams, failures, it -> self.tell(new ReadOverflow(it))));
+        new Overflow(new JournalReader(events, streams, it -> self.tell(new ReadOverflow(it))));
     var shutdown = CoordinatedShutdown.get(context.getSystem());
     this.isDraining = shutdown.getShutdownReason().isPresent();
     Supplier<CompletionStage<Done>> drain =

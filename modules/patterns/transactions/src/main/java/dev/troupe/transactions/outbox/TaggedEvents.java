@@ -31,7 +31,7 @@ final class TaggedEvents {
   /** The maximum size of a batch. */
   private static final int BATCH_SIZE = 500;
 
-  private final OutboxContext outbox;
+  final OutboxContext outbox;
   private final String tag;
   private final String consumer;
   private final EventsByTagQuery journal;

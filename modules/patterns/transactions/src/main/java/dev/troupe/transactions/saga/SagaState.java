@@ -204,18 +204,8 @@ final class SagaState {
       return new RetryDecision.Obsolete();
     }
     return attempt < policy.get().maxAttempts() && !isCompensatedAnyway(awaited.get())
-        ? new RetryDecision.RetryAfterDelay(delay(policy.get(), attempt, jitter))
+        ? new RetryDecision.RetryAfterDelay(policy.get().delay(attempt, jitter))
         : new RetryDecision.Exhausted(giveUp(awaited.get(), now));
-  }
-
-  static Duration delay(RetryPolicy policy, int attempt, double jitter) {
-    return RetryPolicy.backoff(
-        policy.initialDelay(),
-        policy.multiplier(),
-        policy.maxDelay(),
-        policy.jitter(),
-        attempt,
-        jitter);
   }
 
   private List<Event> giveUp(PendingRequest asked, Instant now) {

@@ -43,14 +43,8 @@ record SagaTrace(Trace trace) {
   }
 
   void waiting(Progress saga, String reason) {
-    trace.emit(
-        "saga-waiting",
-        "saga",
-        saga.id().toString(),
-        "definition",
-        saga.definition(),
-        "reason",
-        reason);
+    String id = saga.id().toString();
+    trace.emit("saga-waiting", "saga", id, "definition", saga.definition(), "reason", reason);
   }
 
   private void saga(String what, Event event, String name, Object detail) {

@@ -87,15 +87,13 @@ final class Setbacks {
   Progress explained(Progress saga) {
     return of(saga.id())
         .map(Setback::reason)
-        .or(
-            () ->
-                saga.waiting()
-                    .map(
-                        it ->
-                            "waits for %s until %s"
-                                .formatted(
-                                    LocalStep.label(it.name()), it.waitsUntil().orElseThrow())))
+        .or(() -> saga.waiting().map(Setbacks::describeWait))
         .map(it -> saga.to(saga.status(), saga.turned(), it, saga.since()))
         .orElse(saga);
+  }
+
+  private static String describeWait(StepProgress it) {
+    return "waits for %s until %s"
+        .formatted(LocalStep.label(it.name()), it.waitsUntil().orElseThrow());
   }
 }

@@ -29,21 +29,11 @@ record Failures(ActorSystem<?> system, String participant) {
   }
 
   void unreadable(Perform request, String reason) {
-    Troupe.get(system)
-        .node()
-        .trace()
-        .emit(
-            "step-unreadable",
-            "participant",
-            participant,
-            "action",
-            request.what(),
-            "reason",
-            reason);
-    reply(
-        request,
-        Setback.Kind.NOT_DEPLOYED,
-        "'%s' cannot perform '%s': %s".formatted(participant, request.what(), reason));
+    String action = request.what();
+    var trace = Troupe.get(system).node().trace();
+    trace.emit("step-unreadable", "participant", participant, "action", action, "reason", reason);
+    String note = "'%s' cannot perform '%s': %s".formatted(participant, action, reason);
+    reply(request, Setback.Kind.NOT_DEPLOYED, note);
   }
 
   /** Another node may run a build that knows only the replies of {@link Participant}. */

@@ -31,12 +31,7 @@ record ParkedSagas(Placement placement, String name) implements DeadLetters {
   public CompletionStage<List<Entry>> list(int max) {
     return call(
         actor ->
-            forEach(
-                actor,
-                Optional.empty(),
-                max,
-                new ArrayList<>(),
-                id -> Sagas.find(actor, id).thenApply(saga -> saga.map(this::entry))));
+            forEach(actor, max, id -> Sagas.find(actor, id).thenApply(it -> it.map(this::entry))));
   }
 
   private Entry entry(Saga.Standing saga) {
@@ -66,19 +61,16 @@ record ParkedSagas(Placement placement, String name) implements DeadLetters {
   public CompletionStage<Integer> retryAll() {
     return call(
         actor ->
-            forEach(
-                    actor,
-                    Optional.empty(),
-                    Integer.MAX_VALUE,
-                    new ArrayList<>(),
-                    id ->
-                        actor
-                            .<Saga.OperatorReply>askOnce(it -> resume(id, it), this::unknown)
-                            .thenApply(
-                                reply ->
-                                    Optional.of(reply).filter(Saga.Accepted.class::isInstance)))
+            forEach(actor, Integer.MAX_VALUE, id -> resumeOnce(actor, id))
                 .thenApply(List::size)
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(unknown())));
+  }
+
+  /** Returns empty unless the saga was resumed. */
+  private CompletionStage<Optional<Saga.OperatorReply>> resumeOnce(Resender actor, RequestKey id) {
+    return actor
+        .<Saga.OperatorReply>askOnce(it -> resume(id, it), this::unknown)
+        .thenApply(reply -> Optional.of(reply).filter(Saga.Accepted.class::isInstance));
   }
 
   @Override
@@ -115,6 +107,11 @@ record ParkedSagas(Placement placement, String name) implements DeadLetters {
   }
 
   /** Applies the action to one page at a time, and collects its results. */
+  private <R> CompletionStage<List<R>> forEach(
+      Resender actor, int max, Function<RequestKey, CompletionStage<Optional<R>>> action) {
+    return forEach(actor, Optional.empty(), max, new ArrayList<>(), action);
+  }
+
   private <R> CompletionStage<List<R>> forEach(
       Resender actor,
       Optional<RequestKey> after,

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaOrchestrator;
 import java.time.Duration;
@@ -28,7 +29,10 @@ final class SagaEvents {
    * it started under another number of shards.
    */
   static CompletionStage<List<Saga.Event>> read(
-      ActorSystem<?> system, String readJournal, String owner, RequestKey saga) {
+      Placement placement, String owner, RequestKey saga) {
+    ActorSystem<?> system = placement.system();
+    String key = "troupe.outbox.read-journal";
+    String readJournal = placement.configWithReadJournal(key).getString(key);
     int shard =
         SagaOrchestrator.shard(saga, system.settings().config().getInt("troupe.saga.shards"));
     return PersistenceQuery.get(system)

@@ -265,14 +265,9 @@ public final class Sagas<T> {
       String what,
       Function<ActorRef<Intervention.Reply>, Intervention> command) {
     var firstAttempt = Deadline.in(placement.system(), Resender.INTERVAL);
+    String late = "may have received %s: its orchestrator did not reply in time".formatted(what);
     return actor
-        .ask(
-            command,
-            Resender.TIMEOUT,
-            () ->
-                unknown(
-                    key,
-                    "may have received %s: its orchestrator did not reply in time".formatted(what)))
+        .ask(command, Resender.TIMEOUT, () -> unknown(key, late))
         .thenApply(
             reply ->
                 switch (reply.verdict()) {
@@ -313,15 +308,7 @@ public final class Sagas<T> {
   /** Returns a saga's events, if the journal still has them: see {@link SagaEvents#read}. */
   @API(status = API.Status.INTERNAL)
   public static CompletionStage<List<Saga.Event>> history(Sagas<?> sagas, RequestKey id) {
-    String key = "troupe.outbox.read-journal";
-    Placement placement = sagas.placement;
-    return sagas.call(
-        any ->
-            SagaEvents.read(
-                placement.system(),
-                placement.configWithReadJournal(key).getString(key),
-                "saga-" + sagas.name,
-                id));
+    return sagas.call(any -> SagaEvents.read(sagas.placement, "saga-" + sagas.name, id));
   }
 
   /** Includes the definition, so that participants can tell sagas of different kinds apart. */

@@ -97,9 +97,9 @@ class SagaDefinitionTest {
   void delaysGrowToTheLongestAndAreJittered() {
     var retry = Retry.of(9, Duration.ofSeconds(1)).delays(ms(100), 3, ms(500));
     assertThat(List.of(1, 2, 3, 50))
-        .extracting(n -> SagaState.delay(retry.policy(), n, 0))
+        .extracting(n -> retry.policy().delay(n, 0))
         .containsExactly(ms(50), ms(150), ms(250), ms(250));
-    assertThat(SagaState.delay(retry.policy(), 2, 0.5)).isEqualTo(ms(225));
+    assertThat(retry.policy().delay(2, 0.5)).isEqualTo(ms(225));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Retry.of(0, ms(1)))
         .withMessageContaining("attempts = 0");
