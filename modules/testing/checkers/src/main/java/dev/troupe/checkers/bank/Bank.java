@@ -6,13 +6,13 @@ import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.Counterexample;
 import dev.troupe.checkers.form.EachKey;
 import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.Findings;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -44,42 +44,29 @@ public final class Bank implements Checker {
 
   @Override
   public CheckResult check(History history) {
-    return EachKey.evaluate(history, this::judged);
+    return EachKey.evaluate(history, this::checkKey);
   }
 
-  private CheckResult judged(History history) {
+  private CheckResult checkKey(History history) {
     List<Transfer> transfers = history.calls("transfer").stream().map(Transfer::of).toList();
-    List<Snapshot> reads =
-        history.calls("read").stream().filter(Values::ok).map(Snapshot::of).toList();
-    List<String> evidence = new ArrayList<>();
-    Optional<Counterexample> drawn = Optional.empty();
+    List<Snapshot> reads = Values.succeeded(history, "read").stream().map(Snapshot::of).toList();
+    var findings = new Findings(name());
     for (Snapshot read : reads) {
-      List<String> faults = faults(read, reads.getFirst());
-      if (!faults.isEmpty() && drawn.isEmpty()) {
-        drawn = Optional.of(draw(faults.getFirst(), read, reads.getFirst(), transfers));
+      for (String fault : faults(read, reads.getFirst())) {
+        findings.addDrawn(fault, () -> draw(fault, read, reads.getFirst(), transfers));
       }
-      evidence.addAll(faults);
-    }
-    if (drawn.isPresent()) {
-      return CheckResult.broken(
-              name(),
-              "%d %s in %d reads"
-                  .formatted(
-                      evidence.size(), evidence.size() == 1 ? "fault" : "faults", reads.size()),
-              evidence)
-          .shownBy(drawn.get());
     }
     long acknowledged = transfers.stream().filter(t -> Values.ok(t.call())).count();
-    if (reads.size() < 2 || acknowledged == 0) {
-      return CheckResult.unknown(
-          name(),
-          "nothing to check: %d reads and %d acknowledged transfers, at least 2 and 1 are needed"
-              .formatted(reads.size(), acknowledged));
-    }
-    return CheckResult.holds(
-        name(),
-        "%d reads with a total of %d, %d transfers"
-            .formatted(reads.size(), reads.getFirst().total(), acknowledged));
+    long total = reads.isEmpty() ? 0 : reads.getFirst().total();
+    int faults = findings.count();
+    return findings
+        .ifBroken("%d %s in %d reads", faults, faults == 1 ? "fault" : "faults", reads.size())
+        .unknownIf(
+            reads.size() < 2 || acknowledged == 0,
+            "nothing to check: %d reads and %d acknowledged transfers, at least 2 and 1 are needed",
+            reads.size(),
+            acknowledged)
+        .elseHolds("%d reads with a total of %d, %d transfers", reads.size(), total, acknowledged);
   }
 
   private List<String> faults(Snapshot read, Snapshot first) {
@@ -93,14 +80,10 @@ public final class Bank implements Checker {
           "%s: total %d, but the first read (%s) had %d"
               .formatted(read.where(), read.total(), first.where(), first.total()));
     }
-    if (!overdraft) {
-      read.balances()
-          .forEach(
-              (account, balance) -> {
-                if (balance < 0) {
-                  faults.add("%s: account %s has %d".formatted(read.where(), account, balance));
-                }
-              });
+    for (var it : read.balances().entrySet()) {
+      if (!overdraft && it.getValue() < 0) {
+        faults.add("%s: account %s has %d".formatted(read.where(), it.getKey(), it.getValue()));
+      }
     }
     return faults;
   }

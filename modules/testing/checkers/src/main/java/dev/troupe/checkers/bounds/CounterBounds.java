@@ -1,16 +1,16 @@
 package dev.troupe.checkers.bounds;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.Counterexample;
 import dev.troupe.checkers.form.EachKey;
+import dev.troupe.checkers.form.Findings;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
 import dev.troupe.checkers.history.Operation;
 import dev.troupe.checkers.history.Operation.Type;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,33 +22,12 @@ import java.util.Map;
  *
  * <p>Unknown if no read followed an acknowledged addition.
  */
-public final class CounterBounds implements Checker {
-  public static final String NAME = "counter-bounds";
+public final class CounterBounds extends NamedChecker {
   private static final int SHOWN = 8;
 
   @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
   public CheckResult check(History history) {
-    return EachKey.evaluate(history, this::judged);
-  }
-
-  private CheckResult judged(History history) {
-    Sweep sweep = new Sweep(history);
-    if (!sweep.evidence.isEmpty()) {
-      return CheckResult.broken(
-              NAME,
-              "%d of %d reads out of bounds".formatted(sweep.evidence.size(), sweep.reads),
-              sweep.evidence)
-          .shownBy(draw(history, sweep.worst, sweep.evidence.getFirst()));
-    }
-    return sweep.judged == 0
-        ? CheckResult.unknown(NAME, "nothing to check: no read came after an acknowledged add")
-        : CheckResult.holds(
-            NAME, "%d reads within bounds, %d exactly known".formatted(sweep.reads, sweep.exact));
+    return EachKey.evaluate(history, ofKey -> new Sweep(ofKey).result());
   }
 
   private static Counterexample draw(History history, Call read, String story) {
@@ -66,11 +45,11 @@ public final class CounterBounds implements Checker {
   }
 
   /** One pass over the lines, with running sums. */
-  private static final class Sweep {
-    private final List<String> evidence = new ArrayList<>();
-    private Call worst;
+  private final class Sweep {
+    private final Findings findings = findings();
+    private final History history;
     private int reads;
-    private int judged;
+    private int checked;
     private int exact;
     // of acknowledged adds, and of those that began and did not fail; positive and negative apart
     private long surePlus;
@@ -83,6 +62,10 @@ public final class CounterBounds implements Checker {
     private record Sure(long plus, long minus, int adds) {}
 
     Sweep(History history) {
+      this.history = history;
+    }
+
+    CheckResult result() {
       Iterator<Call> calls = history.calls().iterator();
       Map<Integer, Call> open = new LinkedHashMap<>(); // by process
       Map<Integer, Sure> atInvocation = new LinkedHashMap<>();
@@ -104,6 +87,10 @@ public final class CounterBounds implements Checker {
           default -> {}
         }
       }
+      return findings
+          .ifBroken("%d of %d reads out of bounds", findings.count(), reads)
+          .unknownIf(checked == 0, "nothing to check: no read came after an acknowledged add")
+          .elseHolds("%d reads within bounds, %d exactly known", reads, exact);
     }
 
     private void add(Operation line, Call call) {
@@ -123,18 +110,18 @@ public final class CounterBounds implements Checker {
       long low = sure.plus() + maybeMinus;
       long high = maybePlus + sure.minus();
       reads++;
-      judged += sure.adds() > 0 ? 1 : 0;
+      checked += sure.adds() > 0 ? 1 : 0;
       exact += low == high ? 1 : 0;
       if (value < low || value > high) {
-        worst = worst == null ? call : worst;
-        evidence.add(
+        String violation =
             "operation %d read %d, which must be %s: %d adds were acknowledged before it was invoked (operation %d)"
                 .formatted(
                     line.index(),
                     value,
                     low == high ? String.valueOf(low) : "from %d to %d".formatted(low, high),
                     sure.adds(),
-                    call.invocation().index()));
+                    call.invocation().index());
+        findings.addDrawn(violation, () -> draw(history, call, violation));
       }
     }
   }

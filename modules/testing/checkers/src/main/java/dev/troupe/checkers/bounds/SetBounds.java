@@ -1,14 +1,14 @@
 package dev.troupe.checkers.bounds;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.form.EachKey;
+import dev.troupe.checkers.form.Findings;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,20 +29,14 @@ import java.util.Map;
  * Final are the reads after which no other was invoked; there are several when they overlap.
  * Unknown when there is none, or nothing was acknowledged before it.
  */
-public final class SetBounds implements Checker {
-  public static final String NAME = "set-bounds";
-
-  @Override
-  public String name() {
-    return NAME;
-  }
+public final class SetBounds extends NamedChecker {
 
   @Override
   public CheckResult check(History history) {
-    return EachKey.evaluate(history, this::judged);
+    return EachKey.evaluate(history, this::checkKey);
   }
 
-  private CheckResult judged(History history) {
+  private CheckResult checkKey(History history) {
     Map<String, Element> elements = new LinkedHashMap<>();
     for (Call add : history.calls("add")) {
       if (add.argument().isNull()) {
@@ -50,25 +44,17 @@ public final class SetBounds implements Checker {
       }
       elements.computeIfAbsent(Values.key(add.argument()), Element::new).adds.add(add);
     }
-    List<Elements> reads =
-        history.calls("read").stream()
-            .filter(Values::ok)
-            .map(Elements::of)
-            .sorted(Comparator.comparingLong(read -> read.call().endIndex()))
-            .toList();
+    List<Elements> reads = Values.byCompletion(history, "read").map(Elements::of).toList();
     if (reads.isEmpty()) {
-      return CheckResult.unknown(NAME, "nothing to check: the set was never read");
+      return unknown("nothing to check: the set was never read");
     }
     return new Evaluation(elements, reads).result();
   }
 
   /** An element, and when it was first known to be there. */
-  private static final class Element {
-    private final String key;
-    private final List<Call> adds = new ArrayList<>();
-
+  private record Element(String key, List<Call> adds) {
     Element(String key) {
-      this.key = key;
+      this(key, new ArrayList<>());
     }
 
     long acknowledgedAt() {
@@ -85,18 +71,17 @@ public final class SetBounds implements Checker {
   }
 
   /** One pass over one history. */
-  private static final class Evaluation {
+  private final class Evaluation {
     private final Map<String, Element> elements;
     private final List<Elements> reads;
     private final List<Elements> finals;
-    private final List<String> evidence = new ArrayList<>();
-    private final Sketch sketch = new Sketch();
+    private final Findings findings = findings();
     private int lost;
     private int unexpected;
     private int duplicates;
     private int stale;
     private int neverRead;
-    private int judged;
+    private int checked;
 
     Evaluation(Map<String, Element> elements, List<Elements> reads) {
       this.elements = elements;
@@ -107,41 +92,28 @@ public final class SetBounds implements Checker {
     }
 
     CheckResult result() {
-      reads.forEach(this::checkContent);
+      reads.forEach(read -> read.times().forEach((key, times) -> checkContent(read, key, times)));
       elements.values().forEach(this::checkPresence);
       String counted =
           "%d elements: %d acknowledged and there, %d lost, %d stale, %d never read, %d unexpected, %d duplicates"
               .formatted(
-                  elements.size(), judged - lost, lost, stale, neverRead, unexpected, duplicates);
-      if (!evidence.isEmpty()) {
-        return CheckResult.broken(NAME, counted, evidence)
-            .shownBy(sketch.draw(evidence.getFirst()));
-      }
-      return judged == 0 || neverRead > 0
-          ? CheckResult.unknown(NAME, counted + ": read again at the end")
-          : CheckResult.holds(NAME, counted);
+                  elements.size(), checked - lost, lost, stale, neverRead, unexpected, duplicates);
+      return findings
+          .ifBroken(counted)
+          .unknownIf(checked == 0 || neverRead > 0, counted + ": read again at the end")
+          .elseHolds(counted);
     }
 
-    private void checkContent(Elements read) {
-      read.times()
-          .forEach(
-              (key, times) -> {
-                Element element = elements.getOrDefault(key, new Element(key));
-                if (times > 1) {
-                  duplicates++;
-                  fault(
-                      element,
-                      read.call(),
-                      "%d times in the read by operation %d".formatted(times, read.end()));
-                }
-                if (!element.mayBeIn(read.call())) {
-                  unexpected++;
-                  fault(
-                      element,
-                      read.call(),
-                      "in the read by operation %d, but never added".formatted(read.end()));
-                }
-              });
+    private void checkContent(Elements read, String key, int times) {
+      Element element = elements.getOrDefault(key, new Element(key));
+      if (times > 1) {
+        duplicates++;
+        fault(element, read, times + " times in the read by operation %d");
+      }
+      if (!element.mayBeIn(read.call())) {
+        unexpected++;
+        fault(element, read, "in the read by operation %d, but never added");
+      }
     }
 
     private void checkPresence(Element element) {
@@ -170,33 +142,31 @@ public final class SetBounds implements Checker {
       }
       if (missed != null) {
         lost++;
-        judged++;
+        checked++;
         String known =
             shown != null && shown.end() < missed.call().invocation().index()
                 ? "shown by operation %d".formatted(shown.end())
                 : "acknowledged by operation %d".formatted(acknowledged);
-        if (evidence.isEmpty() && shown != null) {
+        Sketch sketch = fault(element, missed, known + ", missing in the read by operation %d");
+        if (shown != null) {
           sketch.context(shown.call());
         }
-        fault(
-            element,
-            missed.call(),
-            "%s, missing in the read by operation %d".formatted(known, missed.end()));
       } else if (due != null) {
-        judged++;
+        checked++;
         stale += late ? 1 : 0;
       } else if (acknowledged < Long.MAX_VALUE && !there) {
         neverRead++;
       }
     }
 
-    /** The counterexample shows the first violation. */
-    private void fault(Element element, Call read, String what) {
-      if (evidence.isEmpty()) {
-        element.adds.forEach(sketch::context);
-        sketch.culprit(read);
-      }
-      evidence.add("%s %s".formatted(Values.plain(element.key), what));
+    /**
+     * @param format describes the violation, given the index of the read's completion
+     */
+    private Sketch fault(Element element, Elements read, String format) {
+      Sketch sketch = findings.add("%s " + format, Values.plain(element.key), read.end());
+      return findings.count() > 1
+          ? sketch
+          : sketch.context(element.adds.toArray(Call[]::new)).culprit(read.call());
     }
   }
 }

@@ -3,7 +3,6 @@ package dev.troupe.checkers.form;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.HistoryException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -67,9 +66,7 @@ public record Fields(long index, JsonNode value, String form) {
     if (!field.isArray()) {
       throw bad(name, "a list");
     }
-    List<Fields> elements = new ArrayList<>();
-    field.forEach(element -> elements.add(new Fields(index, element, form)));
-    return elements;
+    return field.valueStream().map(element -> new Fields(index, element, form)).toList();
   }
 
   /** Reads any non-null value, formatted by {@link Values#key}. */

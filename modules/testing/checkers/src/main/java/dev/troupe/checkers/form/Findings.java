@@ -1,10 +1,12 @@
 package dev.troupe.checkers.form;
 
 import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Counterexample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Collects the violations in one history, and chooses the verdict: broken if there is any,
@@ -17,10 +19,11 @@ public final class Findings {
   private final String name;
   private final List<String> evidence = new ArrayList<>();
   private final Sketch sketch = new Sketch();
+  private Supplier<Counterexample> drawing = () -> sketch.draw(first());
   private Optional<String> summary = Optional.empty();
   private Optional<String> unknown = Optional.empty();
 
-  Findings(String name) {
+  public Findings(String name) {
     this.name = name;
   }
 
@@ -28,6 +31,12 @@ public final class Findings {
   public Sketch add(String format, Object... values) {
     evidence.add(text(format, values));
     return evidence.size() == 1 ? sketch : new Sketch();
+  }
+
+  /** Records a violation with a counterexample of its own. Only the first one is drawn. */
+  public void addDrawn(String violation, Supplier<Counterexample> counterexample) {
+    drawing = evidence.isEmpty() ? counterexample : drawing;
+    evidence.add(violation);
   }
 
   /** Returns the number of violations. */
@@ -62,7 +71,7 @@ public final class Findings {
           : CheckResult.holds(name, text(format, values));
     }
     var broken = CheckResult.broken(name, summary.orElse(first()), evidence);
-    var counterexample = sketch.draw(first());
+    var counterexample = drawing.get();
     return counterexample.steps().isEmpty() ? broken : broken.shownBy(counterexample);
   }
 

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.Operation;
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,15 +33,9 @@ public final class Keys {
   public static Map<String, List<Call>> split(List<Call> calls) {
     boolean keyed =
         calls.stream().allMatch(Keys::hasObject) || calls.stream().allMatch(Keys::hasPairs);
-    Map<String, List<Call>> parts = new LinkedHashMap<>();
-    if (!keyed) {
-      parts.put(NONE, calls);
-      return parts;
-    }
-    for (Call call : calls) {
-      parts.computeIfAbsent(key(call.argument()), any -> new ArrayList<>()).add(call);
-    }
-    return parts;
+    return keyed
+        ? Values.grouped(calls, call -> key(call.argument()))
+        : Collections.singletonMap(NONE, calls);
   }
 
   /** Returns the call without its key. */
@@ -71,16 +63,7 @@ public final class Keys {
   }
 
   private static boolean isObject(JsonNode value) {
-    if (!value.isObject() || !value.has("key")) {
-      return false;
-    }
-    for (Iterator<String> names = value.fieldNames(); names.hasNext(); ) {
-      String name = names.next();
-      if (!name.equals("key") && !name.equals("value")) {
-        return false;
-      }
-    }
-    return true;
+    return value.has("key") && value.size() == (value.has("value") ? 2 : 1);
   }
 
   private static boolean hasPairs(Call call) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A scenario's checker. Scripts name it by its class in kebab case: {@code NoItemLost} is {@code
+ * A checker that scripts name by its class in kebab case: {@code NoItemLost} is {@code
  * no-item-lost}. Renaming the class therefore breaks scripts.
  *
  * <p>A checker either returns at the first violation, or collects all of them in {@link #findings}.

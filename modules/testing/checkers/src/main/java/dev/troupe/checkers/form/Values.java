@@ -9,6 +9,7 @@ import dev.troupe.checkers.history.History;
 import dev.troupe.checkers.history.HistoryException;
 import dev.troupe.checkers.history.Operation;
 import dev.troupe.checkers.history.Operation.Type;
+import dev.troupe.text.Texts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -115,16 +116,15 @@ public final class Values {
     if (!value.isArray()) {
       throw bad(op, value, what, "a list");
     }
-    List<JsonNode> elements = new ArrayList<>(value.size());
-    value.forEach(elements::add);
-    return elements;
+    return value.valueStream().toList();
   }
 
   /** Returns the error for a value of the wrong format. */
   public static HistoryException bad(Operation op, JsonNode value, String what, String wanted) {
     return new HistoryException(
         "operation %d: %s of '%s' must be %s but is %s"
-            .formatted(op.index(), what, op.function(), wanted, brief(value.toString())));
+            .formatted(
+                op.index(), what, op.function(), wanted, Texts.cut(value.toString(), SHOWN)));
   }
 
   /** Returns a call's position, such as {@code operations 4 and 7}. */
@@ -140,7 +140,8 @@ public final class Values {
     JsonNode argument = call.argument();
     String asked = argument.isNull() ? "" : " " + plain(argument);
     boolean told = ok(call) && !result(call).value().equals(argument);
-    return brief(call.function() + asked + (told ? " → " + plain(result(call).value()) : ""));
+    String result = told ? " → " + plain(result(call).value()) : "";
+    return Texts.cut(call.function() + asked + result, SHOWN);
   }
 
   /** Returns the JSON text without quotation marks. */
@@ -151,9 +152,5 @@ public final class Values {
   /** Returns a {@link #key} without quotation marks. */
   public static String plain(String key) {
     return key.replace("\"", "").replace(",", ", ");
-  }
-
-  private static String brief(String text) {
-    return text.length() <= SHOWN ? text : text.substring(0, SHOWN - 1) + "…";
   }
 }

@@ -13,16 +13,40 @@ import java.util.Arrays;
 public final class Components {
   private static final int UNSEEN = -1;
 
+  private final Digraph graph;
+  private final int mask;
   private final int[] component;
+  private final int[] order;
+  private final int[] low;
+  private final int[] nextOut;
+  private final int[] path;
+  private final int[] open;
+  private int seen;
+  private int depth;
+  private int opened;
+  private int found;
 
   /** Finds the components in linear time. */
-  public static Components of(Digraph graph, int mask) {
-    return new Components(new Search(graph, mask));
-  }
-
-  private Components(Search search) {
-    search.run();
-    this.component = search.component;
+  public Components(Digraph graph, int mask) {
+    this.graph = graph;
+    this.mask = mask;
+    int n = graph.nodes();
+    component = new int[n];
+    order = new int[n];
+    low = new int[n];
+    nextOut = new int[n];
+    path = new int[n];
+    open = new int[n];
+    Arrays.fill(component, UNSEEN);
+    Arrays.fill(order, UNSEEN);
+    for (int root = graph.nodes() - 1; root >= 0; root--) {
+      if (order[root] == UNSEEN) {
+        enter(root);
+        while (depth > 0) {
+          step(path[depth - 1]);
+        }
+      }
+    }
   }
 
   /** Returns the number of the node's component. */
@@ -35,83 +59,43 @@ public final class Components {
     return component[a] == component[b];
   }
 
-  private static final class Search {
-    private final Digraph graph;
-    private final int mask;
-    private final int[] component;
-    private final int[] order;
-    private final int[] low;
-    private final int[] nextOut;
-    private final int[] path;
-    private final int[] open;
-    private int seen;
-    private int depth;
-    private int opened;
-    private int found;
+  private void enter(int node) {
+    order[node] = seen;
+    low[node] = seen++;
+    path[depth++] = node;
+    open[opened++] = node;
+  }
 
-    Search(Digraph graph, int mask) {
-      this.graph = graph;
-      this.mask = mask;
-      int n = graph.nodes();
-      component = new int[n];
-      order = new int[n];
-      low = new int[n];
-      nextOut = new int[n];
-      path = new int[n];
-      open = new int[n];
-      Arrays.fill(component, UNSEEN);
-      Arrays.fill(order, UNSEEN);
-    }
-
-    void run() {
-      for (int root = graph.nodes() - 1; root >= 0; root--) {
-        if (order[root] == UNSEEN) {
-          enter(root);
-          while (depth > 0) {
-            step(path[depth - 1]);
-          }
-        }
-      }
-    }
-
-    private void enter(int node) {
-      order[node] = seen;
-      low[node] = seen++;
-      path[depth++] = node;
-      open[opened++] = node;
-    }
-
-    private void step(int node) {
-      if (nextOut[node] < graph.degree(node)) {
-        int edge = graph.out(node, nextOut[node]++);
-        if (!graph.in(edge, mask)) {
-          return;
-        }
-        int target = graph.to(edge);
-        if (order[target] == UNSEEN) {
-          enter(target);
-        } else if (component[target] == UNSEEN) {
-          low[node] = Math.min(low[node], order[target]);
-        }
+  private void step(int node) {
+    if (nextOut[node] < graph.degree(node)) {
+      int edge = graph.out(node, nextOut[node]++);
+      if (!graph.in(edge, mask)) {
         return;
       }
-      depth--;
-      if (low[node] == order[node]) {
-        close(node);
+      int target = graph.to(edge);
+      if (order[target] == UNSEEN) {
+        enter(target);
+      } else if (component[target] == UNSEEN) {
+        low[node] = Math.min(low[node], order[target]);
       }
-      if (depth > 0) {
-        int parent = path[depth - 1];
-        low[parent] = Math.min(low[parent], low[node]);
-      }
+      return;
     }
+    depth--;
+    if (low[node] == order[node]) {
+      close(node);
+    }
+    if (depth > 0) {
+      int parent = path[depth - 1];
+      low[parent] = Math.min(low[parent], low[node]);
+    }
+  }
 
-    private void close(int root) {
-      int node;
-      do {
-        node = open[--opened];
-        component[node] = found;
-      } while (node != root);
-      found++;
-    }
+  private void close(int root) {
+    int node;
+    do {
+      node = open[--opened];
+      component[node] = found;
+    } while (node != root);
+    found++;
   }
 }

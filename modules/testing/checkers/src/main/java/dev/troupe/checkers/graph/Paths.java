@@ -85,11 +85,23 @@ public final class Paths {
 
   /** Returns the length of a cycle without its joints. */
   public static int length(Digraph graph, List<Integer> cycle) {
-    int length = 0;
-    for (int edge : cycle) {
-      length += graph.isJoint(graph.from(edge)) ? 0 : 1;
+    return (int) cycle.stream().filter(edge -> !graph.isJoint(graph.from(edge))).count();
+  }
+
+  /** The first and the last edge of a path that passes only joints. They can be the same. */
+  public record Hop(int first, int last) {}
+
+  /** Splits a path at the nodes that are not joints. */
+  public static List<Hop> hops(Digraph graph, List<Integer> path) {
+    List<Hop> hops = new ArrayList<>();
+    int start = 0;
+    for (int i = 0; i < path.size(); i++) {
+      if (!graph.isJoint(graph.to(path.get(i)))) {
+        hops.add(new Hop(path.get(start), path.get(i)));
+        start = i + 1;
+      }
     }
-    return length;
+    return hops;
   }
 
   private void reach(int node, int length, int edge) {

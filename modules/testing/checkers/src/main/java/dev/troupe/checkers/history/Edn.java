@@ -1,5 +1,7 @@
 package dev.troupe.checkers.history;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -85,16 +87,11 @@ public final class Edn {
 
   private static String value(JsonNode node) {
     return switch (node.getNodeType()) {
-      case OBJECT -> {
-        List<String> entries = new ArrayList<>();
-        node.properties().forEach(e -> entries.add(key(e.getKey()) + " " + value(e.getValue())));
-        yield "{" + String.join(", ", entries) + "}";
-      }
-      case ARRAY -> {
-        List<String> elements = new ArrayList<>();
-        node.forEach(element -> elements.add(value(element)));
-        yield "[" + String.join(" ", elements) + "]";
-      }
+      case OBJECT ->
+          node.propertyStream()
+              .map(field -> key(field.getKey()) + " " + value(field.getValue()))
+              .collect(joining(", ", "{", "}"));
+      case ARRAY -> node.valueStream().map(Edn::value).collect(joining(" ", "[", "]"));
       case STRING -> string(node.textValue());
       case NUMBER -> number(node);
       case BOOLEAN -> node.asText();
@@ -125,13 +122,7 @@ public final class Edn {
         case '\n' -> quoted.append("\\n");
         case '\r' -> quoted.append("\\r");
         case '\t' -> quoted.append("\\t");
-        default -> {
-          if (c < ' ') {
-            quoted.append("\\u%04x".formatted((int) c));
-          } else {
-            quoted.append(c);
-          }
-        }
+        default -> quoted.append(c < ' ' ? "\\u%04x".formatted((int) c) : c);
       }
     }
     return quoted.append('"').toString();

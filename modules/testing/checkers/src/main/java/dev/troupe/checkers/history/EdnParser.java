@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.text.Texts;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -175,17 +176,14 @@ final class EdnParser {
   private String string() throws IOException {
     text.next();
     StringBuilder string = new StringBuilder();
-    for (int c = text.next(); c != '"'; c = text.next()) {
-      if (c == Text.END) {
-        throw cutOff("a string");
-      }
-      string.append(c == '\\' ? escaped() : (char) c);
+    for (char c = take(); c != '"'; c = take()) {
+      string.append(c == '\\' ? escaped() : c);
     }
     return string.toString();
   }
 
   private char escaped() throws IOException {
-    int c = text.next();
+    char c = take();
     return switch (c) {
       case 'n' -> '\n';
       case 'r' -> '\r';
@@ -193,8 +191,7 @@ final class EdnParser {
       case 'b' -> '\b';
       case 'f' -> '\f';
       case 'u' -> unicode("" + take() + take() + take() + take());
-      case Text.END -> throw cutOff("a string");
-      default -> (char) c; // a quote, a backslash, or any other escaped character
+      default -> c; // a quote, a backslash, or any other escaped character
     };
   }
 
@@ -273,7 +270,7 @@ final class EdnParser {
     if (OTHER_NUMBER.matcher(token).matches()) {
       return JSON.textNode(token);
     }
-    throw new HistoryException("'%s' is no number".formatted(shown(token)));
+    throw new HistoryException("'%s' is no number".formatted(Texts.cut(token, 41)));
   }
 
   private static boolean isPlain(String token) {
@@ -293,10 +290,6 @@ final class EdnParser {
     return number.bitLength() < Long.SIZE
         ? JSON.numberNode(number.longValue())
         : JSON.numberNode(number);
-  }
-
-  private static String shown(String token) {
-    return token.length() > 40 ? token.substring(0, 40) + "…" : token;
   }
 
   /** Returns whether the text ended in the middle of a value. */

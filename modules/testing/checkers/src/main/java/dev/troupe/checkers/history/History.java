@@ -63,13 +63,7 @@ public final class History {
 
   /** Returns the calls of one function, in invocation order. */
   public List<Call> calls(String function) {
-    List<Call> some = new ArrayList<>();
-    for (Call call : calls) {
-      if (call.function().equals(function)) {
-        some.add(call);
-      }
-    }
-    return List.copyOf(some);
+    return calls.stream().filter(call -> call.function().equals(function)).toList();
   }
 
   @Override

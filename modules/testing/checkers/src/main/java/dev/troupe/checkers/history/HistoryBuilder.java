@@ -1,6 +1,7 @@
 package dev.troupe.checkers.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -146,15 +147,9 @@ final class HistoryBuilder {
 
   /** Recognizes a list of steps, such as {@code [[:append :x 1] [:r :y nil]]}. */
   private static boolean isTransaction(JsonNode value) {
-    if (value == null || !value.isArray() || value.isEmpty()) {
-      return false;
-    }
-    for (JsonNode step : value) {
-      if (!step.isArray() || !step.path(0).isTextual()) {
-        return false;
-      }
-    }
-    return true;
+    return value instanceof ArrayNode steps
+        && !steps.isEmpty()
+        && steps.valueStream().allMatch(step -> step.path(0).isTextual());
   }
 
   /** A completion that repeats its invocation's value shares that object. */

@@ -9,12 +9,7 @@ final class Jepsen {
 
   /** Returns the keyword without its colon. */
   static String label(Operation.Type type) {
-    return switch (type) {
-      case INVOKE -> "invoke";
-      case OK -> "ok";
-      case FAIL -> "fail";
-      case UNKNOWN -> "info";
-    };
+    return type == Operation.Type.UNKNOWN ? "info" : type.label();
   }
 
   /** Parses a type, ignoring case. */

@@ -1,8 +1,6 @@
 package dev.troupe.checkers.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -51,12 +49,8 @@ final class Maps {
   }
 
   private static JsonNode value(JsonNode op) {
-    if (!op.has("key")) {
-      return op.get("value");
-    }
-    ArrayNode tuple = JsonNodeFactory.instance.arrayNode();
     JsonNode value = op.get("value");
-    return tuple.add(op.get("key")).add(value == null ? tuple.nullNode() : value);
+    return op.has("key") ? Numbers.JSON.arrayNode().add(op.get("key")).add(value) : value;
   }
 
   /** Returns empty if the index is missing, null, or Jepsen's placeholder -1. */

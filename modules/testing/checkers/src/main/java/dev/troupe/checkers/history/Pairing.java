@@ -52,13 +52,12 @@ final class Pairing {
   }
 
   private void invoke(Operation op) {
-    pending(op.process())
-        .ifPresent(
-            open -> {
-              throw new HistoryException(
-                  "process %d invokes %s while its %s (index %d) is pending: complete that first, or use another process"
-                      .formatted(op.process(), op.function(), open.function(), open.index()));
-            });
+    Operation open = pending(op.process()).orElse(null);
+    if (open != null) {
+      throw new HistoryException(
+          "process %d invokes %s while its %s (index %d) is pending: complete that first, or use another process"
+              .formatted(op.process(), op.function(), open.function(), open.index()));
+    }
     pendingByProcess.put(op.process(), calls.size());
     calls.add(new Call(op, Optional.empty()));
   }

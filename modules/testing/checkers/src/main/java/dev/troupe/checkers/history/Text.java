@@ -93,30 +93,18 @@ final class Text {
 
   private String until(boolean[] ends, boolean blanksEndIt) throws IOException {
     StringBuilder before = null; // the part from earlier fills of the buffer
-    int end = at;
     while (true) {
-      while (end < size && !isEnd(buffer[end], ends, blanksEndIt)) {
-        end++;
+      int start = at;
+      while (at < size && !isEnd(buffer[at], ends, blanksEndIt)) {
+        at++;
       }
-      if (end == size && size - at == buffer.length) {
-        before = before == null ? new StringBuilder() : before;
-        before.append(buffer, at, size - at);
-        take(size - at);
-        at = size;
+      take(at - start);
+      String part = new String(buffer, start, at - start);
+      if (at < size || peek() == END) {
+        return before == null ? part : before.append(part).toString();
       }
-      int length = end - at;
-      if (end == size) {
-        fill();
-        end = at + length;
-      }
-      if (end == size || isEnd(buffer[end], ends, blanksEndIt)) {
-        break;
-      }
+      before = before == null ? new StringBuilder(part) : before.append(part);
     }
-    String rest = new String(buffer, at, end - at);
-    take(end - at);
-    at = end;
-    return before == null ? rest : before.append(rest).toString();
   }
 
   private static boolean isEnd(char c, boolean[] ends, boolean blanksEndIt) {

@@ -16,36 +16,24 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
-/** Explains, in words and with few calls, why a history is not linearizable. */
-final class Explanation {
+/**
+ * Explains, in words and with few calls, why a history is not linearizable.
+ *
+ * @param calls the minimized history
+ * @param longest its longest partial order
+ * @param statesLeft the states in which the longest partial orders end
+ */
+record Explanation(
+    Transitions<?> transitions,
+    List<Attempt> calls,
+    Attempt culprit,
+    List<Attempt> longest,
+    List<Integer> statesLeft) {
   private static final int MAX_STATES = 3;
-
-  private final Transitions<?> transitions;
-  private final List<Attempt> calls;
-  private final Finding.Unexplained finding;
-  private final Attempt culprit;
-  private final List<Integer> statesLeft;
-
-  /**
-   * @param calls the minimized history
-   * @param finding the result of searching it
-   * @param statesLeft the states in which the longest partial orders end
-   */
-  Explanation(
-      Transitions<?> transitions,
-      List<Attempt> calls,
-      Finding.Unexplained finding,
-      List<Integer> statesLeft) {
-    this.transitions = transitions;
-    this.calls = calls;
-    this.finding = finding;
-    this.culprit = finding.culprit();
-    this.statesLeft = statesLeft;
-  }
 
   Counterexample counterexample() {
     Map<Attempt, Integer> places = new IdentityHashMap<>();
-    finding.longest().forEach(attempt -> places.put(attempt, places.size() + 1));
+    longest.forEach(attempt -> places.put(attempt, places.size() + 1));
     List<Step> steps = new ArrayList<>();
     for (Attempt attempt : calls) {
       int place = places.getOrDefault(attempt, 0);

@@ -3,9 +3,9 @@ package dev.troupe.checkers.linear;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.Counterexample;
+import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
-import dev.troupe.checkers.history.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,8 +26,6 @@ import java.util.function.LongSupplier;
  * <p>The algorithm follows Wing and Gong (1993) and Lowe (2017).
  */
 public final class Linearizability implements Checker {
-  /** The number of steps that may be spent on minimizing a counterexample. */
-  private static final long STEPS_FOR_CUTTING = 20_000_000;
 
   private final Model<?> model;
   private final Limits limits;
@@ -57,20 +55,15 @@ public final class Linearizability implements Checker {
 
   @Override
   public CheckResult check(History history) {
-    return check(history, model);
-  }
-
-  private <S> CheckResult check(History history, Model<S> model) {
-    List<Call> calls =
-        history.calls().stream().filter(call -> call.outcome() != Operation.Type.FAIL).toList();
+    List<Call> calls = history.calls().stream().filter(Values::possible).toList();
     List<Links.Part> parts = Links.parts(calls, model);
     long deadline = clock.getAsLong() + limits.time().toNanos();
     Verdicts verdicts = new Verdicts(name(), overlaps(parts));
-    parts.forEach(part -> judge(part, new Transitions<>(model), deadline, verdicts));
+    parts.forEach(part -> checkPart(part, new Transitions<>(model), deadline, verdicts));
     return verdicts.result();
   }
 
-  private void judge(
+  private void checkPart(
       Links.Part part, Transitions<?> transitions, long deadline, Verdicts verdicts) {
     String key = part.name();
     List<Attempt> attempts = new ArrayList<>();
@@ -78,12 +71,11 @@ public final class Linearizability implements Checker {
       KeyedCall call = KeyedCall.of(part.key(), recorded);
       transitions.kind(call.bare()).ifPresent(kind -> attempts.add(Attempt.of(call, kind)));
     }
+    int known = (int) attempts.stream().filter(Attempt::known).count();
     Budget budget = new Budget(limits.steps(), limits.bytes(), deadline, clock);
     switch (new Search(attempts, transitions, budget).run()) {
-      case Finding.Explained explained ->
-          verdicts.holds((int) attempts.stream().filter(Attempt::known).count());
-      case Finding.GaveUp gaveUp ->
-          verdicts.gaveUp(key, gaveUp, (int) attempts.stream().filter(Attempt::known).count());
+      case Finding.Explained explained -> verdicts.holds(known);
+      case Finding.GaveUp gaveUp -> verdicts.gaveUp(key, gaveUp, known);
       case Finding.Unexplained none ->
           verdicts.broken(
               key,
@@ -96,12 +88,12 @@ public final class Linearizability implements Checker {
 
   private static Counterexample counterexample(
       List<Attempt> attempts, Attempt culprit, Transitions<?> transitions, Budget budget) {
-    List<Attempt> few = Reduction.cut(attempts, culprit, transitions, budget, STEPS_FOR_CUTTING);
+    List<Attempt> few = new Reduction(attempts, culprit, transitions, budget).minimize();
     // This terminates: at worst it repeats the search just completed, over fewer calls.
     Search again = new Search(few, transitions, Budget.unlimited());
     return switch (again.run()) {
-      case Finding.Unexplained none ->
-          new Explanation(transitions, few, none, again.statesThere()).counterexample();
+      case Finding.Unexplained(var last, var longest) ->
+          new Explanation(transitions, few, last, longest, again.statesThere()).counterexample();
       case Finding.Explained explained ->
           throw new IllegalStateException(
               "checker bug: the reduced counterexample is linearizable");

@@ -1,6 +1,7 @@
 package dev.troupe.checkers.linear;
 
 import dev.troupe.checkers.form.Keys;
+import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,10 +44,7 @@ final class Links {
     for (int i = 0; i < calls.size(); i++) {
       linked.computeIfAbsent(root(touched.get(i)), any -> new ArrayList<>()).add(calls.get(i));
     }
-    Map<String, List<String>> objects = new TreeMap<>();
-    for (String object : parent.keySet()) {
-      objects.computeIfAbsent(root(object), any -> new ArrayList<>()).add(object);
-    }
+    Map<String, List<String>> objects = Values.grouped(List.copyOf(parent.keySet()), this::root);
     List<Part> parts = new ArrayList<>();
     linked.forEach(
         (root, part) -> {

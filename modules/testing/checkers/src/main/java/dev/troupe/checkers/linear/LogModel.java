@@ -3,10 +3,10 @@ package dev.troupe.checkers.linear;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 
 /**
  * An append-only log, initially empty, with offsets from 0.
@@ -18,60 +18,11 @@ import java.util.OptionalInt;
  *   <li>{@code read → [v …]}: the whole log.
  * </ul>
  */
-record LogModel() implements Model<Sequence> {
-
-  sealed interface Step extends Action<Sequence> {}
-
-  record Append(int value, OptionalInt offset) implements Step {
-    @Override
-    public Optional<Sequence> apply(Sequence state) {
-      boolean fits = offset.isEmpty() || offset.getAsInt() == state.size();
-      return fits ? Optional.of(state.append(value)) : Optional.empty();
-    }
-
-    @Override
-    public List<Integer> brings() {
-      return List.of(value);
-    }
-  }
-
-  record ReadOne(int offset, int value) implements Step, ReadOnlyAction<Sequence> {
-    @Override
-    public Optional<Sequence> apply(Sequence state) {
-      int there = offset < state.size() ? state.get(offset) : Numbering.NOTHING;
-      return there == value ? Optional.of(state) : Optional.empty();
-    }
-
-    @Override
-    public List<Integer> observes() {
-      return List.of(value);
-    }
-  }
-
-  record ReadAll(List<Integer> values) implements Step, ReadOnlyAction<Sequence> {
-    @Override
-    public Optional<Sequence> apply(Sequence state) {
-      boolean same = state.size() == values.size();
-      for (int i = 0; same && i < values.size(); i++) {
-        same = state.get(i) == values.get(i);
-      }
-      return same ? Optional.of(state) : Optional.empty();
-    }
-
-    @Override
-    public List<Integer> observes() {
-      return values;
-    }
-  }
+record LogModel() implements SequenceModel {
 
   @Override
   public String name() {
     return "log";
-  }
-
-  @Override
-  public Sequence initial() {
-    return Sequence.empty();
   }
 
   @Override
@@ -80,7 +31,7 @@ record LogModel() implements Model<Sequence> {
       if (call.argument().isNull()) {
         throw Answers.badArgument(this, call, "a value other than null, which means nothing there");
       }
-      return Optional.of(new Append(values.of(call.argument()), offset(call)));
+      return Optional.of(append(values.of(call.argument()), offset(call)));
     }
     if (call.function().equals("read")) {
       if (call.argument().isNull()
@@ -88,18 +39,27 @@ record LogModel() implements Model<Sequence> {
         return Answers.of(call).map(list -> readAll(call, list, values));
       }
       int offset = offset(call.argument()).orElseThrow(() -> badRead(call));
-      return Answers.of(call).map(value -> new ReadOne(offset, values.of(value)));
+      return Answers.of(call).map(value -> readOne(offset, values.of(value)));
     }
     throw Answers.unknownFunction(this, call, "append, read");
   }
 
-  private ReadAll readAll(Call call, JsonNode list, Numbering values) {
+  private static Step<Sequence> append(int value, OptionalInt offset) {
+    return Step.<Sequence>update("append", List.of(value, offset), log -> log.append(value), value)
+        .onlyIf(log -> offset.isEmpty() || offset.getAsInt() == log.size());
+  }
+
+  private static Step<Sequence> readOne(int offset, int value) {
+    Predicate<Sequence> isThere =
+        log -> value == (offset < log.size() ? log.get(offset) : Numbering.NOTHING);
+    return Step.read("read", List.of(offset, value), isThere).observing(value);
+  }
+
+  private Step<Sequence> readAll(Call call, JsonNode list, Numbering values) {
     if (!list.isArray()) {
       throw Answers.badAnswer(this, call, list, "the list of all values");
     }
-    List<Integer> numbers = new ArrayList<>();
-    list.forEach(value -> numbers.add(values.of(value)));
-    return new ReadAll(List.copyOf(numbers));
+    return SequenceModel.readAll(values.ofEach(list));
   }
 
   private OptionalInt offset(Call call) {
@@ -125,10 +85,5 @@ record LogModel() implements Model<Sequence> {
     return offset.isIntegralNumber() && offset.canConvertToInt() && offset.intValue() >= 0
         ? OptionalInt.of(offset.intValue())
         : OptionalInt.empty();
-  }
-
-  @Override
-  public String show(Sequence state, Numbering values) {
-    return StateFormat.sequence(state, values);
   }
 }

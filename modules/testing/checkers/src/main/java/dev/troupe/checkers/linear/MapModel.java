@@ -2,7 +2,6 @@ package dev.troupe.checkers.linear;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.checkers.history.Call;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,50 +15,7 @@ import java.util.Optional;
  *
  * @param first the initial value of each key
  */
-record MapModel(JsonNode first) implements Model<Sequence> {
-
-  sealed interface Step extends Action<Sequence> {}
-
-  record Put(List<Integer> parts) implements Step {
-    @Override
-    public Optional<Sequence> apply(Sequence state) {
-      return Optional.of(sequence(parts));
-    }
-
-    @Override
-    public boolean blind() {
-      return true;
-    }
-
-    @Override
-    public List<Integer> brings() {
-      return parts;
-    }
-  }
-
-  record Append(int part) implements Step {
-    @Override
-    public Optional<Sequence> apply(Sequence state) {
-      return Optional.of(state.append(part));
-    }
-
-    @Override
-    public List<Integer> brings() {
-      return List.of(part);
-    }
-  }
-
-  record GetParts(List<Integer> parts) implements Step, ReadOnlyAction<Sequence> {
-    @Override
-    public Optional<Sequence> apply(Sequence state) {
-      return state.equals(sequence(parts)) ? Optional.of(state) : Optional.empty();
-    }
-
-    @Override
-    public List<Integer> observes() {
-      return parts;
-    }
-  }
+record MapModel(JsonNode first) implements SequenceModel {
 
   /**
    * A response that concatenates all parts. JSON escapes each character separately, so the parts
@@ -67,25 +23,23 @@ record MapModel(JsonNode first) implements Model<Sequence> {
    *
    * @param joined the response as JSON, without its quotation marks
    */
-  record GetJoined(String joined, Numbering values) implements Step, ReadOnlyAction<Sequence> {
-    @Override
-    public Optional<Sequence> apply(Sequence state) {
+  record GetJoined(String joined, Numbering values) {
+    boolean matches(Sequence state) {
       int end = joined.length();
       for (int place = state.size() - 1; place >= 0; place--) {
         int part = state.get(place);
         if (!endsWith(part, end)) {
-          return Optional.empty();
+          return false;
         }
         end -= length(part);
       }
-      return end == 0 ? Optional.of(state) : Optional.empty();
+      return end == 0;
     }
 
     /**
      * Returns the longest value that is a prefix of the response, and the longest that is a suffix.
      */
-    @Override
-    public List<Integer> observes() {
+    List<Integer> observes() {
       int first = Numbering.NOTHING;
       int last = Numbering.NOTHING;
       for (int part = 1; part < values.size(); part++) {
@@ -126,11 +80,6 @@ record MapModel(JsonNode first) implements Model<Sequence> {
   }
 
   @Override
-  public Sequence initial() {
-    return Sequence.empty();
-  }
-
-  @Override
   public Sequence initial(Numbering values) {
     return sequence(parts(first, values));
   }
@@ -138,40 +87,34 @@ record MapModel(JsonNode first) implements Model<Sequence> {
   @Override
   public Optional<Action<Sequence>> read(Call call, Numbering values) {
     return switch (call.function()) {
-      case "put" -> Optional.of(new Put(parts(call.argument(), values)));
+      case "put" -> {
+        List<Integer> parts = parts(call.argument(), values);
+        yield Optional.of(Step.overwrite(parts, () -> sequence(parts)));
+      }
       case "append" -> {
         if (call.argument().isNull()) {
           throw Answers.badArgument(this, call, "[key value] with a value to append");
         }
-        yield Optional.of(new Append(values.of(call.argument())));
+        yield Optional.of(SequenceModel.append(values.of(call.argument())));
       }
       case "get" -> Answers.of(call).map(answer -> get(answer, values));
       default -> throw Answers.unknownFunction(this, call, "get, put, append");
     };
   }
 
-  private static Step get(JsonNode answer, Numbering values) {
+  private static Step<Sequence> get(JsonNode answer, Numbering values) {
     if (!answer.isTextual()) {
-      return new GetParts(parts(answer, values));
+      return SequenceModel.readAll(parts(answer, values));
     }
     String text = answer.toString();
-    return new GetJoined(text.substring(1, text.length() - 1), values);
+    var response = new GetJoined(text.substring(1, text.length() - 1), values);
+    return Step.read("get", response, response::matches).observing(response::observes);
   }
 
   private static List<Integer> parts(JsonNode value, Numbering values) {
     if (value.isNull()) {
       return List.of();
     }
-    if (!value.isArray()) {
-      return List.of(values.of(value));
-    }
-    List<Integer> parts = new ArrayList<>(value.size());
-    value.forEach(part -> parts.add(values.of(part)));
-    return List.copyOf(parts);
-  }
-
-  @Override
-  public String show(Sequence state, Numbering values) {
-    return StateFormat.sequence(state, values);
+    return value.isArray() ? values.ofEach(value) : List.of(values.of(value));
   }
 }

@@ -16,41 +16,6 @@ record MutexModel(String name, boolean owned) implements Model<Integer> {
   private static final int FREE = -1;
   private static final int ANYBODY = 0;
 
-  /** States count as values, so that minimizing keeps the acquire of every remaining release. */
-  record Acquire(int holder, int held) implements Action<Integer> {
-    @Override
-    public Optional<Integer> apply(Integer state) {
-      return state == FREE ? Optional.of(holder) : Optional.empty();
-    }
-
-    @Override
-    public List<Integer> observes() {
-      return List.of(Numbering.NOTHING);
-    }
-
-    @Override
-    public List<Integer> brings() {
-      return List.of(held);
-    }
-  }
-
-  record Release(int holder, int held) implements Action<Integer> {
-    @Override
-    public Optional<Integer> apply(Integer state) {
-      return state == holder ? Optional.of(FREE) : Optional.empty();
-    }
-
-    @Override
-    public List<Integer> observes() {
-      return List.of(held);
-    }
-
-    @Override
-    public List<Integer> brings() {
-      return List.of(Numbering.NOTHING);
-    }
-  }
-
   @Override
   public Integer initial() {
     return FREE;
@@ -59,12 +24,22 @@ record MutexModel(String name, boolean owned) implements Model<Integer> {
   @Override
   public Optional<Action<Integer>> read(Call call, Numbering values) {
     int holder = owned ? call.invocation().process() : ANYBODY;
-    int held = values.of(TextNode.valueOf(show(holder, values)));
     return switch (call.function()) {
-      case "acquire" -> Optional.of(new Acquire(holder, held));
-      case "release" -> Optional.of(new Release(holder, held));
+      case "acquire" -> Optional.of(change(FREE, holder, values));
+      case "release" -> Optional.of(change(holder, FREE, values));
       default -> throw Answers.unknownFunction(this, call, "acquire, release");
     };
+  }
+
+  private Step<Integer> change(int from, int to, Numbering values) {
+    return Step.<Integer>update("change", List.of(from, to), state -> to, valueOf(to, values))
+        .onlyIf(state -> state == from)
+        .observing(valueOf(from, values));
+  }
+
+  /** States count as values, so that minimizing keeps the acquire of every remaining release. */
+  private int valueOf(int state, Numbering values) {
+    return state == FREE ? Numbering.NOTHING : values.of(TextNode.valueOf(show(state, values)));
   }
 
   @Override

@@ -2,10 +2,9 @@ package dev.troupe.checkers.linear;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.checkers.form.Values;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Numbers the JSON values of one history in order of first appearance, so that the search compares
@@ -16,16 +15,17 @@ public final class Numbering {
   /** JSON null: the value of a register that was never written. */
   public static final int NOTHING = 0;
 
-  private final Map<String, Integer> numbers = new LinkedHashMap<>();
-  private final List<String> texts = new ArrayList<>();
+  private static final int MAX_ELEMENTS = 8;
+
+  private final Interner<String> texts = new Interner<>();
 
   public Numbering() {
-    number("null");
+    texts.number("null");
   }
 
   /** Returns the number of a value. A missing value counts as null. */
   public int of(JsonNode value) {
-    return value.isMissingNode() ? NOTHING : number(Values.key(value));
+    return value.isMissingNode() ? NOTHING : texts.number(Values.key(value));
   }
 
   /** Returns the JSON text of the value with this number. */
@@ -38,12 +38,21 @@ public final class Numbering {
     return texts.size();
   }
 
-  private int number(String text) {
-    Integer known = numbers.putIfAbsent(text, texts.size());
-    if (known != null) {
-      return known;
-    }
-    texts.add(text);
-    return texts.size() - 1;
+  /**
+   * Formats {@code [1 2 3]}. Of a long list it shows the last elements, which changed most
+   * recently.
+   */
+  String show(IntStream elements, int size) {
+    String last =
+        elements
+            .skip(Math.max(0, size - MAX_ELEMENTS))
+            .mapToObj(this::show)
+            .collect(Collectors.joining(" "));
+    return size > MAX_ELEMENTS ? "[… %s] (%d in all)".formatted(last, size) : "[" + last + "]";
+  }
+
+  /** Returns the numbers of the elements of a list. */
+  List<Integer> ofEach(JsonNode list) {
+    return list.valueStream().map(this::of).toList();
   }
 }

@@ -1,9 +1,9 @@
 package dev.troupe.checkers.linear;
 
 import dev.troupe.checkers.form.Keys;
+import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
-import dev.troupe.checkers.history.Operation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -60,8 +60,7 @@ public record Overlaps(Map<String, OfKey> keys) {
     Map<String, OfKey> keys = new LinkedHashMap<>();
     calls.forEach(
         (key, all) -> {
-          List<Call> some =
-              all.stream().filter(call -> call.outcome() != Operation.Type.FAIL).toList();
+          List<Call> some = all.stream().filter(Values::possible).toList();
           if (!some.isEmpty()) {
             keys.put(key, new OfKey(some.size(), pairs(some)));
           }

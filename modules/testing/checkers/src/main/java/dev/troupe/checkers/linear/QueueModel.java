@@ -10,65 +10,15 @@ import java.util.Optional;
  * it is empty. A failed dequeue, which is how Jepsen's queues report being empty, is ignored. So is
  * the response to an enqueue.
  */
-record QueueModel() implements Model<Sequence> {
-
-  sealed interface Step extends Action<Sequence> {}
-
-  record Enqueue(int value) implements Step {
-    @Override
-    public Optional<Sequence> apply(Sequence state) {
-      return Optional.of(state.append(value));
-    }
-
-    @Override
-    public List<Integer> brings() {
-      return List.of(value);
-    }
-  }
-
-  record Dequeue(int value) implements Step {
-    @Override
-    public Optional<Sequence> apply(Sequence state) {
-      return state.size() > 0 && state.get(0) == value
-          ? Optional.of(state.withoutFirst())
-          : Optional.empty();
-    }
-
-    /** Dequeuing earlier changes no other response, because no other call can take this element. */
-    @Override
-    public boolean eager() {
-      return true;
-    }
-
-    @Override
-    public List<Integer> observes() {
-      return List.of(value);
-    }
-  }
-
-  record FoundEmpty() implements Step, ReadOnlyAction<Sequence> {
-    @Override
-    public Optional<Sequence> apply(Sequence state) {
-      return state.size() == 0 ? Optional.of(state) : Optional.empty();
-    }
-  }
+record QueueModel() implements SequenceModel {
 
   /** A dequeue with an unknown response, which removes any first element. */
-  record DequeueAny() implements Step {
-    @Override
-    public Optional<Sequence> apply(Sequence state) {
-      return Optional.of(state.size() > 0 ? state.withoutFirst() : state);
-    }
-  }
+  private static final Step<Sequence> DEQUEUE_ANY =
+      Step.update("dequeue", "any", queue -> queue.size() > 0 ? queue.withoutFirst() : queue);
 
   @Override
   public String name() {
     return "queue";
-  }
-
-  @Override
-  public Sequence initial() {
-    return Sequence.empty();
   }
 
   @Override
@@ -77,21 +27,23 @@ record QueueModel() implements Model<Sequence> {
       if (call.argument().isNull()) {
         throw Answers.badArgument(this, call, "a value other than null, which means empty");
       }
-      return Optional.of(new Enqueue(values.of(call.argument())));
+      return Optional.of(SequenceModel.append(values.of(call.argument())));
     }
     if (call.function().equals("dequeue")) {
-      return Optional.of(
-          Answers.of(call).map(said -> dequeue(said, values)).orElse(new DequeueAny()));
+      return Optional.of(Answers.of(call).map(said -> dequeue(said, values)).orElse(DEQUEUE_ANY));
     }
     throw Answers.unknownFunction(this, call, "enqueue, dequeue");
   }
 
-  private static Step dequeue(JsonNode answer, Numbering values) {
-    return answer.isNull() ? new FoundEmpty() : new Dequeue(values.of(answer));
-  }
-
-  @Override
-  public String show(Sequence state, Numbering values) {
-    return StateFormat.sequence(state, values);
+  /** Dequeuing earlier changes no other response, because no other call can take this element. */
+  private static Step<Sequence> dequeue(JsonNode answer, Numbering values) {
+    if (answer.isNull()) {
+      return SequenceModel.readAll(List.of());
+    }
+    int value = values.of(answer);
+    return Step.update("dequeue", value, Sequence::withoutFirst)
+        .onlyIf(queue -> queue.size() > 0 && queue.get(0) == value)
+        .observing(value)
+        .eagerly();
   }
 }

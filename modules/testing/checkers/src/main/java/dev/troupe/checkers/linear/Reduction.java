@@ -18,39 +18,27 @@ import java.util.List;
 final class Reduction {
   private static final int FEW = 16;
 
+  /** The number of steps that may be spent on minimizing a counterexample. */
+  private static final long MAX_STEPS = 20_000_000;
+
   private final Transitions<?> transitions;
   private final Attempt culprit;
   private final Budget limits;
   private final BitSet brought = new BitSet();
   private List<Attempt> kept;
-  private long stepsLeft;
+  private long stepsLeft = MAX_STEPS;
 
-  private Reduction(
-      List<Attempt> attempts,
-      Attempt culprit,
-      Transitions<?> transitions,
-      Budget limits,
-      long steps) {
+  Reduction(List<Attempt> attempts, Attempt culprit, Transitions<?> transitions, Budget limits) {
     this.transitions = transitions;
     this.culprit = culprit;
     this.limits = limits;
-    this.stepsLeft = steps;
     // Calls invoked after the culprit returned cannot explain it, so the rest still fails.
     this.kept = attempts.stream().filter(a -> a.invoked() < culprit.ended()).toList();
     kept.forEach(a -> transitions.action(a.kind()).brings().forEach(brought::set));
   }
 
   /** Returns the remaining calls in order, including the culprit. */
-  static List<Attempt> cut(
-      List<Attempt> attempts,
-      Attempt culprit,
-      Transitions<?> transitions,
-      Budget limits,
-      long steps) {
-    return new Reduction(attempts, culprit, transitions, limits, steps).cut();
-  }
-
-  private List<Attempt> cut() {
+  List<Attempt> minimize() {
     beginNearTheCulprit();
     int chunk = Math.max(1, kept.size() / 2);
     while (stepsLeft > 0) {

@@ -1,6 +1,7 @@
 package dev.troupe.checkers.linear;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import dev.troupe.checkers.history.Call;
 import java.util.List;
 import java.util.Optional;
@@ -17,63 +18,6 @@ import java.util.Optional;
  */
 record RegisterModel(String name, boolean swaps, JsonNode first) implements Model<Integer> {
 
-  sealed interface Step extends Action<Integer> {}
-
-  record Write(int value) implements Step {
-    @Override
-    public Optional<Integer> apply(Integer state) {
-      return Optional.of(value);
-    }
-
-    @Override
-    public boolean blind() {
-      return true;
-    }
-
-    @Override
-    public List<Integer> brings() {
-      return List.of(value);
-    }
-  }
-
-  /** The initial value needs no writer, so reading it observes no value. */
-  record Read(int value, int observed) implements Step, ReadOnlyAction<Integer> {
-    @Override
-    public Optional<Integer> apply(Integer state) {
-      return state == value ? Optional.of(state) : Optional.empty();
-    }
-
-    @Override
-    public List<Integer> observes() {
-      return List.of(observed);
-    }
-  }
-
-  record Swap(int old, int observed, int value) implements Step {
-    @Override
-    public Optional<Integer> apply(Integer state) {
-      return state == old ? Optional.of(value) : Optional.empty();
-    }
-
-    @Override
-    public List<Integer> observes() {
-      return List.of(observed);
-    }
-
-    @Override
-    public List<Integer> brings() {
-      return List.of(value);
-    }
-  }
-
-  /** A cas that reported a mismatch. */
-  record Differs(int old) implements Step, ReadOnlyAction<Integer> {
-    @Override
-    public Optional<Integer> apply(Integer state) {
-      return state == old ? Optional.empty() : Optional.of(state);
-    }
-  }
-
   @Override
   public Integer initial() {
     return Numbering.NOTHING;
@@ -88,7 +32,8 @@ record RegisterModel(String name, boolean swaps, JsonNode first) implements Mode
   public Optional<Action<Integer>> read(Call call, Numbering values) {
     Optional<JsonNode> answer = Answers.of(call);
     if (call.function().equals("write")) {
-      return Optional.of(new Write(values.of(call.argument())));
+      int value = values.of(call.argument());
+      return Optional.of(Step.overwrite(List.of(value), () -> value));
     }
     if (call.function().equals("read")) {
       boolean isFilledIn = answer.filter(said -> !said.equals(call.argument())).isEmpty();
@@ -96,7 +41,7 @@ record RegisterModel(String name, boolean swaps, JsonNode first) implements Mode
         throw Answers.badArgument(
             this, call, "null, or a key in every operation: [key null] or {\"key\":key}");
       }
-      return answer.map(values::of).map(value -> new Read(value, observed(value, values)));
+      return answer.map(values::of).map(value -> read(value, values));
     }
     if (swaps && call.function().equals("cas")) {
       return Optional.of(swap(call, answer, values));
@@ -104,18 +49,26 @@ record RegisterModel(String name, boolean swaps, JsonNode first) implements Mode
     throw Answers.unknownFunction(this, call, swaps ? "read, write, cas" : "read, write");
   }
 
-  private Step swap(Call call, Optional<JsonNode> answer, Numbering values) {
+  private Step<Integer> read(int value, Numbering values) {
+    return Step.<Integer>read("read", value, it -> it == value).observing(observed(value, values));
+  }
+
+  private Step<Integer> swap(Call call, Optional<JsonNode> answer, Numbering values) {
     JsonNode pair = call.argument();
     if (!pair.isArray() || pair.size() != 2) {
       throw Answers.badArgument(this, call, "[old new]");
     }
     int old = values.of(pair.get(0));
-    boolean refused = answer.filter(said -> said.isBoolean() && !said.booleanValue()).isPresent();
-    return refused
-        ? new Differs(old)
-        : new Swap(old, observed(old, values), values.of(pair.get(1)));
+    if (answer.filter(BooleanNode.FALSE::equals).isPresent()) {
+      return Step.read("mismatch", old, state -> state != old);
+    }
+    int value = values.of(pair.get(1));
+    return Step.<Integer>update("cas", List.of(old, value), state -> value, value)
+        .onlyIf(state -> state == old)
+        .observing(observed(old, values));
   }
 
+  /** The initial value needs no writer, so reading it observes no value. */
   private int observed(int value, Numbering values) {
     return value == values.of(first) ? Numbering.NOTHING : value;
   }

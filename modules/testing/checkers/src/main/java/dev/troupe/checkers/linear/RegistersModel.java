@@ -80,9 +80,6 @@ record RegistersModel(JsonNode first) implements Model<PersistentArray> {
 
   @Override
   public Optional<Action<PersistentArray>> read(Call call, Numbering values) {
-    if (!call.function().equals("txn")) {
-      throw Answers.unknownFunction(this, call, "txn");
-    }
     List<Micro> steps = new ArrayList<>();
     Optional<JsonNode> answer = Answers.of(call);
     answer.ifPresent(said -> refuseOther(call, said));
@@ -102,12 +99,7 @@ record RegistersModel(JsonNode first) implements Model<PersistentArray> {
 
   @Override
   public List<String> touches(Call call) {
-    if (!call.function().equals("txn")) {
-      throw Answers.unknownFunction(this, call, "txn");
-    }
-    List<String> registers = new ArrayList<>();
-    checked(call).forEach(micro -> registers.add(Keys.shown(micro.get(1))));
-    return registers;
+    return checked(call).valueStream().map(micro -> Keys.shown(micro.get(1))).toList();
   }
 
   @Override
@@ -120,6 +112,9 @@ record RegistersModel(JsonNode first) implements Model<PersistentArray> {
   }
 
   private JsonNode checked(Call call) {
+    if (!call.function().equals("txn")) {
+      throw Answers.unknownFunction(this, call, "txn");
+    }
     JsonNode micros = call.argument();
     boolean wellFormed = micros.isArray();
     for (JsonNode micro : micros) {

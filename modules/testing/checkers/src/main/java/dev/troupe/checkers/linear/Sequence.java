@@ -1,6 +1,8 @@
 package dev.troupe.checkers.linear;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * An immutable sequence of ints with constant-time append and removal of the first element, so that
@@ -64,8 +66,9 @@ final class Sequence {
     return new Sequence(shared, from + 1, to, hash - (get(0) + 1) * shorter, shorter);
   }
 
-  int[] elements() {
-    return Arrays.copyOfRange(shared.elements, from, to);
+  boolean consistsOf(List<Integer> values) {
+    return size() == values.size()
+        && IntStream.range(0, size()).allMatch(i -> get(i) == values.get(i));
   }
 
   @Override

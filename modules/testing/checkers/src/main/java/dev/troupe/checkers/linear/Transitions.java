@@ -1,10 +1,6 @@
 package dev.troupe.checkers.linear;
 
 import dev.troupe.checkers.history.Call;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,31 +16,20 @@ final class Transitions<S> {
 
   private final Model<S> model;
   private final Numbering values = new Numbering();
-  private final Map<Action<S>, Integer> kinds = new LinkedHashMap<>();
-  private final List<Action<S>> actions = new ArrayList<>();
-  private final Map<S, Integer> numbers = new LinkedHashMap<>();
-  private final List<S> states = new ArrayList<>();
+  private final Interner<Action<S>> actions = new Interner<>();
+  private final Interner<S> states = new Interner<>();
   private final LongIntMap next = new LongIntMap();
 
   Transitions(Model<S> model) {
     this.model = model;
-    number(model.initial(values));
+    states.number(model.initial(values));
   }
 
   /**
    * Returns the number of a call's action; empty if the call neither changes nor reveals anything.
    */
   Optional<Integer> kind(Call call) {
-    return model.read(call, values).map(this::kind);
-  }
-
-  private int kind(Action<S> action) {
-    Integer known = kinds.putIfAbsent(action, actions.size());
-    if (known != null) {
-      return known;
-    }
-    actions.add(action);
-    return actions.size() - 1;
+    return model.read(call, values).map(actions::number);
   }
 
   Action<S> action(int kind) {
@@ -62,18 +47,9 @@ final class Transitions<S> {
     if (known != LongIntMap.NONE) {
       return known;
     }
-    int after = actions.get(kind).apply(states.get(state)).map(this::number).orElse(REFUSED);
+    int after = actions.get(kind).apply(states.get(state)).map(states::number).orElse(REFUSED);
     next.put(edge, after);
     return after;
-  }
-
-  private int number(S state) {
-    Integer known = numbers.putIfAbsent(state, states.size());
-    if (known != null) {
-      return known;
-    }
-    states.add(state);
-    return states.size() - 1;
   }
 
   String show(int state) {

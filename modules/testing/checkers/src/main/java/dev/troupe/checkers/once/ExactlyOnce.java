@@ -37,9 +37,7 @@ public final class ExactlyOnce implements Checker {
       requests.computeIfAbsent(Values.key(call.argument()), any -> new ArrayList<>()).add(call);
     }
     Optional<Call> read =
-        history.calls("read").stream()
-            .filter(Values::ok)
-            .max(Comparator.comparingLong(Call::endIndex));
+        Values.succeeded(history, "read").stream().max(Comparator.comparingLong(Call::endIndex));
     if (read.isEmpty()) {
       return CheckResult.unknown(NAME, "nothing to check: the effects were never read");
     }

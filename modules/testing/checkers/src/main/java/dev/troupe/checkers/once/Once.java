@@ -1,6 +1,7 @@
 package dev.troupe.checkers.once;
 
 import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.Findings;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
@@ -56,8 +57,7 @@ public final class Once<R, E> {
   private final Map<String, List<R>> attempts;
   private final Map<String, List<E>> effects;
   private final Call read;
-  private final List<String> evidence = new ArrayList<>();
-  private final Sketch sketch = new Sketch();
+  private final Findings findings;
   private int once;
   private int twice;
   private int never;
@@ -82,28 +82,22 @@ public final class Once<R, E> {
     this.attempts = attempts;
     this.effects = effects;
     this.read = read;
+    this.findings = new Findings(words.check());
   }
 
   /** Runs the check. Call it only once. */
   public CheckResult result() {
     effects.forEach(this::checkEffects);
     attempts.forEach(this::checkAbsence);
-    if (!evidence.isEmpty()) {
-      return CheckResult.broken(words.check(), faults(), evidence)
-          .shownBy(sketch.context(read).draw(evidence.getFirst()));
-    }
-    if (once + unseen == 0) {
-      return CheckResult.unknown(
-          words.check(), "nothing to check: no %s was acknowledged".formatted(words.request()));
-    }
-    if (unseen > 0) {
-      return CheckResult.unknown(
-          words.check(),
-          "%d acknowledged after the last %s was invoked: read again at the end"
-              .formatted(unseen, words.read()));
-    }
-    return CheckResult.holds(
-        words.check(), "%d acknowledged, each %s once".formatted(once, words.done()));
+    return findings
+        .ifBroken(faults())
+        .unknownIf(once + unseen == 0, "nothing to check: no %s was acknowledged", words.request())
+        .unknownIf(
+            unseen > 0,
+            "%d acknowledged after the last %s was invoked: read again at the end",
+            unseen,
+            words.read())
+        .elseHolds("%d acknowledged, each %s once", once, words.done());
   }
 
   private void checkEffects(String id, List<E> found) {
@@ -123,13 +117,11 @@ public final class Once<R, E> {
       fault(id, "%s although it was refused: %s".formatted(words.done(), where));
     } else {
       for (E effect : found) {
-        workload
-            .mismatch(effect, possible)
-            .ifPresent(
-                how -> {
-                  strange++;
-                  fault(id, how);
-                });
+        Optional<String> mismatch = workload.mismatch(effect, possible);
+        if (mismatch.isPresent()) {
+          strange++;
+          fault(id, mismatch.get());
+        }
       }
     }
   }
@@ -159,10 +151,11 @@ public final class Once<R, E> {
 
   /** The counterexample shows the first violation. */
   private void fault(String id, String what) {
-    if (evidence.isEmpty()) {
+    Sketch sketch = findings.add("%s %s", Values.plain(id), what);
+    if (findings.count() == 1) {
       before(id).forEach(attempt -> sketch.culprit(workload.call(attempt)));
+      sketch.context(read);
     }
-    evidence.add("%s %s".formatted(Values.plain(id), what));
   }
 
   private String faults() {

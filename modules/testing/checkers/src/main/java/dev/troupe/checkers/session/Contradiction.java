@@ -40,7 +40,7 @@ record Contradiction(String key, List<Order> orders) {
   /** Returns one contradiction per strongly connected component. */
   static List<Contradiction> in(VersionGraph versions, String key) {
     Digraph graph = versions.graph();
-    Components components = Components.of(graph, ALL);
+    Components components = new Components(graph, ALL);
     Map<Integer, List<Integer>> knots = new LinkedHashMap<>();
     for (int version = 0; version < graph.proper(); version++) {
       knots.computeIfAbsent(components.of(version), any -> new ArrayList<>()).add(version);
@@ -77,22 +77,16 @@ record Contradiction(String key, List<Order> orders) {
   private static List<Order> orders(VersionGraph versions, List<Integer> round) {
     Digraph graph = versions.graph();
     List<Order> orders = new ArrayList<>();
-    int start = 0;
-    for (int i = 0; i < round.size(); i++) {
-      if (!graph.isJoint(graph.to(round.get(i)))) {
-        int in = round.get(start);
-        int out = round.get(i);
-        int older = graph.from(in);
-        int newer = graph.to(out);
-        if (older != newer) {
-          orders.add(
-              new Order(
-                  versions.value(older),
-                  versions.value(newer),
-                  versions.reason(in),
-                  versions.reason(out)));
-        }
-        start = i + 1;
+    for (Paths.Hop hop : Paths.hops(graph, round)) {
+      int older = graph.from(hop.first());
+      int newer = graph.to(hop.last());
+      if (older != newer) {
+        orders.add(
+            new Order(
+                versions.value(older),
+                versions.value(newer),
+                versions.reason(hop.first()),
+                versions.reason(hop.last())));
       }
     }
     return orders;

@@ -1,6 +1,7 @@
 package dev.troupe.checkers.session;
 
 import dev.troupe.checkers.register.Access;
+import java.util.Locale;
 
 /**
  * The session guarantees. Each says of two calls in a session that the later one does not read or
@@ -8,29 +9,27 @@ import dev.troupe.checkers.register.Access;
  */
 public enum Guarantee {
   /** A read returns the session's earlier write, or a newer version. Terry et al., §3.1. */
-  READ_YOUR_WRITES("read-your-writes", true, false),
+  READ_YOUR_WRITES(true, false),
   /**
    * A read returns the version that the session read before, or a newer one. Terry et al., §3.2.
    */
-  MONOTONIC_READS("monotonic-reads", false, false),
+  MONOTONIC_READS(false, false),
   /** A write is ordered after the session's earlier writes. Terry et al., §3.4. */
-  MONOTONIC_WRITES("monotonic-writes", true, true),
+  MONOTONIC_WRITES(true, true),
   /** A write is ordered after the writes that the session has read. Terry et al., §3.3. */
-  WRITES_FOLLOW_READS("writes-follow-reads", false, true);
+  WRITES_FOLLOW_READS(false, true);
 
-  private final String label;
   private final boolean pastIsWrite;
   private final boolean nextIsWrite;
 
-  Guarantee(String label, boolean pastIsWrite, boolean nextIsWrite) {
-    this.label = label;
+  Guarantee(boolean pastIsWrite, boolean nextIsWrite) {
     this.pastIsWrite = pastIsWrite;
     this.nextIsWrite = nextIsWrite;
   }
 
   /** Returns the name used in files, such as {@code read-your-writes}. */
   public String label() {
-    return label;
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** Returns whether this access constrains the session's later calls. */

@@ -2,15 +2,12 @@ package dev.troupe.checkers.session;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Checker;
-import dev.troupe.checkers.Counterexample;
-import dev.troupe.checkers.form.Sketch;
+import dev.troupe.checkers.form.Findings;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.History;
 import dev.troupe.checkers.register.Registers;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -49,11 +46,10 @@ public final class SessionGuarantee implements Checker {
   @Override
   public CheckResult check(History history) {
     Registers registers = Registers.of(history);
-    List<String> evidence = new ArrayList<>(registers.impossible());
-    Optional<Counterexample> drawn =
-        registers.strayed().stream()
-            .findFirst()
-            .map(read -> new Sketch().culprit(read.call()).draw(evidence.getFirst()));
+    var findings = new Findings(name);
+    for (int i = 0; i < registers.strayed().size(); i++) {
+      findings.add(registers.impossible().get(i)).culprit(registers.strayed().get(i).call());
+    }
     Set<String> keys = new LinkedHashSet<>(registers.writes().keySet());
     keys.addAll(registers.reads().keySet());
     long obligations = 0;
@@ -62,38 +58,21 @@ public final class SessionGuarantee implements Checker {
           new VersionGraph(
               guarantees,
               registers.writes().getOrDefault(key, List.of()),
-              registers.reads().getOrDefault(key, List.of()));
+              registers.reads().getOrDefault(key, List.of()),
+              findings);
       obligations += versions.obligations();
-      evidence.addAll(versions.contradictions());
-      drawn =
-          drawn.or(
-              () ->
-                  versions.disagreeing().stream()
-                      .findFirst()
-                      .map(
-                          one ->
-                              new Sketch()
-                                  .culprit(one.call())
-                                  .draw(versions.contradictions().getFirst())));
       for (Contradiction contradiction : Contradiction.in(versions, Values.plain(key))) {
-        evidence.add(contradiction.story());
-        drawn = drawn.or(() -> Optional.of(contradiction.draw()));
+        findings.addDrawn(contradiction.story(), contradiction::draw);
       }
     }
-    if (drawn.isPresent()) {
-      return CheckResult.broken(
-              name,
-              "%d of %d keys or reads have no order of versions that fits"
-                  .formatted(evidence.size(), keys.size() + registers.strayed().size()),
-              evidence)
-          .shownBy(drawn.get());
-    }
-    return obligations == 0
-        ? CheckResult.unknown(
-            name, "nothing to check: no session made a call that depends on an earlier one")
-        : CheckResult.holds(
-            name,
-            "%d calls on %d keys respect what their sessions did before"
-                .formatted(obligations, keys.size()));
+    int checked = keys.size() + registers.strayed().size();
+    return findings
+        .ifBroken(
+            "%d of %d keys or reads have no order of versions that fits", findings.count(), checked)
+        .unknownIf(
+            obligations == 0,
+            "nothing to check: no session made a call that depends on an earlier one")
+        .elseHolds(
+            "%d calls on %d keys respect what their sessions did before", obligations, keys.size());
   }
 }

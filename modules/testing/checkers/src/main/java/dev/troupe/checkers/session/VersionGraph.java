@@ -1,5 +1,6 @@
 package dev.troupe.checkers.session;
 
+import dev.troupe.checkers.form.Findings;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.graph.Digraph;
 import dev.troupe.checkers.register.Access;
@@ -27,11 +28,15 @@ final class VersionGraph {
   private final Map<String, Integer> versions = new LinkedHashMap<>();
   private final Digraph graph;
   private final Map<Integer, Access> reasons = new TreeMap<>();
-  private final List<String> contradictions = new ArrayList<>();
-  private final List<Access> disagreeing = new ArrayList<>();
+  private final Findings findings;
   private int obligations;
 
-  VersionGraph(List<Guarantee> guarantees, List<Access> writes, List<Access> reads) {
+  /**
+   * @param findings receives the calls whose version number contradicts another's
+   */
+  VersionGraph(
+      List<Guarantee> guarantees, List<Access> writes, List<Access> reads, Findings findings) {
+    this.findings = findings;
     this.writes = writes;
     this.graph = new Digraph(writes.size() + 1);
     versions.put(Access.NOTHING, 0);
@@ -44,30 +49,20 @@ final class VersionGraph {
     numbered(all);
     Map<String, List<Event>> sessions = new LinkedHashMap<>();
     for (Access access : all) {
-      List<Event> moments = sessions.computeIfAbsent(access.session(), any -> new ArrayList<>());
-      moments.add(new Event(access.call().invocation().index(), true, access));
+      List<Event> events = sessions.computeIfAbsent(access.session(), any -> new ArrayList<>());
+      events.add(new Event(access.call().invocation().index(), true, access));
       if (Values.ok(access.call())) {
-        moments.add(new Event(access.call().endIndex(), false, access));
+        events.add(new Event(access.call().endIndex(), false, access));
       }
     }
-    for (List<Event> moments : sessions.values()) {
-      moments.sort(Comparator.comparingLong(Event::index));
-      guarantees.forEach(guarantee -> oblige(guarantee, moments));
+    for (List<Event> events : sessions.values()) {
+      events.sort(Comparator.comparingLong(Event::index));
+      guarantees.forEach(guarantee -> oblige(guarantee, events));
     }
   }
 
   Digraph graph() {
     return graph;
-  }
-
-  /** Returns one line for each call whose version number contradicts another's. */
-  List<String> contradictions() {
-    return contradictions;
-  }
-
-  /** Returns those calls. */
-  List<Access> disagreeing() {
-    return disagreeing;
   }
 
   /** Returns the number of calls that an earlier call constrained. */
@@ -138,14 +133,10 @@ final class VersionGraph {
   }
 
   private void contradiction(Access one, Access other, String what) {
-    contradictions.add(
-        "%s: %s with version %d, and %s with version %d"
-            .formatted(
-                what,
-                one.told(),
-                one.version().getAsLong(),
-                other.told(),
-                other.version().getAsLong()));
-    disagreeing.add(one);
+    findings.add("%s: %s, and %s", what, withVersion(one), withVersion(other)).culprit(one.call());
+  }
+
+  private static String withVersion(Access access) {
+    return access.told() + " with version " + access.version().getAsLong();
   }
 }

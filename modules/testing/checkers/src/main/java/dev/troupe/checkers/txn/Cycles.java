@@ -11,6 +11,7 @@ import dev.troupe.checkers.graph.Components;
 import dev.troupe.checkers.graph.Digraph;
 import dev.troupe.checkers.graph.Paths;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -36,10 +37,10 @@ final class Cycles {
   }
 
   private void search() {
-    Components items = Components.of(graph, WW | WR | RW);
+    Components items = new Components(graph, WW | WR | RW);
     boolean g0 = report(Anomaly.G0, WW, WW);
     boolean g1c = report(Anomaly.G1C, WR, WW | WR);
-    Components informed = Components.of(graph, WW | WR);
+    Components informed = new Components(graph, WW | WR);
     Paths back = new Paths(graph, WW | WR, informed);
     boolean single =
         report(Anomaly.G_SINGLE, best(RW, items, back, cycle -> true)) || reportUpdates();
@@ -55,25 +56,21 @@ final class Cycles {
   /** Whichever of the unread appends came first, there is a cycle with a single rw. */
   private boolean reportUpdates() {
     int order = WW | WR | UPDATE;
-    Paths back = new Paths(graph, order, Components.of(graph, order));
-    Components knots = Components.of(graph, order | RW);
+    Paths back = new Paths(graph, order, new Components(graph, order));
+    Components knots = new Components(graph, order | RW);
     return report(Anomaly.G_SINGLE, best(RW | UPDATE, knots, back, cycle -> true));
   }
 
   /** Reports cycles that start with an edge of one kind and use only the kinds in a mask. */
   private boolean report(Anomaly anomaly, int first, int mask) {
-    Components components = Components.of(graph, mask);
+    Components components = new Components(graph, mask);
     Paths paths = new Paths(graph, mask, components);
     return report(anomaly, best(first, components, paths, cycle -> true));
   }
 
-  private boolean report(Anomaly anomaly, Iterable<List<Integer>> cycles) {
-    boolean any = false;
-    for (List<Integer> cycle : cycles) {
-      add(anomaly, cycle);
-      any = true;
-    }
-    return any;
+  private boolean report(Anomaly anomaly, Collection<List<Integer>> cycles) {
+    cycles.forEach(cycle -> add(anomaly, cycle));
+    return !cycles.isEmpty();
   }
 
   private void add(Anomaly anomaly, List<Integer> cycle) {
@@ -81,7 +78,7 @@ final class Cycles {
   }
 
   /** Returns, per component, the shortest matching cycle that starts with an edge of this kind. */
-  private Iterable<List<Integer>> best(
+  private Collection<List<Integer>> best(
       int first, Components knots, Paths paths, Predicate<List<Integer>> wanted) {
     TreeMap<Integer, List<Integer>> best = new TreeMap<>();
     TreeMap<Integer, Integer> compared = new TreeMap<>();

@@ -2,10 +2,10 @@ package dev.troupe.checkers.txn;
 
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.graph.Digraph;
+import dev.troupe.checkers.graph.Paths;
 import dev.troupe.checkers.txn.Finding.Edge;
 import dev.troupe.checkers.txn.Writers.Writer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,10 +33,10 @@ final class Dependencies {
   private final List<Txn> txns;
   private final BitSet committed;
   private final Digraph graph;
-  private final List<String> keys = new ArrayList<>();
+  private String currentKey = "";
   // per edge: the key, and the element that its target appended or, for wr, read
-  private int[] keyOf = new int[64];
-  private String[] elementOf = new String[64];
+  private final List<String> keyOf = new ArrayList<>();
+  private final List<String> elementOf = new ArrayList<>();
 
   Dependencies(List<Txn> txns, BitSet committed) {
     this.txns = txns;
@@ -50,7 +50,7 @@ final class Dependencies {
 
   /** Adds the edges that follow from one key. */
   void add(Versions versions, Writers writers) {
-    keys.add(versions.key());
+    currentKey = versions.key();
     if (!versions.trusted()) {
       return;
     }
@@ -59,8 +59,8 @@ final class Dependencies {
         new Txn[size]; // by position; null if no committed transaction appended the element
     for (int place = 0; place < size; place++) {
       installed[place] =
-          versions
-              .writer(place)
+          writers
+              .of(versions.key(), versions.order().get(place))
               .map(Writer::txn)
               .filter(txn -> committed.get(txn.number()))
               .orElse(null);
@@ -132,13 +132,13 @@ final class Dependencies {
       while (!ends.isEmpty() && ends.firstKey() < txn.call().invocation().index()) {
         int next = graph.joint();
         if (now != NOWHERE) {
-          note(graph.edge(now, next, REALTIME), "");
+          edge(now, next, REALTIME, "");
         }
-        note(graph.edge(ends.pollFirstEntry().getValue().number(), next, REALTIME), "");
+        edge(ends.pollFirstEntry().getValue().number(), next, REALTIME, "");
         now = next;
       }
       if (now != NOWHERE && committed.get(txn.number())) {
-        note(graph.edge(now, txn.number(), REALTIME), "");
+        edge(now, txn.number(), REALTIME, "");
       }
     }
   }
@@ -146,16 +146,10 @@ final class Dependencies {
   /** Converts a path in the graph to edges between transactions, with their reasons. */
   List<Edge> explain(List<Integer> path) {
     List<Edge> edges = new ArrayList<>();
-    int start = 0;
-    for (int i = 0; i < path.size(); i++) {
-      if (!graph.isJoint(graph.to(path.get(i)))) {
-        int first = path.get(start);
-        int last = path.get(i);
-        Txn from = txns.get(graph.from(first));
-        Txn to = txns.get(graph.to(last));
-        edges.add(new Edge(from, to, why(from, to, first, last)));
-        start = i + 1;
-      }
+    for (Paths.Hop hop : Paths.hops(graph, path)) {
+      Txn from = txns.get(graph.from(hop.first()));
+      Txn to = txns.get(graph.to(hop.last()));
+      edges.add(new Edge(from, to, why(from, to, hop.first(), hop.last())));
     }
     return edges;
   }
@@ -163,35 +157,28 @@ final class Dependencies {
   private String why(Txn from, Txn to, int first, int last) {
     String a = from.told();
     String b = to.told();
+    String key = Values.plain(keyOf.get(first));
+    String element = Values.plain(elementOf.get(last));
     return switch (graph.kind(first)) {
       case PROCESS ->
           "%s came before %s in process %d".formatted(a, b, from.call().invocation().process());
       case REALTIME -> "%s had ended before %s began".formatted(a, b);
-      default -> {
-        String key = Values.plain(keys.get(keyOf[first]));
-        String element = Values.plain(elementOf[last]);
-        yield switch (graph.kind(first)) {
-          case WW -> "%s appended to %s before %s appended %s".formatted(a, key, b, element);
-          case WR -> "%s appended %s to %s, which %s read".formatted(a, element, key, b);
-          default -> "%s read %s before %s appended %s".formatted(a, key, b, element);
-        };
-      }
+      case WW -> "%s appended to %s before %s appended %s".formatted(a, key, b, element);
+      case WR -> "%s appended %s to %s, which %s read".formatted(a, element, key, b);
+      default -> "%s read %s before %s appended %s".formatted(a, key, b, element);
     };
   }
 
   private void edge(Txn from, Txn to, int kind, String element) {
     if (from != to) {
-      note(graph.edge(from.number(), to.number(), kind), element);
+      edge(from.number(), to.number(), kind, element);
     }
   }
 
-  private void note(int edge, String element) {
-    if (edge >= keyOf.length) {
-      keyOf = Arrays.copyOf(keyOf, edge * 2);
-      elementOf = Arrays.copyOf(elementOf, edge * 2);
-    }
-    keyOf[edge] = keys.size() - 1;
-    elementOf[edge] = element;
+  private void edge(int from, int to, int kind, String element) {
+    graph.edge(from, to, kind);
+    keyOf.add(currentKey);
+    elementOf.add(element);
   }
 
   /**
@@ -227,10 +214,10 @@ final class Dependencies {
       link();
       int own = places.getOrDefault(txn.number(), elements.size());
       if (own > 0) {
-        note(graph.edge(txn.number(), upTo[own - 1], kind), "");
+        edge(txn.number(), upTo[own - 1], kind, "");
       }
       if (own < elements.size() - 1) {
-        note(graph.edge(txn.number(), from[own + 1], kind), "");
+        edge(txn.number(), from[own + 1], kind, "");
       }
     }
 
@@ -247,11 +234,11 @@ final class Dependencies {
       }
       places.forEach(
           (txn, i) -> {
-            note(graph.edge(upTo[i], txn, 0), elements.get(i));
-            note(graph.edge(from[i], txn, 0), elements.get(i));
+            edge(upTo[i], txn, 0, elements.get(i));
+            edge(from[i], txn, 0, elements.get(i));
             if (i > 0) {
-              note(graph.edge(upTo[i], upTo[i - 1], 0), "");
-              note(graph.edge(from[i - 1], from[i], 0), "");
+              edge(upTo[i], upTo[i - 1], 0, "");
+              edge(from[i - 1], from[i], 0, "");
             }
           });
     }

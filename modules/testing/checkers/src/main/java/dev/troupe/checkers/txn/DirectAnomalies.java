@@ -8,27 +8,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Finds the anomalies that one or two transactions show, without searching for cycles. */
-final class DirectAnomalies {
-  private final Versions versions;
-  private final Writers writers;
-  private final List<Finding> findings;
+record DirectAnomalies(Versions versions, Writers writers, List<Finding> findings) {
 
-  private DirectAnomalies(Versions versions, Writers writers, List<Finding> findings) {
-    this.versions = versions;
-    this.writers = writers;
-    this.findings = findings;
-  }
-
-  static void of(Versions versions, Writers writers, List<Finding> findings) {
-    DirectAnomalies key = new DirectAnomalies(versions, writers, findings);
+  void find() {
     // Among reads that are prefixes of each other, the longest shows everything.
     versions.prefixes().stream()
         .max((a, b) -> Integer.compare(a.elements().size(), b.elements().size()))
-        .ifPresent(key::content);
-    versions.strays().forEach(key::content);
-    versions.prefixes().forEach(key::intermediate);
-    versions.strays().forEach(key::intermediate);
-    key.lostUpdates();
+        .ifPresent(this::content);
+    versions.strays().forEach(this::content);
+    versions.prefixes().forEach(this::intermediate);
+    versions.strays().forEach(this::intermediate);
+    lostUpdates();
   }
 
   /**

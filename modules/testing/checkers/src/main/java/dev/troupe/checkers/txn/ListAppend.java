@@ -2,16 +2,16 @@ package dev.troupe.checkers.txn;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.History;
 import dev.troupe.checkers.txn.Writers.Writer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Checks a list-append history against a consistency model. The package documentation describes the
@@ -44,9 +44,9 @@ public final class ListAppend implements Checker {
     List<Txn> txns = Txn.of(history);
     Writers writers = new Writers(txns);
     List<Finding> findings = new ArrayList<>();
-    List<Versions> keys = versions(txns, writers, findings);
+    List<Versions> keys = versions(txns, findings);
     BitSet committed = committed(txns, keys, writers);
-    keys.forEach(key -> DirectAnomalies.of(key, writers, findings));
+    keys.forEach(key -> new DirectAnomalies(key, writers, findings).find());
 
     Dependencies dependencies = new Dependencies(txns, committed);
     keys.forEach(key -> dependencies.add(key, writers));
@@ -98,26 +98,18 @@ public final class ListAppend implements Checker {
   }
 
   private static String anomalies(List<Finding> findings) {
-    Map<Anomaly, Integer> counts = new LinkedHashMap<>();
-    findings.forEach(finding -> counts.merge(finding.anomaly(), 1, Integer::sum));
-    List<String> parts = new ArrayList<>();
-    counts.forEach((anomaly, count) -> parts.add("%d %s".formatted(count, anomaly.label())));
-    return String.join(", ", parts);
+    return Values.grouped(findings, Finding::anomaly).entrySet().stream()
+        .map(it -> it.getValue().size() + " " + it.getKey().label())
+        .collect(Collectors.joining(", "));
   }
 
   /** The versions of each key that was read or appended to. */
-  private static List<Versions> versions(List<Txn> txns, Writers writers, List<Finding> findings) {
-    Map<String, List<Observation>> seen = new LinkedHashMap<>();
-    for (Txn txn : txns) {
-      if (txn.ok()) {
-        for (Observation one : Observation.of(txn, findings)) {
-          seen.computeIfAbsent(one.key(), any -> new ArrayList<>()).add(one);
-        }
-      }
-    }
-    List<Versions> versions = new ArrayList<>();
-    seen.forEach((key, reads) -> versions.add(new Versions(key, reads, writers, findings)));
-    return versions;
+  private static List<Versions> versions(List<Txn> txns, List<Finding> findings) {
+    List<Observation> seen = new ArrayList<>();
+    txns.stream().filter(Txn::ok).forEach(txn -> seen.addAll(Observation.of(txn, findings)));
+    return Values.grouped(seen, Observation::key).entrySet().stream()
+        .map(reads -> Versions.of(reads.getKey(), reads.getValue(), findings))
+        .toList();
   }
 
   /**

@@ -63,7 +63,7 @@ final class Nonadjacent {
 
   /** Returns the cycle's edges in the original graph. */
   Optional<List<Integer>> find() {
-    Components knots = Components.of(doubled, ORDER | ANTI);
+    Components knots = new Components(doubled, ORDER | ANTI);
     Paths paths = new Paths(doubled, ORDER | ANTI, knots);
     for (int edge = 0; edge < doubled.edges(); edge++) {
       if (doubled.kind(edge) == ANTI && knots.together(doubled.from(edge), doubled.to(edge))) {

@@ -46,13 +46,8 @@ record Txn(int number, Call call, List<Step> steps) {
       if (kind.equals("append") && !value.isNull()) {
         return new Append(Values.key(key), Values.key(value));
       }
-      if (kind.equals("r") && value.isNull()) {
-        return new Read(Values.key(key), List.of());
-      }
-      if (kind.equals("r") && value.isArray()) {
-        List<String> elements = new ArrayList<>(value.size());
-        value.forEach(element -> elements.add(Values.key(element)));
-        return new Read(Values.key(key), elements);
+      if (kind.equals("r") && (value.isNull() || value.isArray())) {
+        return new Read(Values.key(key), value.valueStream().map(Values::key).toList());
       }
     }
     throw Values.bad(

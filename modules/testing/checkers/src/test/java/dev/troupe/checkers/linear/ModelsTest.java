@@ -82,7 +82,8 @@ class ModelsTest {
         expected.add(list);
       }
       for (int i = 0; i < sequences.size(); i++) {
-        assertThat(sequences.get(i).elements())
+        Sequence sequence = sequences.get(i);
+        assertThat(IntStream.range(0, sequence.size()).map(sequence::get).toArray())
             .as("seed %d", seed)
             .containsExactly(expected.get(i).stream().mapToInt(x -> x).toArray());
         for (int j = 0; j < sequences.size(); j++) {
