@@ -3,7 +3,6 @@ package dev.troupe.clusterjournal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.node.NodeId;
-import dev.troupe.simulation.ElectionAudit;
 import dev.troupe.simulation.EnvironmentFault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.SimulatedNode;
@@ -11,6 +10,7 @@ import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.SimulationBuilder;
 import dev.troupe.simulation.SimulationFailure;
 import dev.troupe.simulation.Swarm;
+import dev.troupe.simulation.explain.ElectionAudit;
 import dev.troupe.simulation.junit.SimulationTest;
 import dev.troupe.simulation.network.Cut;
 import java.io.IOException;
@@ -148,7 +148,7 @@ class ClusterJournalSwarmTest {
     /** Replays the faults, and returns whether they led to an election that Raft rules out. */
     private boolean electsUnsafely() {
       var audit = new ElectionAudit();
-      try (var started = audit.attach(builder()).start()) {
+      try (var started = builder().config(ElectionAudit.SETTINGS).onEvent(audit::record).start()) {
         sim = started;
         begin();
         injectFaults();

@@ -2,8 +2,8 @@ package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.simulation.ElectionAudit;
 import dev.troupe.simulation.SimulatedNode;
+import dev.troupe.simulation.explain.ElectionAudit;
 import java.time.Duration;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -21,7 +21,11 @@ class ElectionAuditTest {
   @ValueSource(booleans = {false, true})
   void onlyAnOldCopyOfADiskElectsALeaderWithoutCommittedEntries(boolean restoresCopy) {
     var audit = new ElectionAudit();
-    try (var sim = audit.attach(SimulatedJournal.builder(1, 0, node -> {})).start()) {
+    try (var sim =
+        SimulatedJournal.builder(1, 0, node -> {})
+            .config(ElectionAudit.SETTINGS)
+            .onEvent(audit::record)
+            .start()) {
       var journal = new SimulatedJournal(sim);
       journal.awaitHealth(1, Duration.ofMinutes(1));
       SimulatedNode leader = journal.leader();

@@ -1,14 +1,11 @@
 package dev.troupe.simulation;
 
 import dev.troupe.simulation.explain.FaultShrinker.Plan;
+import dev.troupe.simulation.sweep.SeedHistory;
 import dev.troupe.simulation.sweep.SweepProperties;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 
@@ -28,10 +25,8 @@ final class Attempt {
   private final long seed;
   private final LongFunction<String> replay;
   private final Optional<Plan> plan;
-  private final Set<String> reached = new TreeSet<>();
+  private final SeedHistory history = new SeedHistory();
   private final List<Swarm> swarms = new ArrayList<>();
-  private final Set<String> dueFaults = new TreeSet<>();
-  private final Map<String, String> injectedFaults = new LinkedHashMap<>();
   private long maxSteps = Long.MAX_VALUE;
   private long steps;
   private boolean isRecorded;
@@ -119,22 +114,12 @@ final class Attempt {
     return plan;
   }
 
-  Set<String> reached() {
-    return reached;
+  SeedHistory history() {
+    return history;
   }
 
   List<Swarm> swarms() {
     return swarms;
-  }
-
-  /** Returns the ids of the faults whose time came, whether or not they were injected. */
-  Set<String> dueFaults() {
-    return dueFaults;
-  }
-
-  /** Returns the descriptions of the faults that had an effect, by id, oldest first. */
-  Map<String, String> injectedFaults() {
-    return injectedFaults;
   }
 
   long steps() {

@@ -1,6 +1,8 @@
 package dev.troupe.simulation;
 
 import dev.troupe.core.node.NodeId;
+import dev.troupe.simulation.fault.LinkRule;
+import dev.troupe.simulation.fault.ProcessFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,22 +67,18 @@ public final class BrokenMinority {
 
   private void breakNode(SimulatedNode node, Defect defect) {
     broken.put(node, defect);
-    simulation.fault("broken", node + " " + defect);
-    var others = simulation.nodes().stream().filter(it -> it != node).map(SimulatedNode::id);
+    simulation.runLog().fault("broken", node + " " + defect);
     NodeId id = node.id();
-    var network = simulation.network();
+    FaultExecutor executor = simulation.executor();
+    List<NodeId> others = executor.othersThan(List.of(id));
     switch (defect) {
-      case DEAD -> {
-        node.kill();
+      case DEAD, PAUSED -> {
+        executor.inject(node, defect == Defect.DEAD ? ProcessFault.KILL : ProcessFault.PAUSE);
         node.keepDown();
       }
-      case PAUSED -> {
-        node.pause();
-        node.keepDown();
-      }
-      case ISOLATED -> network.partition(List.of(id), others.toList());
-      case SENDS_ONLY -> others.forEach(other -> network.cut(other, id));
-      case RECEIVES_ONLY -> others.forEach(other -> network.cut(id, other));
+      case ISOLATED -> executor.isolate(List.of(id));
+      case SENDS_ONLY -> others.forEach(other -> executor.link(other, id, new LinkRule.Drop()));
+      case RECEIVES_ONLY -> others.forEach(other -> executor.link(id, other, new LinkRule.Drop()));
     }
   }
 
@@ -112,11 +110,9 @@ public final class BrokenMinority {
           return stuck.isEmpty();
         });
     if (!stuck.isEmpty()) {
-      throw SimulationFailure.of(
-          simulation,
-          "%s made no progress for %s, while only a minority is broken: %s"
-              .formatted(stuck.keySet(), timeout, broken),
-          null);
+      throw simulation.failure(
+          "%s made no progress for %s, while only a minority is broken: %s",
+          stuck.keySet(), timeout, broken);
     }
     return this;
   }

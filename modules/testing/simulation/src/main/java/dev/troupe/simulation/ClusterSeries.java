@@ -6,10 +6,14 @@ import static java.time.Duration.ofSeconds;
 
 import com.typesafe.config.Config;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.simulation.fault.FaultAction;
+import dev.troupe.simulation.fault.ProcessFault;
+import dev.troupe.simulation.sweep.FaultLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
@@ -62,26 +66,21 @@ final class ClusterSeries {
 
   private void runStages() {
     check.onStart.accept(sim);
-    if (check.stages.contains(ClusterStage.LATE_NODES)) {
-      sim.faultLog().due("LATE_NODES").ifPresent(id -> startLate(id));
+    if (check.stages.contains(ClusterStage.LATE_NODES)
+        && begins("LATE_NODES", "the nodes start at different times")) {
+      servers().forEach(SimulatedNode::kill);
+      startApart(sim.faultLog().stream("LATE_NODES-1")); // the id of this fault
     }
     health.awaitFormation();
     check.afterEachStage.accept(sim);
-    check.stages.forEach(stage -> run(stage, sim.context().faultStream("stage/" + stage)));
+    check.stages.forEach(stage -> run(stage, sim.faultLog().stream("stage/" + stage)));
     check.ownStages.forEach(
         (name, action) -> stage(name, "the test's stage begins", () -> action.accept(sim)));
     exits.clear();
     if (sim.runUntil(ofMinutes(1), () -> !exits.isEmpty())) {
-      throw SimulationFailure.of(sim, "a node exits without any fault: " + exits, null);
+      throw sim.failure("a node exits without any fault: %s", exits);
     }
     health.awaitRecovery();
-  }
-
-  private void startLate(String id) {
-    sim.faultLog().injected(id, () -> "the nodes start at different times");
-    sim.reached(ClusterStage.LATE_NODES.name());
-    servers().forEach(SimulatedNode::kill);
-    startApart(sim.context().faultStream(id));
   }
 
   private void run(ClusterStage stage, RandomGenerator random) {
@@ -91,24 +90,22 @@ final class ClusterSeries {
     switch (stage) {
       case LATE_NODES -> {}
       case UPDATE -> updateAndRollBack(!hasIdentities() && random.nextBoolean());
-      case KILL -> {
-        var node = victim(random);
-        fault(
-            name,
-            node + " is killed and stays down",
-            durations.getFirst(),
-            node::kill,
-            node::restart);
-      }
+      case KILL ->
+          fault(
+              name,
+              victim(random),
+              "is killed and stays down",
+              ProcessFault.KILL,
+              durations.getFirst());
       case FAILOVER -> {
         var node = singletonHost(random.nextInt());
         stage(
             name,
             node + " loses power, and stays down until the others serve",
             () -> {
-              node.crash();
+              Runnable restart = sim.executor().inject(node, ProcessFault.POWER_CUT);
               health.awaitFailover(node);
-              node.restart();
+              restart.run();
             });
       }
       case PARTITION -> durations.forEach(time -> partition(time, random));
@@ -133,12 +130,9 @@ final class ClusterSeries {
             () -> complete(orchestrator.loseVolume(node)));
       }
       case FULL_RESTART -> stage(name, "all nodes restart", () -> restartAll(random));
-      case PAUSE -> {
-        for (Duration time : durations) {
-          var node = victim(random);
-          fault(name, node + " is paused", time, node::pause, node::resume);
-        }
-      }
+      case PAUSE ->
+          durations.forEach(
+              time -> fault(name, victim(random), "is paused", ProcessFault.PAUSE, time));
       case MIXED_FAULTS ->
           stage(
               name,
@@ -147,27 +141,33 @@ final class ClusterSeries {
     }
   }
 
-  private void stage(String name, String description, Runnable action) {
-    sim.faultLog()
-        .due(name)
-        .ifPresent(
-            id -> {
-              sim.faultLog().injected(id, () -> description);
-              sim.reached(name);
-              action.run();
-              health.awaitRecovery();
-              check.afterEachStage.accept(sim);
-            });
+  /** Records the start of a stage. Returns false if shrinking has left it out. */
+  private boolean begins(String name, String description) {
+    Optional<String> id = sim.faultLog().due(name);
+    if (id.isPresent()) {
+      sim.faultLog().injected(id.get(), () -> description, false);
+      sim.reached(name);
+    }
+    return id.isPresent();
   }
 
-  private void fault(String name, String what, Duration time, Runnable begin, Runnable end) {
+  private void stage(String name, String description, Runnable action) {
+    if (begins(name, description)) {
+      action.run();
+      health.awaitRecovery();
+      check.afterEachStage.accept(sim);
+    }
+  }
+
+  private void fault(
+      String name, SimulatedNode node, String what, FaultAction fault, Duration time) {
     stage(
         name,
-        what + " for " + FaultLog.seconds(time),
+        node + " " + what + " for " + FaultLog.seconds(time),
         () -> {
-          begin.run();
+          Runnable heal = sim.executor().inject(node, fault);
           sim.runFor(time);
-          end.run();
+          heal.run();
         });
   }
 
@@ -178,14 +178,14 @@ final class ClusterSeries {
     Collections.shuffle(others, random);
     var minority = new TreeSet<>(others.subList(0, random.nextInt(others.size() / 2)));
     minority.add(first);
-    var rest =
-        sim.nodes().stream().map(SimulatedNode::id).filter(it -> !minority.contains(it)).toList();
-    fault(
+    String what = minority + " is partitioned from " + sim.executor().othersThan(minority);
+    stage(
         ClusterStage.PARTITION.name(),
-        "%s is partitioned from %s".formatted(minority, rest),
-        time,
-        () -> sim.network().partition(minority, rest),
-        sim.network()::healAll);
+        what + " for " + FaultLog.seconds(time),
+        () -> {
+          sim.executor().isolate(minority);
+          sim.runFor(time).network().healAll();
+        });
   }
 
   private void updateAndRollBack(boolean replacesNodes) {

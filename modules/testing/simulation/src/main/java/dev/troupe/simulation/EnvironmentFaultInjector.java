@@ -2,15 +2,19 @@ package dev.troupe.simulation;
 
 import dev.troupe.simulation.disk.DiskImage;
 import dev.troupe.simulation.disk.SimulatedDisk;
+import dev.troupe.simulation.fault.DiskChange;
 import dev.troupe.simulation.fault.FaultAction.ClockJump;
+import dev.troupe.simulation.fault.FaultAction.RestoreDisk;
 import dev.troupe.simulation.fault.ProcessFault;
 import dev.troupe.simulation.pekko.Incarnation;
+import dev.troupe.simulation.sweep.FaultLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -47,10 +51,7 @@ final class EnvironmentFaultInjector {
   /** Rejects faults that the limits would never allow, so that no test passes without them. */
   static void requirePossible(Simulation simulation, Nemesis nemesis, Set<EnvironmentFault> kinds) {
     int servers = simulation.registry().servers().size();
-    for (EnvironmentFault kind : EnvironmentFault.values()) {
-      if (!kinds.contains(kind)) {
-        continue;
-      }
+    for (EnvironmentFault kind : new TreeSet<>(kinds)) {
       if (servers == 0) {
         throw new IllegalArgumentException(
             kind + " needs a node that is not a client: add one, or leave the fault out");
@@ -61,27 +62,15 @@ final class EnvironmentFaultInjector {
                 .formatted(kind, servers));
       }
       boolean isDefaultLimit = simulation.settings().maxDamagedNodes.isEmpty();
-      if (DAMAGING.contains(kind) && isDefaultLimit && maxDamaged(simulation) == 0) {
-        throw new IllegalArgumentException(
-            "%s destroys data, but 0 of %d nodes may lose data: set the builder's maxDamagedNodes(1), or leave the fault out"
-                .formatted(kind, servers));
+      if (DAMAGING.contains(kind) && isDefaultLimit) {
+        simulation.executor().requireMayDamage(kind, servers);
       }
     }
   }
 
-  private static int maxDamaged(Simulation simulation) {
-    return simulation
-        .settings()
-        .maxDamagedNodes
-        .orElse((simulation.registry().servers().size() - 1) / 2);
-  }
-
   void begin(Set<EnvironmentFault> kinds) {
-    for (EnvironmentFault kind : EnvironmentFault.values()) {
-      if (!kinds.contains(kind)) {
-        continue;
-      }
-      RandomGenerator random = simulation.context().faultStream(kind.name());
+    for (EnvironmentFault kind : new TreeSet<>(kinds)) {
+      RandomGenerator random = simulation.faultLog().stream(kind.name());
       if (kind.compareTo(EnvironmentFault.IDLE_PERIOD) < 0) {
         faults.repeat(random, () -> inject(kind, random));
       } else {
@@ -100,17 +89,16 @@ final class EnvironmentFaultInjector {
     faults.offer(
         kind,
         () -> inject(kind, victim, time, fraction, choice),
-        () -> FaultDescriptions.of(kind, victim, time));
+        () -> kind.description.formatted(victim, FaultLog.seconds(time)));
   }
 
   private void inject(
       EnvironmentFault kind, SimulatedNode victim, Duration time, double fraction, int choice) {
-    Runnable record = () -> simulation.fault(kind.name(), victim.toString());
+    Runnable record = () -> simulation.runLog().fault(kind.name(), victim.toString());
     UserCode code = victim.userCode();
     switch (kind) {
       case BIT_ROT -> {
-        if (mayDamage(victim) && victim.disk().rotAnyFile()) {
-          simulation.nemeses().damaged(victim);
+        if (mayDamage(victim) && simulation.executor().damage(victim, DiskChange.BIT_ROT)) {
           record.run();
         }
       }
@@ -141,12 +129,11 @@ final class EnvironmentFaultInjector {
 
   /** All nemeses share the active faults: a second one would save the faulty state as the usual. */
   private void once(String place, Duration time, Supplier<Runnable> fault) {
-    faults.once(simulation.nemeses().activeEnvironmentFaults(), place, time, fault);
+    faults.once(simulation.executor().activePlaces(), place, time, fault);
   }
 
   private boolean mayDamage(SimulatedNode victim) {
-    var damaged = simulation.damagedNodes();
-    return damaged.contains(victim.id()) || damaged.size() < maxDamaged(simulation);
+    return simulation.executor().mayDamage(victim, simulation.registry().servers().size());
   }
 
   /** The duration is log-uniform: a moment is as likely as a long time. */
@@ -172,8 +159,7 @@ final class EnvironmentFaultInjector {
   private void swapDisk(SimulatedNode victim, Duration time, DiskImage image, Runnable record) {
     if (mayDamage(victim) && faults.mayStop(victim)) {
       faults.outage(victim, time, ProcessFault.POWER_CUT);
-      victim.disk().restore(image);
-      simulation.nemeses().damaged(victim);
+      simulation.executor().damage(victim, new RestoreDisk(image));
       record.run();
     }
   }
@@ -225,7 +211,7 @@ final class EnvironmentFaultInjector {
         time,
         () -> {
           record.run();
-          Runnable correct = faults.apply(victim, new ClockJump(error));
+          Runnable correct = simulation.executor().inject(victim, new ClockJump(error));
           if ((choice & 4) == 0) {
             // Back before the correction or after it, so that either incarnation can see the error.
             Duration downtime = (choice & 8) == 0 ? Duration.ZERO : time;
@@ -239,7 +225,7 @@ final class EnvironmentFaultInjector {
   private void pause(List<SimulatedNode> down, Duration time, Runnable record) {
     record.run();
     down.forEach(SimulatedNode::crash);
-    simulation.nemeses().suspend(time);
+    simulation.nemeses().forEach(each -> each.suspend(time));
     simulation.after(time, () -> down.forEach(faults::restartUnlessHeldDown));
   }
 }

@@ -43,7 +43,7 @@ final class Explainer {
     if (failed.isRecorded()) {
       return describe(failed, failure, "Faults of this replay");
     }
-    List<String> faults = List.copyOf(failed.injectedFaults().keySet());
+    List<String> faults = List.copyOf(failed.history().injectedFaults().keySet());
     if (!faults.isEmpty() && budget > 0) {
       System.out.printf(
           "Seed %d failed. Shrinking its faults (%d) in at most %d runs; -Dtroupe.explain=off skips this.%n",
@@ -75,7 +75,8 @@ final class Explainer {
   private Outcome outcome(Attempt attempt, long maxSteps, SimulationFailure original) {
     attempt.limitedTo(maxSteps).run(test);
     return new Outcome(
-        sameFailure(attempt, original).map(it -> List.copyOf(attempt.injectedFaults().keySet())),
+        sameFailure(attempt, original)
+            .map(it -> List.copyOf(attempt.history().injectedFaults().keySet())),
         attempt.steps());
   }
 
@@ -132,7 +133,7 @@ final class Explainer {
 
   private static String faults(Attempt replay, String heading) {
     List<String> lines = new ArrayList<>();
-    replay.injectedFaults().forEach((id, text) -> lines.add("  " + id + " " + text));
+    replay.history().injectedFaults().forEach((id, text) -> lines.add("  " + id + " " + text));
     if (lines.isEmpty()) {
       return "Faults: it needs no random fault. Any line marked ! comes from the test's own code.";
     }

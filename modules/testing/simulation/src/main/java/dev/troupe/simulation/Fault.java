@@ -1,5 +1,7 @@
 package dev.troupe.simulation;
 
+import java.util.List;
+
 /**
  * The faults that a {@link Nemesis} injects. Each lasts for a random time and is then undone,
  * unless noted. See also {@link EnvironmentFault}.
@@ -12,36 +14,36 @@ public enum Fault {
    *     same constant, or {@link #KILL}.
    */
   @Deprecated
-  CRASH,
+  CRASH("%1$s loses power for %2$s"),
   /** A node's process is killed, and restarts with everything that it wrote. */
-  KILL,
+  KILL("%1$s is killed, and stays down for %2$s"),
   /** A node loses power in the middle of one of its next disk writes, and restarts. */
-  TORN_WRITE,
+  TORN_WRITE("%1$s will lose power during one of its next disk writes"),
   /**
    * Every fsync on a node fails, which stops its journal. The node restarts with a working disk.
    */
-  FAILING_FORCE,
+  FAILING_FORCE("every fsync on %1$s fails for %2$s"),
   /** A node's disk is full, which stops its journal. The node restarts with free space. */
-  FULL_DISK,
+  FULL_DISK("the disk of %1$s is full for %2$s"),
   /** A node's disk is a hundred times slower. */
-  SLOW_DISK,
+  SLOW_DISK("the disk of %1$s is slow for %2$s"),
   /** A node is paused, as by a long garbage collection, and then catches up in a burst. */
-  PAUSE,
+  PAUSE("%1$s is paused for %2$s"),
   /** A node runs its steps one after another, and each takes up to 5 ms. */
-  SLOW_CPU,
+  SLOW_CPU("the processor of %1$s is slow for %2$s"),
   /** The network is partitioned into two sides. */
-  PARTITION,
+  PARTITION("the network is partitioned for %2$s"),
   /** The link between two nodes drops all messages in one direction. */
-  ONE_WAY_CUT,
+  ONE_WAY_CUT("the link from %1$s to %3$s is cut for %2$s"),
   /** The link between two nodes is up to 500 ms slower in one direction. */
-  SLOW_LINK,
+  SLOW_LINK("the link from %1$s to %3$s is slow for %2$s"),
   /**
    * The link between two nodes holds back the messages of one direction, then delivers them in a
    * burst.
    */
-  HELD_LINK,
+  HELD_LINK("the link from %1$s to %3$s holds its messages back for %2$s"),
   /** A node's wall clock jumps by up to a minute, forward or back. The jump is not undone. */
-  CLOCK_JUMP,
+  CLOCK_JUMP("the wall clock of %1$s jumps"),
 
   // The next three apply only to nodes that form a Pekko Cluster, and are ignored elsewhere.
 
@@ -51,15 +53,15 @@ public enum Fault {
    * is the time for which each node stays down, even if an {@code onExit} listener restarts it. A
    * rolling restart that is due during another is skipped.
    */
-  ROLLING_RESTART,
+  ROLLING_RESTART("a rolling restart keeps each node down for %2$s"),
   /** A node that hosts singletons or shard coordinators is killed, paused or isolated. */
-  SINGLETON_LOST,
+  SINGLETON_LOST("a node with singletons is killed, paused or isolated for %2$s"),
   /**
    * All seed nodes are killed at once, regardless of how many nodes may be down, and restart
    * together. They can form a second cluster that never merges with the first. {@link
    * Nemesis#cluster()} does not include this fault.
    */
-  SEEDS_RESTART,
+  SEEDS_RESTART("all seed nodes are killed, and stay down for %2$s"),
 
   /**
    * Packets are dropped silently: those of one node, across a partition, on one link or on all
@@ -69,7 +71,7 @@ public enum Fault {
    *
    * @see dev.troupe.simulation.network.Network#blackhole
    */
-  BLACKHOLE;
+  BLACKHOLE("the network silently drops packets for %2$s");
 
   /**
    * A node loses power, and restarts with the data that survived on its disk. Its name in failure
@@ -77,6 +79,20 @@ public enum Fault {
    * case} label and {@link #valueOf} need that name too.
    */
   public static final Fault POWER_CUT = CRASH;
+
+  /** Formats the node, the duration and the receiver of a link, to explain a failure. */
+  final String description;
+
+  Fault(String description) {
+    this.description = description;
+  }
+
+  /** Returns whether the timeline shows the fault by its effects on processes and links. */
+  boolean isEvident() {
+    return needsCluster()
+        || List.of(POWER_CUT, KILL, PAUSE, PARTITION, ONE_WAY_CUT, HELD_LINK, BLACKHOLE)
+            .contains(this);
+  }
 
   boolean needsCluster() {
     return this == ROLLING_RESTART || this == SINGLETON_LOST || this == SEEDS_RESTART;

@@ -5,12 +5,14 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.simulation.disk.DiskImage;
 import dev.troupe.simulation.disk.DiskSettings;
 import dev.troupe.simulation.disk.SimulatedDisk;
+import dev.troupe.simulation.fault.BlackholeScope;
 import dev.troupe.simulation.fault.DiskChange;
 import dev.troupe.simulation.fault.DiskCondition;
 import dev.troupe.simulation.fault.FaultAction;
 import dev.troupe.simulation.fault.FaultAction.ClockDrift;
 import dev.troupe.simulation.fault.FaultAction.ClockJump;
 import dev.troupe.simulation.fault.FaultAction.Reconfigure;
+import dev.troupe.simulation.fault.FaultAction.RestoreDisk;
 import dev.troupe.simulation.fault.FaultAction.SlowCpu;
 import dev.troupe.simulation.fault.FaultAction.SlowDisk;
 import dev.troupe.simulation.fault.FaultAction.TornWrite;
@@ -20,8 +22,15 @@ import dev.troupe.simulation.fault.UserCodeFault;
 import dev.troupe.simulation.network.Latency;
 import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.simulation.network.Network;
+import dev.troupe.simulation.pekko.Incarnation;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apiguardian.api.API;
@@ -30,11 +39,24 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class FaultExecutor {
 
+  /** How long a node may take to exit after SIGTERM. */
+  static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
+
+  private final Simulation simulation;
   private final Network network;
+  private final Set<NodeId> damaged = new LinkedHashSet<>();
+  private final Set<String> activePlaces = new HashSet<>(); // never iterated
   private final Map<NodeId, DiskImage> backups = new TreeMap<>();
 
-  public FaultExecutor(Network network) {
-    this.network = network;
+  public FaultExecutor(Simulation simulation) {
+    this.simulation = simulation;
+    this.network = simulation.network();
+  }
+
+  /** Injects a fault, and returns the action that heals it. */
+  Runnable inject(SimulatedNode node, FaultAction action) {
+    apply(node, action, true);
+    return () -> apply(node, action, false);
   }
 
   /**
@@ -70,6 +92,7 @@ public final class FaultExecutor {
       case DiskChange.BIT_ROT -> {
         return disk.rotAnyFile();
       }
+      case RestoreDisk(var image) -> disk.restore(image);
       case DiskChange.BACKUP -> backups.put(node.id(), disk.backup());
       case DiskChange.EMPTY_DISK -> disk.replace();
       case DiskChange.OLD_DISK -> disk.restore(backups.get(node.id()));
@@ -80,6 +103,73 @@ public final class FaultExecutor {
       }
     }
     return true;
+  }
+
+  /** Sends SIGTERM. The result kills that process if it still runs after its grace period. */
+  Runnable terminate(SimulatedNode node) {
+    Incarnation stopping = node.incarnation();
+    node.stop();
+    return () -> {
+      if (stopping.alive()) {
+        node.kill();
+      }
+    };
+  }
+
+  /** Returns how many distinct nodes may lose data in a run with this many servers. */
+  private int maxDamaged(int servers) {
+    return simulation.settings().maxDamagedNodes.orElse((servers - 1) / 2);
+  }
+
+  /** Rejects a kind of fault that the limit on damaged nodes would never allow. */
+  void requireMayDamage(Enum<?> kind, int servers) {
+    if (maxDamaged(servers) == 0) {
+      throw new IllegalArgumentException(
+          "%s destroys data, but 0 of %d nodes may lose data: set the builder's maxDamagedNodes(1), or leave the fault out"
+              .formatted(kind, servers));
+    }
+  }
+
+  boolean mayDamage(SimulatedNode node, int servers) {
+    return damaged.contains(node.id()) || damaged.size() < maxDamaged(servers);
+  }
+
+  /** Applies a fault that destroys data. If it has an effect, the node counts as damaged. */
+  boolean damage(SimulatedNode node, FaultAction action) {
+    boolean hasEffect = apply(node, action, true);
+    if (hasEffect) {
+      damaged.add(node.id());
+    }
+    return hasEffect;
+  }
+
+  Set<NodeId> damagedNodes() {
+    return Collections.unmodifiableSet(damaged);
+  }
+
+  /** Returns the places at which any nemesis has an active environment fault. */
+  Set<String> activePlaces() {
+    return activePlaces;
+  }
+
+  /** Partitions these nodes from all others, and returns the action that heals it. */
+  Runnable isolate(Collection<NodeId> side) {
+    return network.partition(side, othersThan(side))::heal;
+  }
+
+  List<NodeId> othersThan(Collection<NodeId> side) {
+    Set<NodeId> excluded = Set.copyOf(side);
+    return ids().stream().filter(id -> !excluded.contains(id)).toList();
+  }
+
+  /** Drops the packets on links that the seed chooses, and returns the action that heals it. */
+  Runnable blackhole(long seed) {
+    var scope = BlackholeScope.choose(ids(), seed);
+    return network.blackhole(scope.one(), scope.other())::heal;
+  }
+
+  List<NodeId> ids() {
+    return simulation.nodes().stream().map(SimulatedNode::id).toList();
   }
 
   /** Applies a rule to one direction of a link, and returns the action that heals it. */
@@ -102,7 +192,7 @@ public final class FaultExecutor {
   }
 
   /** Adds to the current latency of one direction, and returns the action that heals it. */
-  public Runnable delay(NodeId from, NodeId to, long nanos) {
+  Runnable delay(NodeId from, NodeId to, long nanos) {
     return setLatency(from, to, plus(network.settings(from, to).latency(), nanos));
   }
 

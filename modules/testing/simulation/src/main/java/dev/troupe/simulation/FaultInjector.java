@@ -1,7 +1,6 @@
 package dev.troupe.simulation;
 
 import dev.troupe.core.node.NodeId;
-import dev.troupe.simulation.fault.BlackholeScope;
 import dev.troupe.simulation.fault.DiskCondition;
 import dev.troupe.simulation.fault.FaultAction;
 import dev.troupe.simulation.fault.FaultAction.ClockJump;
@@ -10,24 +9,23 @@ import dev.troupe.simulation.fault.FaultAction.SlowDisk;
 import dev.troupe.simulation.fault.FaultAction.TornWrite;
 import dev.troupe.simulation.fault.LinkRule;
 import dev.troupe.simulation.fault.ProcessFault;
-import dev.troupe.simulation.network.Cut;
-import dev.troupe.simulation.network.Network;
 import dev.troupe.simulation.pekko.Incarnation;
+import dev.troupe.simulation.sweep.FaultLog;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /** Schedules, injects and undoes the faults of one {@link Nemesis}. */
 final class FaultInjector {
 
-  private static final Duration GRACE = Duration.ofSeconds(30);
   private static final Duration POLL = Duration.ofSeconds(1);
   private static final double SLOW_DISK = 100;
   private static final long SLOWEST_STEP_NANOS = 5_000_000;
@@ -48,7 +46,7 @@ final class FaultInjector {
   FaultInjector(Nemesis nemesis, Simulation simulation) {
     this.nemesis = nemesis;
     this.simulation = simulation;
-    this.executor = new FaultExecutor(simulation.network());
+    this.executor = simulation.executor();
     this.end = simulation.time().plus(nemesis.until());
   }
 
@@ -60,7 +58,7 @@ final class FaultInjector {
     for (Fault kind : Fault.values()) {
       if (nemesis.kinds().contains(kind)
           && (simulation.registry().isCluster() || !kind.needsCluster())) {
-        RandomGenerator random = simulation.context().faultStream(kind.name());
+        RandomGenerator random = simulation.faultLog().stream(kind.name());
         repeat(random, () -> inject(kind, random));
       }
     }
@@ -138,7 +136,7 @@ final class FaultInjector {
     offer(
         kind,
         () -> inject(kind, victim, other, time, detail),
-        () -> FaultDescriptions.of(kind, victim, other, untilTheEnd(time)));
+        () -> kind.description.formatted(victim, FaultLog.seconds(untilTheEnd(time)), other));
   }
 
   private Duration untilTheEnd(Duration time) {
@@ -150,27 +148,19 @@ final class FaultInjector {
    * is not logged.
    */
   void offer(Enum<?> kind, Runnable fault, Supplier<String> description) {
-    FaultLog log = simulation.faultLog();
-    log.due(kind.name())
-        .ifPresent(
-            id -> {
-              long effectsBefore = simulation.loop().effects();
-              fault.run();
-              if (simulation.loop().effects() > effectsBefore) {
-                log.injected(id, description);
-                if (!FaultDescriptions.isEvident(kind)) {
-                  log.showInTimeline(description);
-                }
-              }
-            });
+    Optional<String> id = simulation.faultLog().due(kind.name());
+    long effectsBefore = simulation.loop().effects();
+    id.ifPresent(planned -> fault.run());
+    if (simulation.loop().effects() > effectsBefore) {
+      boolean isEvident = kind instanceof Fault basic && basic.isEvident();
+      simulation.faultLog().injected(id.orElseThrow(), description, !isEvident);
+    }
   }
 
   @SuppressWarnings("deprecation") // a case label cannot be the alias POWER_CUT
   private void inject(Fault kind, SimulatedNode victim, NodeId other, Duration time, long detail) {
-    List<SimulatedNode> nodes = simulation.nodes();
     String at = kind + " " + victim;
     String link = at + ">" + other;
-    Network network = simulation.network();
     if (kind.affectsOneNode() && simulation.registry().isClient(victim)) {
       return;
     }
@@ -181,12 +171,12 @@ final class FaultInjector {
       case FAILING_FORCE -> outage(victim, time, DiskCondition.FAILING);
       case FULL_DISK -> outage(victim, time, DiskCondition.FULL);
       case PAUSE -> outage(victim, time, ProcessFault.PAUSE);
-      case SLOW_DISK -> once(at, time, () -> apply(victim, new SlowDisk(SLOW_DISK)));
+      case SLOW_DISK -> once(at, time, () -> executor.inject(victim, new SlowDisk(SLOW_DISK)));
       case SLOW_CPU -> {
         Duration step = Duration.ofNanos(Math.floorMod(detail, SLOWEST_STEP_NANOS));
-        once(at, time, () -> apply(victim, new SlowCpu(step)));
+        once(at, time, () -> executor.inject(victim, new SlowCpu(step)));
       }
-      case PARTITION -> partition(nodes, detail, time);
+      case PARTITION -> during(time, executor.isolate(oneSide(detail)));
       case ONE_WAY_CUT -> during(time, executor.link(victim.id(), other, new LinkRule.Drop()));
       case SLOW_LINK -> {
         long nanos = Math.floorMod(detail, SLOWEST_LINK_NANOS);
@@ -194,28 +184,19 @@ final class FaultInjector {
       }
       case HELD_LINK ->
           once(link, time, () -> executor.link(victim.id(), other, new LinkRule.Stall()));
-      case CLOCK_JUMP -> apply(victim, new ClockJump(Duration.ofMillis(detail % 60_000)));
+      case CLOCK_JUMP -> executor.inject(victim, new ClockJump(Duration.ofMillis(detail % 60_000)));
       case ROLLING_RESTART -> startRollingRestart(time);
       case SINGLETON_LOST -> loseSingleton(detail, time);
       case SEEDS_RESTART -> restartSeeds(time);
-      case BLACKHOLE -> {
-        var scope = BlackholeScope.choose(nodes.stream().map(SimulatedNode::id).toList(), detail);
-        during(time, network.blackhole(scope.one(), scope.other())::heal);
-      }
+      case BLACKHOLE -> during(time, executor.blackhole(detail));
     }
-  }
-
-  /** Injects a fault, and returns the action that heals it. */
-  Runnable apply(SimulatedNode node, FaultAction action) {
-    executor.apply(node, action, true);
-    return () -> executor.apply(node, action, false);
   }
 
   /** Injects a fault that stops its node or may do so, unless too many nodes are down already. */
   void outage(SimulatedNode victim, Duration time, FaultAction action) {
     if (mayStop(victim)) {
       unavailable.add(victim.id());
-      Runnable undoAction = apply(victim, action);
+      Runnable undoAction = executor.inject(victim, action);
       during(
           time,
           () -> {
@@ -227,7 +208,8 @@ final class FaultInjector {
   }
 
   boolean mayStop(SimulatedNode node) {
-    return isAvailable(node) && unavailableServers().size() < maxDown();
+    int maxDown = nemesis.maxDownOf(simulation.registry().servers().size());
+    return isAvailable(node) && unavailableServers().size() < maxDown;
   }
 
   /** Returns the servers that are down, paused or about to stop. Clients never count. */
@@ -261,8 +243,7 @@ final class FaultInjector {
       unavailable.add(node.id());
       node.blockRestart(true); // or the test's onExit would restart it at once
       Runnable unblock = atTheEnd(() -> node.blockRestart(false));
-      node.stop();
-      during(GRACE, () -> end(node, old));
+      during(FaultExecutor.GRACE_PERIOD, executor.terminate(node));
       poll(
           () -> !old.alive(),
           () -> {
@@ -278,12 +259,6 @@ final class FaultInjector {
           });
     } else {
       poll(() -> isAvailable(node), () -> restartFrom(first, startTime));
-    }
-  }
-
-  private static void end(SimulatedNode node, Incarnation old) {
-    if (node.incarnation() == old) {
-      node.kill();
     }
   }
 
@@ -312,12 +287,7 @@ final class FaultInjector {
     switch (Math.floorMod(detail >> 8, 3)) {
       case 0 -> outage(host, time, ProcessFault.KILL);
       case 1 -> outage(host, time, ProcessFault.PAUSE);
-      default -> {
-        List<NodeId> others =
-            new ArrayList<>(simulation.nodes().stream().map(it -> it.id()).toList());
-        others.remove(host.id());
-        during(time, simulation.network().partition(List.of(host.id()), others)::heal);
-      }
+      default -> during(time, executor.isolate(List.of(host.id())));
     }
   }
 
@@ -342,18 +312,13 @@ final class FaultInjector {
     return node.isUp() && !node.isPaused() && !unavailable.contains(node.id());
   }
 
-  private int maxDown() {
-    return nemesis.maxDownOf(simulation.registry().servers().size());
-  }
-
-  private void partition(List<SimulatedNode> nodes, long sides, Duration time) {
-    List<NodeId> one = new ArrayList<>();
-    List<NodeId> other = new ArrayList<>();
-    for (int i = 0; i < nodes.size(); i++) {
-      ((sides >> (i % 64) & 1) == 0 ? one : other).add(nodes.get(i).id());
-    }
-    Cut cut = simulation.network().partition(one, other);
-    during(time, cut::heal);
+  /** Returns the nodes whose bit is clear. */
+  private List<NodeId> oneSide(long bits) {
+    List<NodeId> ids = executor.ids();
+    return IntStream.range(0, ids.size())
+        .filter(i -> (bits >> i & 1) == 0)
+        .mapToObj(ids::get)
+        .toList();
   }
 
   /** Skips a fault that is already active at this place: undoing the first would undo both. */

@@ -55,7 +55,7 @@ final class HealthChecks {
   private void await(Duration timeout, String message, Supplier<List<String>> violations) {
     List<String> left = poll(timeout, violations);
     if (!left.isEmpty()) {
-      throw SimulationFailure.of(simulation, message.formatted(timeout, left), null);
+      throw simulation.failure(message, timeout, left);
     }
   }
 

@@ -1,9 +1,7 @@
 package dev.troupe.simulation;
 
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.core.node.NodeId;
 import dev.troupe.log.storage.Storage;
-import dev.troupe.simulation.network.Packet;
 import dev.troupe.simulation.network.Route;
 import dev.troupe.simulation.pekko.Incarnation;
 import dev.troupe.simulation.pekko.SharedState;
@@ -16,18 +14,13 @@ record NodeEnvironment(Simulation simulation, SimulatedNode node)
     implements Incarnation.Environment {
 
   @Override
-  public NodeId id() {
-    return node.id();
-  }
-
-  @Override
   public NodeContext context() {
     return node;
   }
 
   @Override
   public String log(String level, String line) {
-    return simulation.runLog().line(node.id(), level, line);
+    return simulation.runLog().line(node.id().name(), level, line);
   }
 
   @Override
@@ -58,11 +51,6 @@ record NodeEnvironment(Simulation simulation, SimulatedNode node)
   @Override
   public Route route(String systemName) {
     return simulation.network().route(node.id(), at(systemName).id());
-  }
-
-  @Override
-  public void send(String systemName, Packet packet) {
-    simulation.network().send(node.id(), at(systemName).id(), packet);
   }
 
   @Override

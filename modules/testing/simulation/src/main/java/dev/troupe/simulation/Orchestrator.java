@@ -5,8 +5,11 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.simulation.fault.DiskChange;
+import dev.troupe.simulation.fault.ProcessFault;
 import dev.troupe.simulation.kernel.Seeds;
 import dev.troupe.simulation.pekko.Incarnation;
+import dev.troupe.simulation.sweep.FaultLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -34,7 +37,6 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public final class Orchestrator {
 
-  private static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
   private static final Duration POLL = Duration.ofSeconds(1);
   private static final int MAX_EXTRA_NODES = 2;
 
@@ -51,7 +53,7 @@ public final class Orchestrator {
   private Orchestrator(Simulation simulation) {
     this.simulation = simulation;
     this.random = simulation.seeds().stream("orchestrator");
-    this.faults = simulation.context().faultStream("orchestrator");
+    this.faults = simulation.faultLog().stream("orchestrator");
     this.originalSize = simulation.registry().servers().size();
     for (var own : simulation.settings().nodeConfigs) {
       ownSettings.merge(
@@ -111,10 +113,8 @@ public final class Orchestrator {
   public Orchestrator inject(
       Duration interval, Duration until, DeploymentFault first, DeploymentFault... more) {
     var kinds = List.copyOf(EnumSet.of(first, more));
-    if (kinds.contains(DeploymentFault.LOST_VOLUME) && maxDamagedNodes() == 0) {
-      throw new IllegalArgumentException(
-          "LOST_VOLUME destroys data, but 0 of %d nodes may lose data: set the builder's maxDamagedNodes(1), or leave the fault out"
-              .formatted(originalSize));
+    if (kinds.contains(DeploymentFault.LOST_VOLUME)) {
+      simulation.executor().requireMayDamage(DeploymentFault.LOST_VOLUME, originalSize);
     }
     injections++;
     injectLater(kinds, interval, simulation.time().plus(until));
@@ -133,11 +133,9 @@ public final class Orchestrator {
    */
   public Orchestrator awaitCompletion(Duration timeout) {
     if (!simulation.runUntil(timeout, this::isIdle)) {
-      throw SimulationFailure.of(
-          simulation,
-          "the deployment did not complete within %s: it waits for %s"
-              .formatted(timeout, waitingFor == null ? "the end of inject(...)" : waitingFor),
-          null);
+      throw simulation.failure(
+          "the deployment did not complete within %s: it waits for %s",
+          timeout, waitingFor == null ? "the end of inject(...)" : waitingFor);
     }
     return this;
   }
@@ -157,7 +155,7 @@ public final class Orchestrator {
           FaultLog log = simulation.faultLog();
           Optional<String> id = log.due(kind.name()); // empty if shrinking has left it out
           if (id.isPresent() && waitingFor == null) {
-            log.injected(id.get(), () -> FaultDescriptions.of(kind));
+            log.injected(id.get(), () -> kind.description, false);
             queue(() -> start(kind, details));
           }
           injectLater(kinds, interval, end);
@@ -172,18 +170,13 @@ public final class Orchestrator {
       case SCALING -> scale(originalSize + details.nextInt(MAX_EXTRA_NODES + 1));
       case LOST_VOLUME -> {
         SimulatedNode victim = servers.get(details.nextInt(servers.size()));
-        var damaged = simulation.damagedNodes();
-        if (damaged.contains(victim.id()) || damaged.size() < maxDamagedNodes()) {
+        if (simulation.executor().mayDamage(victim, originalSize)) {
           replaceDisk(victim);
         } else {
           next();
         }
       }
     }
-  }
-
-  private int maxDamagedNodes() {
-    return simulation.settings().maxDamagedNodes.orElse((originalSize - 1) / 2);
   }
 
   Release nextRelease() {
@@ -195,7 +188,7 @@ public final class Orchestrator {
   }
 
   private void replaceAll(Release release, RandomGenerator order) {
-    simulation.fault("rolling-update", release.version());
+    simulation.runLog().fault("rolling-update", release.version());
     var old = new ArrayList<>(simulation.registry().servers());
     Collections.shuffle(old, order);
     replace(new ArrayDeque<>(old), release);
@@ -210,7 +203,7 @@ public final class Orchestrator {
   }
 
   private void restartAll(Release release) {
-    simulation.fault("update-in-place", release.version());
+    simulation.runLog().fault("update-in-place", release.version());
     restart(new ArrayDeque<>(simulation.registry().servers()), release);
   }
 
@@ -241,11 +234,10 @@ public final class Orchestrator {
   }
 
   private void replaceDisk(SimulatedNode node) {
-    simulation.fault("lost-volume", node.id().name());
-    node.kill();
-    node.disk().replace();
-    simulation.nemeses().damaged(node);
-    node.restart();
+    simulation.runLog().fault("lost-volume", node.id().name());
+    Runnable restart = simulation.executor().inject(node, ProcessFault.KILL);
+    simulation.executor().damage(node, DiskChange.EMPTY_DISK);
+    restart.run();
     whenReady(node, this::next);
   }
 
@@ -276,14 +268,7 @@ public final class Orchestrator {
 
   private void terminate(SimulatedNode node, Runnable then) {
     Incarnation old = node.incarnation();
-    node.stop();
-    simulation.after(
-        GRACE_PERIOD,
-        () -> {
-          if (old.alive()) {
-            node.kill();
-          }
-        });
+    simulation.after(FaultExecutor.GRACE_PERIOD, simulation.executor().terminate(node));
     when(node + " to exit", () -> !old.alive(), then);
   }
 

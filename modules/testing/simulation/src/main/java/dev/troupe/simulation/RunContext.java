@@ -10,7 +10,6 @@ import dev.troupe.simulation.kernel.World;
 import dev.troupe.simulation.pekko.ActorRecorder;
 import dev.troupe.simulation.pekko.Checks;
 import dev.troupe.simulation.pekko.SharedState;
-import java.util.random.RandomGenerator;
 
 /**
  * The parts of a run that exist before its network and its nodes.
@@ -54,10 +53,5 @@ record RunContext(
         settings.checks.contains(Check.CHILDREN_WATCHED),
         settings.checks.contains(Check.FRAME_SIZE),
         settings.checks.contains(Check.TIMER_LIMIT));
-  }
-
-  /** Returns a random stream for choosing faults, which is the same in every schedule. */
-  RandomGenerator faultStream(String name) {
-    return new Seeds(settings.seed).stream("faults/" + name);
   }
 }

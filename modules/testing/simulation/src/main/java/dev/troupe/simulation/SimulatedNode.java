@@ -12,6 +12,7 @@ import dev.troupe.simulation.disk.SimulatedDisk;
 import dev.troupe.simulation.kernel.Task;
 import dev.troupe.simulation.pekko.Incarnation;
 import dev.troupe.simulation.pekko.NodeNames;
+import dev.troupe.simulation.pekko.substitutes.Directory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ public final class SimulatedNode implements NodeContext {
     this.config = config;
     this.restartLoop = new RestartLoop(simulation, this);
     this.clocks = new Clocks(simulation.loop(), id.name());
-    this.discovery = simulation.directory().of(this);
+    this.discovery = simulation.directory().of(id, () -> incarnation);
     this.disk =
         new SimulatedDisk(
             simulation.loop(),
@@ -106,7 +107,7 @@ public final class SimulatedNode implements NodeContext {
    */
   public void crash() {
     if (isUp()) {
-      simulation.fault("crash", id.name());
+      simulation.runLog().fault("crash", id.name());
       end();
       disk.crash();
     }
@@ -118,7 +119,7 @@ public final class SimulatedNode implements NodeContext {
    */
   public void kill() {
     if (isUp()) {
-      simulation.fault("kill", id.name());
+      simulation.runLog().fault("kill", id.name());
       end();
       disk.unmount();
     }
@@ -130,7 +131,7 @@ public final class SimulatedNode implements NodeContext {
    */
   public void stop() {
     if (isUp()) {
-      simulation.fault("stop", id.name());
+      simulation.runLog().fault("stop", id.name());
       restartLoop.askedToStop();
       call("stop", it -> CoordinatedShutdown.get(it).runAll(CoordinatedShutdown.jvmExitReason()));
     }
@@ -140,7 +141,10 @@ public final class SimulatedNode implements NodeContext {
   void ended(Incarnation ending, String why) {
     if (ending == incarnation && isUp()) {
       String reason = why.lines().findFirst().orElse("");
-      simulation.runLog().exited(this, reason);
+      simulation.runLog().fault("ended", reason);
+      if (simulation.context().recorder() != null) {
+        simulation.context().recorder().exited(id.name(), reason);
+      }
       end();
       disk.unmount();
       restartLoop.exited(reason);
@@ -195,7 +199,7 @@ public final class SimulatedNode implements NodeContext {
   public void remove() {
     if (!isRemoved) {
       kill();
-      simulation.fault("remove", id.name());
+      simulation.runLog().fault("remove", id.name());
       isRemoved = true;
       keepDown();
       simulation.registry().changed();
@@ -253,7 +257,7 @@ public final class SimulatedNode implements NodeContext {
    */
   public void restart() {
     if (!isUp() && !isKeptDown && !isRestartBlocked) {
-      simulation.fault("start", id.name());
+      simulation.runLog().fault("start", id.name());
       start();
     }
   }
@@ -270,7 +274,7 @@ public final class SimulatedNode implements NodeContext {
       throw new IllegalArgumentException(
           "the time per step is " + perStep + ": it must not be negative");
     }
-    simulation.fault("cpu", id.name() + " " + perStep);
+    simulation.runLog().fault("cpu", id.name() + " " + perStep);
     nanosPerStep = perStep.toNanos();
     if (isUp()) {
       incarnation.nanosPerStep(nanosPerStep);
@@ -280,7 +284,7 @@ public final class SimulatedNode implements NodeContext {
   /** Pauses the node while time goes on, as in a long garbage collection. */
   public void pause() {
     if (isUp()) {
-      simulation.fault("pause", id.name());
+      simulation.runLog().fault("pause", id.name());
       incarnation.pause();
       lastPaused = incarnation;
     }
@@ -289,7 +293,7 @@ public final class SimulatedNode implements NodeContext {
   /** Resumes a paused node. Overdue timers fire in a burst. */
   public void resume() {
     if (isPaused() && !isKeptDown) {
-      simulation.fault("resume", id.name());
+      simulation.runLog().fault("resume", id.name());
       incarnation.resume();
     }
   }
@@ -340,7 +344,7 @@ public final class SimulatedNode implements NodeContext {
     }
     incarnations++;
     restartLoop.started();
-    discovery.forget();
+    discovery.clear();
     streamsByPurpose.clear();
     userCode.nodeRestarted();
     incarnation =
@@ -413,7 +417,10 @@ public final class SimulatedNode implements NodeContext {
 
   @Override
   public Trace trace() {
-    return (what, details) -> simulation.runLog().event(this, what, details);
+    return (what, details) -> {
+      var event = simulation.runLog().event(clocks.wallNanos() / 1_000, id.name(), what, details);
+      simulation.settings().onEvent.accept(event);
+    };
   }
 
   @Override

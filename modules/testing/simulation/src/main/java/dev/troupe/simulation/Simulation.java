@@ -3,17 +3,22 @@ package dev.troupe.simulation;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.trace.TraceEvent;
+import dev.troupe.simulation.SimulationFailure.Reason;
 import dev.troupe.simulation.database.SimulatedDatabase;
 import dev.troupe.simulation.guard.Guard;
 import dev.troupe.simulation.kernel.Loop;
+import dev.troupe.simulation.kernel.RunLog;
 import dev.troupe.simulation.kernel.RunTrace;
 import dev.troupe.simulation.kernel.Seeds;
 import dev.troupe.simulation.kernel.Task;
 import dev.troupe.simulation.network.Network;
 import dev.troupe.simulation.pekko.Incarnation;
 import dev.troupe.simulation.pekko.SharedState;
+import dev.troupe.simulation.pekko.substitutes.Directory;
+import dev.troupe.simulation.sweep.FaultLog;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,12 +47,12 @@ public final class Simulation implements AutoCloseable {
 
   private static final double RARE_PATH_PROBABILITY = 0.1;
 
-  private final RunLog runLog = new RunLog(this);
-  private final Nemeses nemeses = new Nemeses(this);
-  private final Invariants invariants = new Invariants(this);
+  private final List<FaultInjector> nemeses = new ArrayList<>();
   private final HealthChecks health = new HealthChecks(this);
   private final RunContext context;
+  private final RunLog runLog;
   private final FaultLog faultLog;
+  private final FaultExecutor executor;
   private final Network network;
   private final Directory directory;
   private final NodeRegistry nodes;
@@ -57,19 +62,23 @@ public final class Simulation implements AutoCloseable {
   Simulation(SimulationBuilder settings) {
     Guard.install();
     context = RunContext.of(settings);
-    context.attempt().focusOn(this);
-    faultLog = new FaultLog(this, context.attempt(), context.recorder());
+    Attempt attempt = context.attempt();
+    attempt.focusOn(this);
+    runLog = new RunLog(loop(), attempt.history().reached()::add);
+    faultLog =
+        new FaultLog(loop(), runLog, seed(), attempt.plan(), attempt.history(), context.recorder());
     loop().decideRarePathsBy(faultLog::takesRarePath);
     var ids = settings.guardians.keySet();
     network =
         new Network(loop(), context.world(), seeds(), settings.links, ids, this::incarnationOf);
-    directory = new Directory(this);
+    executor = new FaultExecutor(this);
+    directory = new Directory(loop(), network, seeds());
     nodes = new NodeRegistry(this, settings);
     SharedState shared = context.sharedState();
     shared.database().useFor(nodes.common());
     cluster = nodes.isCluster() ? new SimulatedCluster(this, shared.locations()) : null;
     settings.sqlScripts.ifPresent(database()::createSql);
-    stepper = new Stepper(this, invariants);
+    stepper = new Stepper(this);
     stepper.startNodes();
   }
 
@@ -94,7 +103,7 @@ public final class Simulation implements AutoCloseable {
       String id, Function<NodeContext, Behavior<?>> guardian, String hocon) {
     SimulatedNode node = nodes.add(new NodeId(id), guardian);
     node.configure(hocon);
-    fault("add", id);
+    runLog.fault("add", id);
     node.start();
     return node;
   }
@@ -182,7 +191,7 @@ public final class Simulation implements AutoCloseable {
    * an {@link AssertionError}.
    */
   public Simulation always(String name, BooleanSupplier holds) {
-    invariants.add(name, holds);
+    stepper.addInvariant(name, holds);
     return this;
   }
 
@@ -227,12 +236,16 @@ public final class Simulation implements AutoCloseable {
 
   /** Returns how often this run has reached the situation. */
   public long timesReached(String name) {
-    return runLog.timesReached(name);
+    return runLog.timesReached().getOrDefault(name, 0L);
   }
 
   /** Fails the run unless it has reached each of these situations. */
   public Simulation mustReach(String... names) {
-    List.of(names).forEach(runLog::require);
+    for (String name : names) {
+      if (timesReached(name) == 0) {
+        throw failure("'%s' was not reached; reached were %s", name, runLog.timesReached());
+      }
+    }
     return this;
   }
 
@@ -262,13 +275,16 @@ public final class Simulation implements AutoCloseable {
    *     data, which is the default for one or two nodes
    */
   public Simulation nemesis(Nemesis nemesis, Set<EnvironmentFault> more) {
-    nemeses.start(nemesis, more);
+    var injector = new FaultInjector(nemesis, this);
+    injector.begin(more);
+    nemeses.add(injector);
     return this;
   }
 
   /** Runs until every nemesis has ended, undone its faults and restarted all nodes. */
   public Simulation runUntilFaultsEnd() {
-    nemeses.awaitEnd(stepper);
+    // Each nemesis has scheduled its own end.
+    List.copyOf(nemeses).forEach(nemesis -> stepper.runUntil(Long.MAX_VALUE, nemesis::isOver));
     return this;
   }
 
@@ -277,12 +293,12 @@ public final class Simulation implements AutoCloseable {
    * EnvironmentFault#IDLE_PERIOD} and the other long faults.
    */
   public boolean isIdle() {
-    return nemeses.isAnySuspended();
+    return nemeses.stream().anyMatch(FaultInjector::isSuspended);
   }
 
   /** Returns the nodes that have lost data through an {@link EnvironmentFault}, at any time. */
   public Set<NodeId> damagedNodes() {
-    return nemeses.damagedNodes();
+    return executor.damagedNodes();
   }
 
   /**
@@ -317,7 +333,7 @@ public final class Simulation implements AutoCloseable {
 
   /** Runs for the given simulated time. */
   public Simulation runFor(Duration time) {
-    stepper.runFor(time);
+    runUntil(time, () -> false);
     return this;
   }
 
@@ -327,14 +343,13 @@ public final class Simulation implements AutoCloseable {
    * @return false if it did not hold within the limit
    */
   public boolean runUntil(Duration limit, BooleanSupplier condition) {
-    return stepper.runUntil(limit, condition);
+    return stepper.runUntil(loop().nanos() + limit.toNanos(), condition);
   }
 
   /** Runs until the condition holds, and fails the run if it does not within the given time. */
   public Simulation eventually(Duration within, String name, BooleanSupplier condition) {
     if (!runUntil(within, condition)) {
-      throw SimulationFailure.of(
-          this, "'%s' did not happen within %s".formatted(name, within), null);
+      throw failure("'%s' did not happen within %s", name, within);
     }
     return this;
   }
@@ -370,7 +385,11 @@ public final class Simulation implements AutoCloseable {
     return runLog;
   }
 
-  Nemeses nemeses() {
+  FaultExecutor executor() {
+    return executor;
+  }
+
+  List<FaultInjector> nemeses() {
     return nemeses;
   }
 
@@ -390,10 +409,9 @@ public final class Simulation implements AutoCloseable {
     return nodes;
   }
 
-  /** Records a fault in the trace and as reached, so that a test can require it. */
-  void fault(String kind, String what) {
-    loop().note("fault", kind, what);
-    reached(kind);
+  /** Returns a failure that the test has noticed, and that describes the run's current state. */
+  SimulationFailure failure(String format, Object... values) {
+    return SimulationFailure.of(this, Reason.of(format.formatted(values), false), null);
   }
 
   private Optional<Incarnation> incarnationOf(NodeId id) {

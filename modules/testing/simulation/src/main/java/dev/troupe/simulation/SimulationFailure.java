@@ -47,11 +47,6 @@ public final class SimulationFailure extends AssertionError {
     this.headline = headline;
   }
 
-  /** Creates a failure that the test has noticed, and that describes the run's current state. */
-  static SimulationFailure of(Simulation run, String what, Throwable cause) {
-    return of(run, Reason.of(what, false), cause);
-  }
-
   /** Creates a failure that describes the run's current state. */
   static SimulationFailure of(Simulation run, Reason reason, Throwable cause) {
     run.context().attempt().focusOn(run);

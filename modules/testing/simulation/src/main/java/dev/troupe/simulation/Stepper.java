@@ -5,6 +5,8 @@ import dev.troupe.simulation.guard.Watchdog;
 import dev.troupe.simulation.kernel.Loop;
 import dev.troupe.simulation.kernel.Problem;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -15,15 +17,16 @@ final class Stepper implements AutoCloseable {
 
   private static final Duration WHILE_DEBUGGING = Duration.ofDays(1);
 
+  private record Invariant(String name, BooleanSupplier holds) {}
+
   private final Simulation run;
-  private final Invariants invariants;
+  private final List<Invariant> invariants = new ArrayList<>();
   private final Attempt attempt;
   private final Loop loop;
   private final Watchdog watchdog;
 
-  Stepper(Simulation run, Invariants invariants) {
+  Stepper(Simulation run) {
     this.run = run;
-    this.invariants = invariants;
     attempt = run.context().attempt();
     loop = run.loop();
     watchdog =
@@ -38,9 +41,8 @@ final class Stepper implements AutoCloseable {
         });
   }
 
-  /** Runs until the condition holds, and returns false if it did not within the limit. */
-  boolean runUntil(Duration limit, BooleanSupplier condition) {
-    long end = loop.nanos() + limit.toNanos();
+  /** Runs until the condition holds, and returns false if it did not by this loop time. */
+  boolean runUntil(long end, BooleanSupplier condition) {
     while (!condition.getAsBoolean()) {
       if (!step(end)) {
         return condition.getAsBoolean();
@@ -49,19 +51,38 @@ final class Stepper implements AutoCloseable {
     return true;
   }
 
-  void runFor(Duration time) {
-    long end = loop.nanos() + time.toNanos();
-    while (step(end)) {
-      // Each step advances the run.
-    }
+  /** Adds a condition that must hold after every step. */
+  void addInvariant(String name, BooleanSupplier holds) {
+    invariants.add(new Invariant(name, holds));
   }
 
   /** Returns false if nothing is due until the limit, which is a loop time. */
-  boolean step(long limit) {
+  private boolean step(long limit) {
     attempt.step();
     boolean more = guarded(() -> loop.step(limit));
-    invariants.check();
+    for (Invariant invariant : invariants) {
+      check(invariant);
+    }
     return more;
+  }
+
+  /** Fails the run if the condition is false or fails an assertion. */
+  private void check(Invariant invariant) {
+    try {
+      if (!invariant.holds.getAsBoolean()) {
+        throw broken(invariant, "", null);
+      }
+    } catch (AssertionError | RuntimeException thrown) {
+      if (thrown instanceof SimulationFailure || !SimulationFailure.isAssertion(thrown)) {
+        throw thrown;
+      }
+      throw broken(invariant, ": " + thrown.getMessage(), thrown);
+    }
+  }
+
+  private SimulationFailure broken(Invariant invariant, String details, Throwable cause) {
+    String kind = "invariant '" + invariant.name + "' is broken";
+    return SimulationFailure.of(run, new Reason(kind + details, kind, true), cause);
   }
 
   /** A problem that the loop has recorded takes precedence, since it caused any later exception. */

@@ -146,7 +146,7 @@ public final class Sweep {
     try (var attempts = attempts(test)) {
       for (Attempt attempt : attempts) {
 
-        coverage.add(attempt.reached());
+        coverage.add(attempt.history().reached());
         attempt.swarms().forEach(swarm -> features.addAll(swarm.features()));
         if (attempt.failure().isPresent()) {
           failed(attempt, explainer, results);
@@ -165,12 +165,9 @@ public final class Sweep {
       System.out.print(coverage);
     }
     results.check();
-    if (!features.isEmpty()) {
-      Swarm.unknownExclusions(features)
-          .ifPresent(
-              problem -> {
-                throw new IllegalArgumentException(problem);
-              });
+    Optional<String> unknown = Swarm.unknownExclusions(features);
+    if (!features.isEmpty() && unknown.isPresent()) {
+      throw new IllegalArgumentException(unknown.get());
     }
     check(coverage);
     return coverage;
@@ -238,7 +235,7 @@ public final class Sweep {
   /** A replay that passes without its faults would wrongly suggest that the defect is fixed. */
   private static void requirePlannedFaults(Attempt attempt) {
     var missing = new TreeSet<>(attempt.plan().map(Plan::faults).orElse(List.of()));
-    missing.removeAll(attempt.dueFaults());
+    missing.removeAll(attempt.history().dueFaults());
     if (!missing.isEmpty()) {
       throw new IllegalArgumentException(
           "-D%s names %s, which seed %d does not have. If the test has changed, replay the seed without this property"

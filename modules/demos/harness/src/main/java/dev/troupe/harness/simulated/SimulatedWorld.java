@@ -132,7 +132,7 @@ public final class SimulatedWorld implements World {
   @Override
   public void start() {
     simulation = builder.start();
-    executor = new FaultExecutor(simulation.network());
+    executor = new FaultExecutor(simulation);
     trace.attach(simulation);
     if (isCluster) {
       join();

@@ -1,11 +1,11 @@
 package dev.troupe.coordination.swarm;
 
 import dev.troupe.coordination.lease.Lease;
-import dev.troupe.simulation.ElectionAudit;
 import dev.troupe.simulation.EnvironmentFault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.Swarm;
+import dev.troupe.simulation.explain.ElectionAudit;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +53,9 @@ class CoordinationSwarmTest {
   private static boolean electsUnsafely(long seed) {
     var audit = new ElectionAudit();
     var swarm = Swarm.of(seed);
-    var cluster = new Cluster(audit.attach(Simulation.seeded(seed)), swarm);
+    var cluster =
+        new Cluster(
+            Simulation.seeded(seed).config(ElectionAudit.SETTINGS).onEvent(audit::record), swarm);
     try (var sim = cluster.simulation()) {
       run(swarm, cluster, sim);
     } catch (AssertionError expected) {

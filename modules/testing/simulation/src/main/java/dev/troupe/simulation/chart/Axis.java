@@ -43,7 +43,7 @@ public record Axis(double from, double to, double left, double right, String uni
 
   /** Returns at most a dozen round times. */
   public List<Double> ticks() {
-    double step = step();
+    double step = roundStep((to - from) / TICKS);
     List<Double> ticks = new ArrayList<>();
     for (long i = (long) Math.ceil(from / step - 1e-9); i * step <= to + 1e-9; i++) {
       ticks.add(i * step);
@@ -53,12 +53,13 @@ public record Axis(double from, double to, double left, double right, String uni
 
   /** Formats a tick with the decimals that its step needs. */
   public String label(double tick) {
-    int decimals = Math.max(0, (int) Math.ceil(-Math.log10(step()) - 1e-9));
+    double step = roundStep((to - from) / TICKS);
+    int decimals = Math.max(0, (int) Math.ceil(-Math.log10(step) - 1e-9));
     return String.format(Locale.ROOT, "%." + decimals + "f%s", tick, unit);
   }
 
-  private double step() {
-    double least = (to - from) / TICKS;
+  /** Returns the smallest step of 1, 2 or 5 times a power of ten that is at least this long. */
+  public static double roundStep(double least) {
     double power = Math.pow(10, Math.floor(Math.log10(least)));
     for (double factor : new double[] {1, 2, 5}) {
       if (factor * power >= least - 1e-12) {

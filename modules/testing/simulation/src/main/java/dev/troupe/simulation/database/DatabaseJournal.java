@@ -21,9 +21,7 @@ import scala.jdk.javaapi.CollectionConverters;
 @API(status = API.Status.INTERNAL)
 public final class DatabaseJournal extends AsyncWriteJournal {
 
-  private record Insert(long sequenceNr, Set<String> tags, byte[] event) {}
-
-  private record Inserts(String persistenceId, List<Insert> events) {}
+  private record Insert(String id, long sequenceNr, Set<String> tags, byte[] event) {}
 
   private final Serialization serialization = SerializationExtension.get(context().system());
   private final SimulatedDatabase database = DatabaseSetup.of(context().system());
@@ -31,11 +29,12 @@ public final class DatabaseJournal extends AsyncWriteJournal {
 
   @Override
   public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
-    List<Inserts> inserts = new ArrayList<>();
+    List<Insert> inserts = new ArrayList<>();
     List<Optional<Exception>> results = new ArrayList<>();
     for (AtomicWrite write : writes) {
       try {
-        inserts.add(inserts(write));
+        inserts.addAll(
+            CollectionConverters.asJava(write.payload()).stream().map(this::insert).toList());
         results.add(Optional.empty());
       } catch (Exception notSerializable) {
         results.add(Optional.of(notSerializable));
@@ -50,44 +49,26 @@ public final class DatabaseJournal extends AsyncWriteJournal {
         });
   }
 
-  private Inserts inserts(AtomicWrite write) {
-    List<Insert> inserts = new ArrayList<>();
-    for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
-      inserts.add(insert(event.withTimestamp(database.wallMillis())));
-    }
-    return new Inserts(write.persistenceId(), inserts);
-  }
-
   private Insert insert(PersistentRepr event) {
-    return event.payload() instanceof Tagged tagged
-        ? insert(
-            event.withPayload(tagged.payload()),
-            new TreeSet<>(CollectionConverters.asJava(tagged.tags())))
-        : insert(event, Set.of());
-  }
-
-  private Insert insert(PersistentRepr event, Set<String> tags) {
-    return new Insert(event.sequenceNr(), tags, serialization.serialize(event).get());
+    Set<String> tags = new TreeSet<>();
+    PersistentRepr stored = event.withTimestamp(database.wallMillis());
+    if (event.payload() instanceof Tagged tagged) {
+      tags.addAll(CollectionConverters.asJava(tagged.tags()));
+      stored = stored.withPayload(tagged.payload());
+    }
+    byte[] bytes = serialization.serialize(stored).get();
+    return new Insert(event.persistenceId(), event.sequenceNr(), tags, bytes);
   }
 
   /** Inserts all events in one transaction. */
-  private void insertAll(List<Inserts> all) {
-    all.forEach(it -> events.check(it.persistenceId(), it.events().getFirst().sequenceNr()));
-    for (Inserts inserts : all) {
-      for (Insert insert : inserts.events()) {
-        events.insert(inserts.persistenceId(), insert.sequenceNr(), insert.tags(), insert.event());
-      }
-    }
+  private void insertAll(List<Insert> all) {
+    all.forEach(it -> events.check(it.id(), it.sequenceNr()));
+    all.forEach(it -> events.insert(it.id(), it.sequenceNr(), it.tags(), it.event()));
   }
 
   @Override
   public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long to) {
-    return database.ask(
-        "delete events",
-        () -> {
-          events.delete(persistenceId, to);
-          return null;
-        });
+    return database.update("delete events", () -> events.delete(persistenceId, to));
   }
 
   @Override

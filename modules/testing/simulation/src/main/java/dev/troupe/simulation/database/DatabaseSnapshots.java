@@ -49,18 +49,11 @@ public final class DatabaseSnapshots extends SnapshotStore {
   }
 
   private TreeMap<Long, Saved> selected(String id, SnapshotSelectionCriteria criteria) {
-    if (criteria.minSequenceNr() > criteria.maxSequenceNr()) {
-      return new TreeMap<>();
-    }
-    var selected =
-        new TreeMap<>(
-            database
-                .snapshots(id)
-                .subMap(criteria.minSequenceNr(), true, criteria.maxSequenceNr(), true));
+    var selected = new TreeMap<>(database.snapshots(id));
     selected
-        .values()
+        .entrySet()
         .removeIf(
-            saved -> saved.at() < criteria.minTimestamp() || saved.at() > criteria.maxTimestamp());
+            it -> !criteria.matches(new SnapshotMetadata(id, it.getKey(), it.getValue().at())));
     return selected;
   }
 
@@ -71,32 +64,22 @@ public final class DatabaseSnapshots extends SnapshotStore {
             metadata.timestamp(),
             encode(snapshot),
             OptionConverters.toJava(metadata.metadata()).map(this::encode));
-    return database.ask(
+    return database.update(
         "save snapshot",
-        () -> {
-          database.snapshots(metadata.persistenceId()).put(metadata.sequenceNr(), saved);
-          return null;
-        });
+        () -> database.snapshots(metadata.persistenceId()).put(metadata.sequenceNr(), saved));
   }
 
   @Override
   public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
-    return database.ask(
+    return database.update(
         "delete snapshot",
-        () -> {
-          database.snapshots(metadata.persistenceId()).remove(metadata.sequenceNr());
-          return null;
-        });
+        () -> database.snapshots(metadata.persistenceId()).remove(metadata.sequenceNr()));
   }
 
   @Override
-  public Future<Void> doDeleteAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
-    return database.ask(
+  public Future<Void> doDeleteAsync(String id, SnapshotSelectionCriteria criteria) {
+    return database.update(
         "delete snapshots",
-        () -> {
-          var snapshots = database.snapshots(persistenceId);
-          selected(persistenceId, criteria).keySet().forEach(snapshots::remove);
-          return null;
-        });
+        () -> selected(id, criteria).keySet().forEach(database.snapshots(id)::remove));
   }
 }

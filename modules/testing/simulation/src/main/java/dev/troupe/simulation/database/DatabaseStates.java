@@ -103,7 +103,7 @@ public final class DatabaseStates<A> extends AbstractStateStore<A> {
 
   @Override
   protected CompletionStage<Long> revision(String id) {
-    return rows.ask(() -> states.highest(id));
+    return rows.highest(id);
   }
 
   @Override

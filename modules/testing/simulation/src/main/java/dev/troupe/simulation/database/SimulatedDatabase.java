@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.PersistentRepr;
@@ -199,8 +200,7 @@ public final class SimulatedDatabase {
 
   /** Like {@link #ask}, but times out after 30 s, as a connection does. */
   <T> CompletionStage<T> query(String what, Callable<T> request) {
-    Promise<T> answer = Futures.promise();
-    ask(what, request, answer);
+    Promise<T> answer = send(what, request);
     var late = new IllegalStateException("the database did not answer within " + TIMEOUT);
     loop.at(
         loop.nanos() + TIMEOUT.toNanos(),
@@ -210,12 +210,16 @@ public final class SimulatedDatabase {
 
   /** Executes a request, one at a time, and sends the response to the calling node. */
   <T> Future<T> ask(String what, Callable<T> request) {
-    Promise<T> answer = Futures.promise();
-    ask(what, request, answer);
-    return answer.future();
+    return send(what, request).future();
   }
 
-  private <T> void ask(String what, Callable<T> request, Promise<T> answer) {
+  /** Like {@link #ask}, for a request without a result. */
+  Future<Void> update(String what, Runnable request) {
+    return ask(what, Executors.callable(request, null));
+  }
+
+  private <T> Promise<T> send(String what, Callable<T> request) {
+    Promise<T> answer = Futures.promise();
     Host node = loop.host();
     travel(
         node,
@@ -232,6 +236,7 @@ public final class SimulatedDatabase {
             travel(world, node, what, () -> answer.tryFailure(refused));
           }
         });
+    return answer;
   }
 
   private void travel(Host from, Host to, String what, Runnable arrival) {

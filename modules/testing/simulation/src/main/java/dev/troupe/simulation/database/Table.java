@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -46,24 +47,24 @@ final class Table {
     entry.highest = number;
   }
 
+  /** An unknown id has an empty entry, which is not stored. */
+  private Entry entry(String id) {
+    return Objects.requireNonNullElseGet(entries.get(id), Entry::new);
+  }
+
   void delete(String id, long to) {
-    Entry entry = entries.get(id);
-    if (entry != null) {
-      entry.rows.headMap(to, true).clear();
-    }
+    entry(id).rows.headMap(to, true).clear();
   }
 
   /** The highest number ever, 0 for an unknown id. */
   long highest(String id) {
-    Entry entry = entries.get(id);
-    return entry == null ? 0 : entry.highest;
+    return entry(id).highest;
   }
 
   List<Row> rows(String id, long from, long to) {
-    Entry entry = entries.get(id);
-    return entry == null || from > to
+    return from > to
         ? List.of()
-        : List.copyOf(entry.rows.subMap(from, true, to, true).values());
+        : List.copyOf(entry(id).rows.subMap(from, true, to, true).values());
   }
 
   /** Returns the matching rows after a position that are not deleted. */
@@ -75,8 +76,7 @@ final class Table {
 
   /** Returns all rows ever written for an id. */
   List<Row> written(String id) {
-    Entry entry = entries.get(id);
-    return entry == null ? List.of() : entry.written;
+    return entry(id).written;
   }
 
   /** Returns the ids in order of creation. */

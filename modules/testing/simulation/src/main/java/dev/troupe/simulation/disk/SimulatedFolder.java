@@ -8,6 +8,7 @@ import dev.troupe.log.storage.StorageLockedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,14 +62,8 @@ public final class SimulatedFolder implements Storage {
         change.names().forEach((file, content) -> bind(left, file, content));
       }
     }
-    SimulatedFolder after = new SimulatedFolder(disk, name);
-    left.forEach(
-        (file, content) -> {
-          SimulatedFile rest = content.afterCrash(now, random);
-          after.files.put(file, rest);
-          after.durable.put(file, rest);
-        });
-    return after;
+    left.replaceAll((file, content) -> content.afterCrash(now, random));
+    return new SimulatedFolder(disk, name, left, new TreeMap<>(left), new Changes<>());
   }
 
   Map<String, SimulatedFile> files() {
@@ -120,8 +115,7 @@ public final class SimulatedFolder implements Storage {
   public AppendFile openForAppend(String file) throws IOException {
     checkMounted();
     if (!files.containsKey(file)) {
-      Map<String, SimulatedFile> created = new LinkedHashMap<>();
-      created.put(file, new SimulatedFile(new byte[0]));
+      var created = Map.of(file, new SimulatedFile(new byte[0]));
       write("create", file, 0, () -> rename(created));
     }
     return new Appender(file, files.get(file));
@@ -155,9 +149,7 @@ public final class SimulatedFolder implements Storage {
   @Override
   public void delete(String file) throws IOException {
     existing(file);
-    Map<String, SimulatedFile> change = new LinkedHashMap<>();
-    change.put(file, null);
-    write("delete", file, 0, () -> rename(change));
+    write("delete", file, 0, () -> rename(Collections.singletonMap(file, null)));
   }
 
   @Override

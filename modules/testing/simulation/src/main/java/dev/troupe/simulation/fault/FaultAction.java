@@ -1,6 +1,7 @@
 package dev.troupe.simulation.fault;
 
 import com.typesafe.config.Config;
+import dev.troupe.simulation.disk.DiskImage;
 import java.time.Duration;
 import org.apiguardian.api.API;
 
@@ -15,6 +16,7 @@ public sealed interface FaultAction
         FaultAction.ClockDrift,
         FaultAction.Reconfigure,
         FaultAction.TornWrite,
+        FaultAction.RestoreDisk,
         FaultAction.SlowDisk,
         FaultAction.SlowCpu {
 
@@ -38,6 +40,9 @@ public sealed interface FaultAction
 
   /** Cuts the power during the node's nth disk write from now. Only in the simulation. */
   record TornWrite(int nth) implements FaultAction {}
+
+  /** Replaces all files of a node that is down. Only in the simulation. */
+  record RestoreDisk(DiskImage image) implements FaultAction {}
 
   /** Multiplies all latencies of the disk. Only in the simulation. */
   record SlowDisk(double factor) implements FaultAction {}

@@ -1,25 +1,20 @@
 package dev.troupe.simulation.fault;
 
+import java.util.Locale;
 import org.apiguardian.api.API;
 
 /** A failure of the application code that a node runs on top of the patterns. */
 @API(status = API.Status.INTERNAL)
 public enum UserCodeFault implements FaultAction {
   /** Callbacks throw instead of running. */
-  CALLBACK_THROWS("callback-throws"),
+  CALLBACK_THROWS,
   /** Asynchronous callbacks return a stage that never completes. */
-  CALLBACK_HANGS("callback-hangs"),
+  CALLBACK_HANGS,
   /** An actor fails once, and its supervisor restarts it. */
-  RESTART_ACTOR("restart-actor");
-
-  private final String key;
-
-  UserCodeFault(String key) {
-    this.key = key;
-  }
+  RESTART_ACTOR;
 
   /** Returns the name in scripts and in the trace. */
   public String key() {
-    return key;
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -8,7 +8,7 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.ZoneId;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Random;
@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.apache.pekko.util.WallClock;
+import org.objectweb.asm.Type;
 import scala.concurrent.Await$;
 import scala.concurrent.Awaitable;
 import scala.concurrent.Future;
@@ -41,19 +42,13 @@ public final class Ambient {
   private static final Set<String> DRAWS =
       Arrays.stream(Ambient.class.getDeclaredMethods())
           .filter(m -> m.getParameterCount() > 0 && m.getParameterTypes()[0] == Random.class)
-          .map(m -> m.getName() + signature(m.getReturnType(), m.getParameterTypes()))
+          .map(m -> m.getName() + Type.getMethodDescriptor(m))
           .collect(Collectors.toUnmodifiableSet());
 
   private Ambient() {}
 
   static boolean draws(String name, String descriptor) {
-    return DRAWS.contains(name + descriptor);
-  }
-
-  private static String signature(Class<?> result, Class<?>[] parameters) {
-    StringBuilder text = new StringBuilder("(");
-    Arrays.stream(parameters).skip(1).forEach(p -> text.append(p.descriptorString()));
-    return text.append(")").append(result.descriptorString()).toString();
+    return DRAWS.contains(name + CallSites.withReceiver("java/util/Random", descriptor));
   }
 
   /** Fails the run because application code made a forbidden call. */
@@ -214,7 +209,8 @@ public final class Ambient {
   }
 
   public static Clock systemUTC() {
-    return Loop.running() == null ? Clock.systemUTC() : new NodeClock(ZoneOffset.UTC);
+    InstantSource ofNode = Ambient::now;
+    return Loop.running() == null ? Clock.systemUTC() : ofNode.withZone(ZoneOffset.UTC);
   }
 
   public static UUID randomUUID() {
@@ -296,28 +292,5 @@ public final class Ambient {
 
   public static void nextBytes(Random real, byte[] bytes) {
     source(real).nextBytes(bytes);
-  }
-
-  private static final class NodeClock extends Clock {
-    private final ZoneId zone;
-
-    private NodeClock(ZoneId zone) {
-      this.zone = zone;
-    }
-
-    @Override
-    public ZoneId getZone() {
-      return zone;
-    }
-
-    @Override
-    public Clock withZone(ZoneId other) {
-      return new NodeClock(other);
-    }
-
-    @Override
-    public Instant instant() {
-      return now();
-    }
   }
 }

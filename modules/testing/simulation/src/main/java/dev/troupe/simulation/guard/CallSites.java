@@ -74,10 +74,8 @@ final class CallSites extends Sites {
 
   private String parent;
   private boolean canLink;
-  private boolean counts;
   private boolean isProvider;
   private boolean startsPlugins;
-  private boolean isReadBackCheck;
   private boolean isShutdownPhase;
 
   /**
@@ -95,9 +93,7 @@ final class CallSites extends Sites {
     canLink = (version & 0xFFFF) >= Opcodes.V1_7;
     isProvider = name.equals("org/apache/pekko/remote/RemoteActorRefProvider");
     startsPlugins = name.equals(PERSISTENCE) || name.startsWith(PERSISTENCE + "$");
-    isReadBackCheck = name.equals(READ_BACK);
     isShutdownPhase = name.endsWith("/CoordinatedShutdown$tasks$StrictPhaseDefinition");
-    counts = COUNTING.stream().anyMatch(name::startsWith);
     super.visit(version, access, name, signature, parent, interfaces);
   }
 
@@ -164,9 +160,7 @@ final class CallSites extends Sites {
         super.visitMethodInsn(opcode, owner, name, placed(descriptor), isInterface);
       } else if (INCREMENTS.contains(method) && type.matches(VERSION_VECTORS)) {
         ambient("nextVersion", withReceiver(owner, descriptor));
-      } else if (counts && INCREMENTS.contains(method)) {
-        ambient(name, withReceiver(owner, descriptor));
-      } else if (!usersOwn && method.equals("scala/concurrent/Await$.result")) {
+      } else if (isAmbientWithReceiver(method)) {
         ambient(name, withReceiver(owner, descriptor));
       } else if (method.equals(ARTERY + ".<init>") && isMadeElsewhere) {
         isMadeElsewhere = false;
@@ -180,14 +174,10 @@ final class CallSites extends Sites {
         call(MERGE, name, withReceiver(owner, descriptor));
       } else if (opcode == Opcodes.INVOKEINTERFACE
           && UPSERTS.contains(method)
-          && !isReadBackCheck) {
+          && !type.equals(READ_BACK)) {
         call(READ_BACK, name, withReceiver(owner, descriptor));
       } else if (isShutdownPhase && method.equals("scala/collection/immutable/Set.$plus$plus")) {
         call(Replacement.ORDERED, "union", withReceiver(owner, descriptor));
-      } else if (method.equals("scala/util/Random.self")) {
-        ambient(name, withReceiver(owner, descriptor));
-      } else if (method.equals("org/apache/pekko/util/WallClock.currentTimeMillis")) {
-        ambient("currentTimeMillis", "(Lorg/apache/pekko/util/WallClock;)J");
       } else if (usersOwn && method.equals("java/lang/System.identityHashCode")) {
         refuse(method);
         ambient(name, descriptor);
@@ -207,6 +197,14 @@ final class CallSites extends Sites {
           call(REMOTING, "cache", "(" + REFERENCES + ")" + REFERENCES);
         }
       }
+    }
+
+    /** Matches the instance methods that {@link Ambient} has under the same name. */
+    private boolean isAmbientWithReceiver(String method) {
+      return INCREMENTS.contains(method) && COUNTING.stream().anyMatch(type::startsWith)
+          || !usersOwn && method.equals("scala/concurrent/Await$.result")
+          || method.equals("scala/util/Random.self")
+          || method.equals("org/apache/pekko/util/WallClock.currentTimeMillis");
     }
 
     /** Inserts a check before a forbidden call, or where a method reference to it is created. */

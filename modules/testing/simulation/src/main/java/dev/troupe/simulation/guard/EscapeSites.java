@@ -57,73 +57,62 @@ final class EscapeSites extends Sites {
 
   @Override
   Code rewrite(MethodVisitor next, String method, String parameters) {
-    return new Body(next, method, parameters);
-  }
+    return new Code(next) {
 
-  private final class Body extends Code {
-
-    private final String method;
-    private final String parameters;
-
-    private Body(MethodVisitor next, String method, String parameters) {
-      super(next);
-      this.method = method;
-      this.parameters = parameters;
-    }
-
-    @Override
-    public void visitCode() {
-      super.visitCode();
-      if (method.equals("<init>") && EXTENSIONS.containsKey(type)) {
-        refuse(EXTENSIONS.get(type));
-      } else if (type.equals(HTTP) && HTTP_CLIENTS.contains(method)) {
-        refuse("Pekko HTTP's " + method);
-      } else if (type.equals(CALLBACK)
-          && method.equals("<init>")
-          && parameters.equals("(ILscala/Function1;" + CONTEXT + ")V")) {
-        super.visitVarInsn(ALOAD, 3);
-        call(ESCAPES, "context", "(" + CONTEXT + ")" + CONTEXT);
-        super.visitVarInsn(ASTORE, 3);
+      @Override
+      public void visitCode() {
+        super.visitCode();
+        if (method.equals("<init>") && EXTENSIONS.containsKey(type)) {
+          refuse(EXTENSIONS.get(type));
+        } else if (type.equals(HTTP) && HTTP_CLIENTS.contains(method)) {
+          refuse("Pekko HTTP's " + method);
+        } else if (type.equals(CALLBACK)
+            && method.equals("<init>")
+            && parameters.equals("(ILscala/Function1;" + CONTEXT + ")V")) {
+          super.visitVarInsn(ALOAD, 3);
+          call(ESCAPES, "context", "(" + CONTEXT + ")" + CONTEXT);
+          super.visitVarInsn(ASTORE, 3);
+        }
       }
-    }
 
-    @Override
-    public void visitMethodInsn(
-        int opcode, String owner, String name, String descriptor, boolean isInterface) {
-      if (type.startsWith(MANAGEMENT) && replacesInManagement(owner, name, descriptor)) {
-        return;
+      @Override
+      public void visitMethodInsn(
+          int opcode, String owner, String name, String descriptor, boolean isInterface) {
+        if (type.startsWith(MANAGEMENT) && replacesInManagement(owner, name, descriptor)) {
+          return;
+        }
+        if (usersOwn && CallSites.isAsync(owner, name) && descriptor.contains(EXECUTOR + ")")) {
+          call(ESCAPES, "executor", "(" + EXECUTOR + ")" + EXECUTOR);
+        }
+        super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+        if (type.startsWith(MANAGEMENT + "cluster/bootstrap/")
+            && owner.equals("org/apache/pekko/discovery/ServiceDiscovery")
+            && name.equals("lookup")
+            && descriptor.endsWith(FUTURE)) {
+          call(DISCOVERY, "insteadOf", "(" + FUTURE + ")" + FUTURE);
+        }
       }
-      if (usersOwn && CallSites.isAsync(owner, name) && descriptor.contains(EXECUTOR + ")")) {
-        call(ESCAPES, "executor", "(" + EXECUTOR + ")" + EXECUTOR);
-      }
-      super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-      if (type.startsWith(MANAGEMENT + "cluster/bootstrap/")
-          && owner.equals("org/apache/pekko/discovery/ServiceDiscovery")
-          && name.equals("lookup")
-          && descriptor.endsWith(FUTURE)) {
-        call(DISCOVERY, "insteadOf", "(" + FUTURE + ")" + FUTURE);
-      }
-    }
 
-    private boolean replacesInManagement(String owner, String name, String descriptor) {
-      if (owner.equals(SERVER) && name.equals("bind")
-          || owner.equals(HTTP) && name.equals("singleRequest")) {
-        call(SIMULATED, name, CallSites.withReceiver(owner, descriptor));
-      } else if (owner.equals(HTTP) && name.equals("singleRequest$default$2")) {
-        call(SIMULATED, "https", CallSites.withReceiver(owner, descriptor));
-      } else if (owner.equals("java/time/LocalDateTime")
-          && name.equals("now")
-          && descriptor.startsWith("()")) {
-        call(SIMULATED, name, descriptor);
-      } else {
-        return false;
+      private boolean replacesInManagement(String owner, String name, String descriptor) {
+        if (owner.equals(SERVER) && name.equals("bind")
+            || owner.equals(HTTP) && name.equals("singleRequest")) {
+          call(SIMULATED, name, CallSites.withReceiver(owner, descriptor));
+        } else if (owner.equals(HTTP) && name.equals("singleRequest$default$2")) {
+          call(SIMULATED, "https", CallSites.withReceiver(owner, descriptor));
+        } else if (owner.equals("java/time/LocalDateTime")
+            && name.equals("now")
+            && descriptor.startsWith("()")) {
+          call(SIMULATED, name, descriptor);
+        } else {
+          return false;
+        }
+        return true;
       }
-      return true;
-    }
 
-    private void refuse(String what) {
-      super.visitLdcInsn(what);
-      call(ESCAPES, "socket", "(Ljava/lang/String;)V");
-    }
+      private void refuse(String what) {
+        super.visitLdcInsn(what);
+        call(ESCAPES, "socket", "(Ljava/lang/String;)V");
+      }
+    };
   }
 }

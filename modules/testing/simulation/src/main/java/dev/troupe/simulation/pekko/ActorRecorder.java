@@ -142,8 +142,7 @@ public final class ActorRecorder {
     Payload payload = Payload.of(message);
     if (receiver != null && isRecorded(payload, receiver)) {
       Entry entry = isApplicationRunning() ? null : localReply(payload, receiver);
-      entry =
-          entry != null ? entry : entryOf(payload, isApplicationRunning() ? running.actor : null);
+      entry = entry != null ? entry : entryOf(payload);
       entry.addressedTo(receiver.actor);
       if (isApplicationRunning() && payload.isAdapted()) {
         arriving = entry; // Scala's context.ask passes the reply on at once
@@ -210,7 +209,7 @@ public final class ActorRecorder {
     if (payload.value() == null || !isReply && !isOfApplication(payload, receiver)) {
       return delivery;
     }
-    Entry entry = entryOf(payload, isApplicationRunning() ? running.actor : null);
+    Entry entry = entryOf(payload);
     entry.addressedTo(receiver);
     return () -> {
       if (isToAsk) { // it has no mailbox
@@ -224,7 +223,7 @@ public final class ActorRecorder {
   }
 
   /** Returns the entry of a message that is being forwarded, or else a new one. */
-  private Entry entryOf(Payload payload, Actor sender) {
+  private Entry entryOf(Payload payload) {
     Object value = payload.value();
     if (isApplicationRunning()) {
       running.usesApplicationMessages = true;
@@ -241,7 +240,7 @@ public final class ActorRecorder {
     Entry entry =
         recorder.add(
             Kind.MESSAGE,
-            sender,
+            isApplicationRunning() ? running.actor : null,
             recorder.cause(),
             payload.isTimer() ? what.between("timer ", "") : what);
     inTransit.put(entry, value.getClass());

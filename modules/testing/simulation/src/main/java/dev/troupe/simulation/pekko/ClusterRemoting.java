@@ -3,7 +3,6 @@ package dev.troupe.simulation.pekko;
 import com.typesafe.config.Config;
 import dev.troupe.simulation.kernel.Loop;
 import dev.troupe.simulation.kernel.Names;
-import dev.troupe.simulation.network.Packet;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -241,18 +240,7 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
 
   /** Sends a control message between transports. It is lost if the link is cut. */
   private void sendControl(String host, String what, Consumer<ClusterRemoting> action) {
-    association(host)
-        .route()
-        .accept(
-            new Packet(
-                what,
-                false,
-                () -> {
-                  var there = (Incarnation) incarnation.loop().host();
-                  if (there.host().equals(host)) { // it may have a new address
-                    action.accept((ClusterRemoting) there.remoting());
-                  }
-                }));
+    incarnation.sendPacket(host, what, there -> action.accept((ClusterRemoting) there.remoting()));
   }
 
   @Override
@@ -320,19 +308,6 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
   @Override
   public InternalActorRef find(ActorPath path) {
     return provider().resolveActorRefWithLocalAddress(path.toSerializationFormat(), address);
-  }
-
-  @Override
-  public String limit(int length, ActorPath recipient) {
-    if (length <= settings().MaximumFrameSize()) {
-      return null;
-    }
-    var large = provider().remoteSettings().Artery().LargeMessageDestinations();
-    boolean isLarge = large.find(recipient.elements()).isDefined();
-    int limit = isLarge ? settings().MaximumLargeFrameSize() : settings().MaximumFrameSize();
-    return length <= limit
-        ? null
-        : SETTINGS + (isLarge ? "maximum-large-frame-size = " : "maximum-frame-size = ") + limit;
   }
 
   @Override

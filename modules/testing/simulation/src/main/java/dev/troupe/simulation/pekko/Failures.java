@@ -3,6 +3,7 @@ package dev.troupe.simulation.pekko;
 import dev.troupe.simulation.kernel.CallerFrame;
 import dev.troupe.simulation.kernel.Loop;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
@@ -139,13 +140,7 @@ public final class Failures extends Logging.StandardOutLogger {
   }
 
   private boolean isAllowed(Throwable thrown) {
-    for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-      for (Class<? extends Throwable> type : run.allowedFailures()) {
-        if (type.isInstance(cause)) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .anyMatch(cause -> run.allowedFailures().stream().anyMatch(it -> it.isInstance(cause)));
   }
 }

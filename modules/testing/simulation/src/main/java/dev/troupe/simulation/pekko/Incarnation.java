@@ -5,7 +5,6 @@ import dev.troupe.core.Wire;
 import dev.troupe.core.clock.ClockStamp;
 import dev.troupe.core.clock.HybridClock;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.core.node.NodeId;
 import dev.troupe.log.storage.Storage;
 import dev.troupe.simulation.kernel.Cpu;
 import dev.troupe.simulation.kernel.Host;
@@ -15,6 +14,7 @@ import dev.troupe.simulation.kernel.Names;
 import dev.troupe.simulation.kernel.Task;
 import dev.troupe.simulation.network.Packet;
 import dev.troupe.simulation.network.Route;
+import dev.troupe.simulation.pekko.serialization.FrameLimits;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -46,8 +46,6 @@ public final class Incarnation extends Label implements Host {
   /** What an incarnation needs from its node and the world. */
   public interface Environment {
 
-    NodeId id();
-
     /** Returns the node's clocks, randomness and trace. */
     NodeContext context();
 
@@ -67,9 +65,6 @@ public final class Incarnation extends Label implements Host {
 
     /** Returns the link to the node with this system name. */
     Route route(String systemName);
-
-    /** Sends a message to the node with this system name. */
-    void send(String systemName, Packet packet);
 
     /** Returns the current incarnation of the node with this system name, or {@code null}. */
     Incarnation incarnationOf(String systemName);
@@ -101,6 +96,7 @@ public final class Incarnation extends Label implements Host {
   private ActorSystem<?> system;
   private ExtendedActorSystem classic;
   private Remoting remoting;
+  private FrameLimits frames; // null if sizes are not checked
   private Serialization serialization;
 
   /**
@@ -108,14 +104,14 @@ public final class Incarnation extends Label implements Host {
    * @param ambient the randomness for Pekko itself, such as actor uids and jitter
    */
   public Incarnation(Loop loop, Environment node, String systemName, RandomGenerator ambient) {
-    super(loop, node.id().name());
+    super(loop, node.context().id().name());
     this.loop = loop;
     this.node = node;
     this.systemName = systemName;
     this.ambient = ambient;
     this.codec = node.sharedState().codec();
     this.setup = new SystemSetup(this, node);
-    this.failures = new Failures(loop, node.id().name(), node.sharedState());
+    this.failures = new Failures(loop, name(), node.sharedState());
   }
 
   /** Gives this incarnation the classes and serializers of a release. Call it before the start. */
@@ -159,6 +155,10 @@ public final class Incarnation extends Label implements Host {
   void attach(ExtendedActorSystem starting, Remoting made) {
     classic = starting;
     remoting = made;
+    boolean isInCluster = SystemConfig.isCluster(starting.settings().config());
+    if (isInCluster || node.sharedState().checks().frameSize()) {
+      frames = new FrameLimits(starting.settings().config());
+    }
   }
 
   void started(ActorSystem<?> created) {
@@ -228,7 +228,7 @@ public final class Incarnation extends Label implements Host {
 
   /** Returns the serialized path of a local actor, for other nodes. */
   public String publish(org.apache.pekko.actor.typed.ActorRef<?> actor) {
-    return Adapter.toClassic(actor).path().toSerializationFormatWithAddress(remoting.address());
+    return fullPath(Adapter.toClassic(actor));
   }
 
   /** Resolves the serialized path of a local or remote actor. */
@@ -274,21 +274,22 @@ public final class Incarnation extends Label implements Host {
       failUnserializable(target, message, notSerializable);
       return;
     }
-    String limit = remoting.limit(inTransit.length(), target.path());
+    String limit = frames == null ? null : frames.exceededBy(inTransit.length(), target.path());
     if (limit != null) {
       loop.fail(
           "a message of %s to %s has %d bytes, so it would be lost in a real cluster: %s. Send smaller messages, or raise %s"
-              .formatted(node.id(), target.path(), inTransit.length(), what, limit),
+              .formatted(name(), target.path(), inTransit.length(), what, limit),
           new Throwable("it was sent here"));
       return;
     }
     String from = sender == null || sender.equals(classic.deadLetters()) ? "" : fullPath(sender);
-    Consumer<HybridClock> stamp = stamp();
+    // Propagates the hybrid clock, as ClockStamps does on real remoting.
+    Optional<ClockStamp> stamp = hybridClock().map(HybridClock::stamp);
     Runnable delivery =
         () -> {
           var there = (Incarnation) loop.host();
           if (there.host().equals(target.systemName())) { // it may have a new address
-            there.hybridClock().ifPresent(stamp);
+            there.hybridClock().ifPresent(clock -> stamp.ifPresent(clock::hear));
             there.receive(this, target, from, what, inTransit);
           }
         };
@@ -299,15 +300,16 @@ public final class Incarnation extends Label implements Host {
     route.accept(new Packet(what, message instanceof SystemMessage, delivery));
   }
 
-  /** Propagates the hybrid clock, as {@code ClockStamps} does on real remoting. */
-  private Consumer<HybridClock> stamp() {
-    return hybridClock()
-        .<Consumer<HybridClock>>map(
-            clock -> {
-              ClockStamp stamp = clock.stamp();
-              return other -> other.hear(stamp);
-            })
-        .orElse(none -> {});
+  /** Sends a packet that is no actor message. It is lost if the link is cut. */
+  public void sendPacket(String host, String what, Consumer<Incarnation> arrival) {
+    Runnable delivery =
+        () -> {
+          var there = (Incarnation) loop.host();
+          if (there.host().equals(host)) { // it may have a new address
+            arrival.accept(there);
+          }
+        };
+    node.route(host).accept(new Packet(what, false, delivery));
   }
 
   /** A cluster node already sends while its ActorSystem is being created. */
@@ -323,7 +325,7 @@ public final class Incarnation extends Label implements Host {
     loop.fail(
         ("a message of %s to %s cannot be serialized, so it would be lost in a real cluster: %s."
                 + " Let it implement dev.troupe.core.Wire, or bind its class to a serializer. Cause: %s")
-            .formatted(node.id(), target.path(), message.getClass().getName(), cause.getMessage()),
+            .formatted(name(), target.path(), message.getClass().getName(), cause.getMessage()),
         cause);
   }
 
@@ -335,7 +337,7 @@ public final class Incarnation extends Label implements Host {
     } catch (Exception notReadable) {
       loop.fail(
           "a message of class %s to %s cannot be deserialized on %s: %s"
-              .formatted(what, target.path(), node.id(), notReadable),
+              .formatted(what, target.path(), name(), notReadable),
           notReadable);
       return;
     }
@@ -359,7 +361,7 @@ public final class Incarnation extends Label implements Host {
 
   @Override
   public String name() {
-    return node.id().name();
+    return node.context().id().name();
   }
 
   @Override

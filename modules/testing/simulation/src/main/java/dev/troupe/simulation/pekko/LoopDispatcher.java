@@ -7,7 +7,6 @@ import dev.troupe.simulation.kernel.Names;
 import dev.troupe.simulation.kernel.Task;
 import java.util.IdentityHashMap;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.ActorCell;
@@ -226,11 +225,8 @@ final class LoopDispatcher extends Dispatcher {
   private static final class NoThreads implements ExecutorServiceFactoryProvider {
     @Override
     public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory threads) {
-      return new ExecutorServiceFactory() {
-        @Override
-        public ExecutorService createExecutorService() {
-          throw new IllegalStateException("a simulated node has no threads, " + id + " wants one");
-        }
+      return () -> {
+        throw new IllegalStateException("a simulated node has no threads, " + id + " wants one");
       };
     }
 

@@ -1,20 +1,17 @@
 package dev.troupe.simulation.pekko;
 
-import dev.troupe.simulation.kernel.Loop;
+import dev.troupe.simulation.pekko.recording.JournalRecorder;
 import dev.troupe.simulation.pekko.serialization.Difference;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
-import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.JournalProtocol;
 import org.apache.pekko.persistence.SnapshotProtocol;
-import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.persistence.state.scaladsl.DurableStateUpdateStore;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.Serializer;
 import org.apache.pekko.serialization.Serializers;
 import org.apiguardian.api.API;
 import scala.concurrent.Future;
-import scala.jdk.javaapi.CollectionConverters;
 import scala.util.Try;
 
 /** Fails the run when an event, snapshot or durable state does not survive its serializer. */
@@ -32,13 +29,8 @@ public final class ReadBackCheck {
   /** Checks a message if it asks a journal or a snapshot store to write. */
   static void inspect(Incarnation node, Object message) {
     if (message instanceof JournalProtocol.WriteMessages request) {
-      for (var envelope : CollectionConverters.asJava(request.messages())) {
-        if (envelope instanceof AtomicWrite write) {
-          for (var event : CollectionConverters.asJava(write.payload())) {
-            Object value = event.payload() instanceof Tagged t ? t.payload() : event.payload();
-            check(node, "an event", event.persistenceId(), value);
-          }
-        }
+      for (var event : JournalRecorder.eventsOf(request)) {
+        check(node, "an event", event.persistenceId(), JournalRecorder.valueOf(event));
       }
     } else if (message instanceof SnapshotProtocol.SaveSnapshot request) {
       check(node, SNAPSHOT, request.metadata().persistenceId(), request.snapshot());
@@ -64,8 +56,8 @@ public final class ReadBackCheck {
   }
 
   private static void checkState(String id, Object state) {
-    Loop loop = Loop.running();
-    if (loop != null && state != null && loop.host() instanceof Incarnation node) {
+    Incarnation node = Incarnation.running();
+    if (node != null && state != null) {
       if (node.node().sharedState().checks().readBack()) {
         check(node, "a durable state", id, state);
       }
@@ -75,14 +67,14 @@ public final class ReadBackCheck {
     }
   }
 
-  private static void check(Incarnation node, String kind, String persistenceId, Object written) {
+  private static void check(Incarnation node, String kind, String id, Object written) {
     Serialization serialization = node.serialization();
     Try<byte[]> bytes = serialization.serialize(written);
     if (bytes.isFailure()) {
       // A rejected event or state stops its actor, but a failed snapshot is only logged.
       if (kind.equals(SNAPSHOT)) {
         Throwable cause = bytes.failed().get();
-        fail(node, kind, persistenceId, written, "cannot be serialized: " + cause, cause);
+        fail(node, kind, id, written, "cannot be serialized: " + cause, cause);
       }
       return;
     }
@@ -92,18 +84,11 @@ public final class ReadBackCheck {
             bytes.get(), serializer.identifier(), Serializers.manifestFor(serializer, written));
     if (read.isFailure()) {
       Throwable cause = read.failed().get();
-      fail(node, kind, persistenceId, written, "cannot be deserialized: " + cause, cause);
+      fail(node, kind, id, written, "cannot be deserialized: " + cause, cause);
     } else if (!written.getClass().getName().equals(COORDINATOR_STATE)) {
       Difference.between(written, read.get())
           .ifPresent(
-              difference ->
-                  fail(
-                      node,
-                      kind,
-                      persistenceId,
-                      written,
-                      "changes when read back: " + difference,
-                      null));
+              where -> fail(node, kind, id, written, "changes when read back: " + where, null));
     }
   }
 

@@ -20,9 +20,6 @@ interface Remoting {
 
   Serialization.Information serializationInformation();
 
-  /** Returns the name of the size limit that such a message would exceed, or {@code null}. */
-  String limit(int length, ActorPath recipient);
-
   /**
    * Delivers a message that has arrived.
    *

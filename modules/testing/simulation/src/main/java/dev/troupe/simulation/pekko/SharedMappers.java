@@ -30,10 +30,6 @@ final class SharedMappers extends JacksonObjectMapperFactory {
   private final Map<String, ObjectMapper> mappers = new HashMap<>();
   private final Set<String> withModules = new HashSet<>();
 
-  private SharedMappers(Config settings) {
-    this(settings, null);
-  }
-
   SharedMappers(Config settings, ClassLoader classes) {
     this.settings = settings;
     this.classes = classes;
@@ -43,12 +39,12 @@ final class SharedMappers extends JacksonObjectMapperFactory {
   static SharedMappers of(Config config) {
     Config settings = config.getConfig("pekko.serialization.jackson");
     if (!SystemConfig.REUSE) {
-      return new SharedMappers(settings);
+      return new SharedMappers(settings, null);
     }
     SharedMappers latest = LATEST.get();
     if (latest == null
         || latest.settings.root() != settings.root() && !latest.settings.equals(settings)) {
-      latest = new SharedMappers(settings);
+      latest = new SharedMappers(settings, null);
       LATEST.set(latest);
     }
     return latest;

@@ -1,7 +1,6 @@
 package dev.troupe.simulation.pekko;
 
 import dev.troupe.simulation.kernel.Loop;
-import dev.troupe.simulation.pekko.serialization.FrameLimits;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorRef;
@@ -30,7 +29,6 @@ public final class SimulatedProvider extends LocalActorRefProvider implements Re
   private final Incarnation incarnation = (Incarnation) Loop.running().host();
   private final Address address;
   private final String prefix;
-  private final FrameLimits frames; // null if sizes are not checked
   private ActorSystemImpl system;
   private Serialization.Information information;
 
@@ -38,26 +36,8 @@ public final class SimulatedProvider extends LocalActorRefProvider implements Re
   public SimulatedProvider(
       String name, ActorSystem.Settings settings, EventStream events, DynamicAccess access) {
     super(name, settings, events, access);
-    address = addressOf(name);
+    address = Address.apply(PROTOCOL, name, name, PORT);
     prefix = address.toString();
-    frames =
-        incarnation.node().sharedState().checks().frameSize()
-            ? new FrameLimits(settings.config())
-            : null;
-  }
-
-  @Override
-  public String limit(int length, ActorPath recipient) {
-    return frames == null ? null : frames.exceededBy(length, recipient);
-  }
-
-  /** Returns the address of the node with this system name. */
-  static Address addressOf(String systemName) {
-    return Address.apply(PROTOCOL, systemName, systemName, PORT);
-  }
-
-  Incarnation incarnation() {
-    return incarnation;
   }
 
   @Override

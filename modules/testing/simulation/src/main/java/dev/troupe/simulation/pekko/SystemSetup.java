@@ -76,7 +76,7 @@ final class SystemSetup {
    */
   private Storage folder(String name) {
     if (!incarnation.alive()) {
-      throw new IllegalStateException(node.id() + " is down, and so is its disk");
+      throw new IllegalStateException(incarnation.name() + " is down, and so is its disk");
     }
     return node.folder(name);
   }

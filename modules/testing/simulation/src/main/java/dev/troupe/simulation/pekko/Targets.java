@@ -1,6 +1,5 @@
 package dev.troupe.simulation.pekko;
 
-import dev.troupe.simulation.kernel.Loop;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.pekko.actor.ActorPath;
@@ -30,11 +29,9 @@ public final class Targets {
    */
   public static Address address(
       Address$ unused, String protocol, String system, String host, int port) {
-    Loop loop = Loop.running();
+    Incarnation running = Incarnation.running();
     Address made = new Address(protocol, system, host, port);
-    return loop != null && loop.host() instanceof Incarnation incarnation
-        ? incarnation.node().sharedState().targets().shared(host, made)
-        : made;
+    return running == null ? made : running.node().sharedState().targets().shared(host, made);
   }
 
   private Address shared(String host, Address made) {

@@ -1,5 +1,7 @@
 package dev.troupe.simulation.pekko;
 
+import static dev.troupe.simulation.explain.Description.read;
+
 import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Field;
 import java.util.Iterator;
@@ -139,14 +141,6 @@ final class WatchCheck {
       next = outer.nestedBehavior();
     }
     return deciding;
-  }
-
-  private static Object read(Field field, Object supervisor) {
-    try {
-      return field.get(supervisor);
-    } catch (IllegalAccessException impossible) {
-      throw new IllegalStateException(impossible);
-    }
   }
 
   private static Field field(Class<?> owner, Class<?> type) {

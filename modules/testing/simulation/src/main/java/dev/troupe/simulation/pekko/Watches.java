@@ -4,6 +4,7 @@ import dev.troupe.simulation.kernel.Names;
 import dev.troupe.simulation.network.Packet;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.InternalActorRef;
 import org.apache.pekko.dispatch.sysmsg.DeathWatchNotification;
@@ -47,18 +48,13 @@ final class Watches {
     }
   }
 
-  private interface Arrival {
-    void at(Incarnation receiver);
-  }
-
-  private void carry(RemoteRef target, SystemMessage message, Arrival arrival) {
+  private void carry(RemoteRef target, SystemMessage message, Consumer<Incarnation> arrival) {
     carry(target.path().address().host().get(), Names.of(message), arrival);
   }
 
-  private void carry(String to, String what, Arrival arrival) {
-    incarnation
-        .node()
-        .send(to, new Packet(what, true, () -> arrival.at(incarnation.node().incarnationOf(to))));
+  private void carry(String to, String what, Consumer<Incarnation> arrival) {
+    var node = incarnation.node();
+    node.route(to).accept(new Packet(what, true, () -> arrival.accept(node.incarnationOf(to))));
   }
 
   private void begin(Watched watched) {
@@ -74,15 +70,11 @@ final class Watches {
   }
 
   private static void tell(
-      Incarnation watcherLife,
-      String watcher,
-      String who,
-      boolean known,
-      boolean addressTerminated) {
-    watcherLife
+      Incarnation watching, String watcher, String who, boolean known, boolean addressTerminated) {
+    watching
         .resolve(watcher)
         .sendSystemMessage(
-            new DeathWatchNotification(watcherLife.resolve(who), known, addressTerminated));
+            new DeathWatchNotification(watching.resolve(who), known, addressTerminated));
   }
 
   /**

@@ -103,7 +103,7 @@ public final class JournalRecorder {
     }
   }
 
-  private static List<PersistentRepr> eventsOf(JournalProtocol.WriteMessages request) {
+  public static List<PersistentRepr> eventsOf(JournalProtocol.WriteMessages request) {
     List<PersistentRepr> events = new ArrayList<>();
     for (var envelope : CollectionConverters.asJava(request.messages())) {
       if (envelope instanceof AtomicWrite write) {
@@ -199,7 +199,8 @@ public final class JournalRecorder {
     return isRecovering || !unconfirmed.isEmpty();
   }
 
-  private static Object valueOf(PersistentRepr event) {
+  /** Returns an event without its tags. */
+  public static Object valueOf(PersistentRepr event) {
     return event.payload() instanceof Tagged tagged ? tagged.payload() : event.payload();
   }
 

@@ -8,8 +8,8 @@ import org.apache.pekko.util.WildcardTree;
 import org.apiguardian.api.API;
 
 /**
- * Artery's limits on the size of a message, for nodes without Pekko Cluster. The settings are
- * missing if Pekko's remoting is not on the class path; their defaults then apply.
+ * Artery's limits on the size of a message. The settings are missing if Pekko's remoting is not on
+ * the class path; their defaults then apply.
  */
 @API(status = API.Status.INTERNAL)
 public final class FrameLimits {
@@ -31,10 +31,9 @@ public final class FrameLimits {
     if (length <= frameBytes) {
       return null;
     }
-    if (!isLargeDestination(recipient)) {
-      return FRAME;
-    }
-    return length <= bytes(LARGE_FRAME, 2 << 20) ? null : LARGE_FRAME;
+    boolean isLarge = isLargeDestination(recipient);
+    long limit = isLarge ? bytes(LARGE_FRAME, 2 << 20) : frameBytes;
+    return length <= limit ? null : (isLarge ? LARGE_FRAME : FRAME) + " = " + limit;
   }
 
   private boolean isLargeDestination(ActorPath recipient) {

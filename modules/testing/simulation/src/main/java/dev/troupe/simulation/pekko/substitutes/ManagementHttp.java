@@ -1,6 +1,5 @@
 package dev.troupe.simulation.pekko.substitutes;
 
-import dev.troupe.simulation.network.Packet;
 import dev.troupe.simulation.pekko.Incarnation;
 import dev.troupe.simulation.pekko.ManagementConfig;
 import java.net.ConnectException;
@@ -118,15 +117,8 @@ public final class ManagementHttp implements Extension {
 
   private static void send(
       Incarnation from, String host, String what, Consumer<Incarnation> arrival) {
-    Runnable delivery =
-        () -> {
-          var there = (Incarnation) from.loop().host();
-          if (there.host().equals(host)) { // it may have a new address
-            arrival.accept(there);
-          }
-        };
     if (from.alive()) {
-      from.node().send(host, new Packet(what, false, delivery));
+      from.sendPacket(host, what, arrival);
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.troupe.simulation.pekko.substitutes;
 
 import dev.troupe.simulation.database.SimulatedDatabase;
-import dev.troupe.simulation.kernel.Loop;
 import dev.troupe.simulation.pekko.Incarnation;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -51,10 +50,8 @@ public final class SimulatedJdbc {
   }
 
   private static Optional<SimulatedDatabase> database() {
-    Loop loop = Loop.running();
-    return loop != null && loop.host() instanceof Incarnation node
-        ? Optional.of(node.node().sharedState().database().database())
-            .filter(SimulatedDatabase::hasSql)
-        : Optional.empty();
+    return Optional.ofNullable(Incarnation.running())
+        .map(it -> it.node().sharedState().database().database())
+        .filter(SimulatedDatabase::hasSql);
   }
 }

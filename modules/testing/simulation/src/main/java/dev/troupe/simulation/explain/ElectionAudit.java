@@ -1,4 +1,4 @@
-package dev.troupe.simulation;
+package dev.troupe.simulation.explain;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -20,6 +20,9 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class ElectionAudit {
+
+  /** Switches the trace on, which does not change the run. */
+  public static final String SETTINGS = "troupe.replicated-log.protocol-trace = on";
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -52,11 +55,6 @@ public final class ElectionAudit {
   private final Map<Candidate, Entry> lastEntries = new HashMap<>();
   private final List<Candidate> leaders = new ArrayList<>();
   private final Map<Term, Entry> committed = new HashMap<>();
-
-  /** Switches the trace on, which does not change the run. */
-  public SimulationBuilder attach(SimulationBuilder builder) {
-    return builder.config("troupe.replicated-log.protocol-trace = on").onEvent(this::record);
-  }
 
   /**
    * Returns whether a term got a second leader, or a leader lacked a committed entry, through a
@@ -93,7 +91,8 @@ public final class ElectionAudit {
         .anyMatch(it -> lastEntries.get(leader).isBefore(it.getValue()));
   }
 
-  private void record(TraceEvent event) {
+  /** Pass this to {@code SimulationBuilder.onEvent}. */
+  public void record(TraceEvent event) {
     if (!event.what().equals("protocol-step")) {
       return;
     }

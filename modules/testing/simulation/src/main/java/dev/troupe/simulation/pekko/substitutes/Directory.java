@@ -1,14 +1,20 @@
-package dev.troupe.simulation;
+package dev.troupe.simulation.pekko.substitutes;
 
 import dev.troupe.core.node.Discovery;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.node.ProtocolKey;
+import dev.troupe.simulation.kernel.Loop;
+import dev.troupe.simulation.kernel.Seeds;
+import dev.troupe.simulation.network.Network;
+import dev.troupe.simulation.pekko.Incarnation;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apiguardian.api.API;
 
 /**
  * Simulates discovery by gossip. A node learns of another node's announcement once the link between
@@ -20,7 +26,8 @@ import org.apache.pekko.actor.typed.ActorRef;
  * <p>No messages are sent. A node's knowledge is computed when it asks, and just before a link is
  * cut or held, so ten thousand nodes cost nothing until they ask.
  */
-final class Directory {
+@API(status = API.Status.INTERNAL)
+public final class Directory {
 
   // Only the maps keyed by protocol are iterated, and those are sorted.
 
@@ -29,20 +36,25 @@ final class Directory {
 
   private record Known(long number, ActorRef<Object> actor) {}
 
-  private final Simulation simulation;
+  private final Loop loop;
+  private final Network network;
+  private final Seeds seeds;
   private final Map<NodeId, Map<String, Announcement>> announced = new HashMap<>();
   private final Map<NodeId, View> views = new HashMap<>();
   private long announcements;
 
-  Directory(Simulation simulation) {
-    this.simulation = simulation;
-    simulation.network().beforeSilence((from, to) -> views.get(to).learnAll(from));
+  public Directory(Loop loop, Network network, Seeds seeds) {
+    this.loop = loop;
+    this.network = network;
+    this.seeds = seeds;
+    network.beforeSilence((from, to) -> views.get(to).learnAll(from));
   }
 
-  View of(SimulatedNode node) {
-    View view = new View(node);
-    views.put(node.id(), view);
-    return view;
+  /**
+   * @param incarnation returns the node's latest one, or {@code null} before its first start
+   */
+  public View of(NodeId node, Supplier<Incarnation> incarnation) {
+    return views.computeIfAbsent(node, id -> new View(id, incarnation));
   }
 
   private Map<String, Announcement> announcedBy(NodeId node) {
@@ -50,30 +62,29 @@ final class Directory {
   }
 
   /** The announcements that one node has learned. */
-  final class View implements Discovery {
+  public final class View implements Discovery {
 
-    private final SimulatedNode self;
+    private final NodeId self;
+    private final Supplier<Incarnation> incarnation;
     private final Map<NodeId, Map<String, Known>> known = new HashMap<>();
     private long since;
 
-    private View(SimulatedNode self) {
+    private View(NodeId self, Supplier<Incarnation> incarnation) {
       this.self = self;
+      this.incarnation = incarnation;
     }
 
     /** Clears the view when the node starts. */
-    void forget() {
+    public void clear() {
       known.clear();
-      since = simulation.loop().nanos();
+      since = loop.nanos();
     }
 
     @Override
     public <M> void announce(ProtocolKey<M> protocol, ActorRef<M> actor) {
-      announced
-          .computeIfAbsent(self.id(), node -> new TreeMap<>())
-          .put(
-              protocol.name(),
-              new Announcement(
-                  announcements++, simulation.loop().nanos(), self.incarnation().publish(actor)));
+      var latest =
+          new Announcement(announcements++, loop.nanos(), incarnation.get().publish(actor));
+      announced.computeIfAbsent(self, node -> new TreeMap<>()).put(protocol.name(), latest);
     }
 
     @Override
@@ -87,31 +98,29 @@ final class Directory {
 
     private Optional<ActorRef<Object>> learn(NodeId from, String protocol) {
       Announcement newest = announcedBy(from).get(protocol);
-      if (newest == null || !self.isUp()) {
+      if (newest == null || incarnation.get() == null || !incarnation.get().alive()) {
         return Optional.empty();
       }
       Map<String, Known> ofNode = known.computeIfAbsent(from, node -> new HashMap<>());
       Known before = ofNode.get(protocol);
-      if ((before == null || before.number() < newest.number()) && hasHeard(from, newest)) {
-        ofNode.put(protocol, new Known(newest.number(), self.incarnation().find(newest.path())));
+      if ((before == null || before.number() < newest.number()) && hasArrived(from, newest)) {
+        ofNode.put(protocol, new Known(newest.number(), incarnation.get().find(newest.path())));
       }
       return Optional.ofNullable(ofNode.get(protocol)).map(Known::actor);
     }
 
-    private boolean hasHeard(NodeId from, Announcement news) {
-      if (from.equals(self.id())) {
+    private boolean hasArrived(NodeId from, Announcement latest) {
+      if (from.equals(self)) {
         return true;
       }
-      long openSince = simulation.network().openSince(from, self.id());
+      long openSince = network.openSince(from, self);
       if (openSince == Long.MAX_VALUE) {
         return false;
       }
       // A separate random stream, so that the order in which nodes ask does not matter.
-      String stream = "discovery/" + from + ">" + self.id() + "/" + news.number();
-      long latency =
-          simulation.network().latencyNanos(from, self.id(), simulation.seeds().stream(stream));
-      return Math.max(openSince, Math.max(news.nanos(), since)) + latency
-          <= simulation.loop().nanos();
+      String stream = "discovery/" + from + ">" + self + "/" + latest.number();
+      long latency = network.latencyNanos(from, self, seeds.stream(stream));
+      return Math.max(openSince, Math.max(latest.nanos(), since)) + latency <= loop.nanos();
     }
   }
 }
