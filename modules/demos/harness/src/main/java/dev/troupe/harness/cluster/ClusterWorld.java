@@ -165,8 +165,8 @@ public final class ClusterWorld implements World {
       case ClockJump(var by) -> change(member, new Change(by, member.clocks.sum().rate()));
       case ClockDrift(var rate) -> change(member, new Change(Duration.ZERO, rate));
       case DiskCondition condition -> {
-        member.disk(condition);
-        tell(member, member.disk());
+        member.disk = condition;
+        send(member, FaultyDisk.command(condition));
       }
       case DiskChange change -> changeDisk(member, change);
       case Reconfigure(var settings) -> member.settings = settings.withFallback(member.settings);
@@ -233,13 +233,13 @@ public final class ClusterWorld implements World {
 
   private static void change(Member member, Change clocks) {
     member.clocks.change(clocks);
-    tell(member, clocks);
+    send(member, clocks.toString());
   }
 
   /** A paused node reads the command when it resumes. */
-  private static void tell(Member member, Record change) {
+  private static void send(Member member, String command) {
     if (member.up()) {
-      member.process.say(change.toString());
+      member.process.say(command);
     }
   }
 

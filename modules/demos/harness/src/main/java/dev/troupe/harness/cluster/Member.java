@@ -2,7 +2,6 @@ package dev.troupe.harness.cluster;
 
 import com.typesafe.config.Config;
 import dev.troupe.harness.injection.FaultyClocks;
-import dev.troupe.harness.injection.FaultyDisk;
 import dev.troupe.simulation.fault.DiskCondition;
 import java.net.InetAddress;
 import java.net.URI;
@@ -25,7 +24,7 @@ final class Member {
   final FaultyClocks clocks = new FaultyClocks();
 
   /** The disk condition that its next incarnation starts with. */
-  private DiskCondition disk = DiskCondition.HEALTHY;
+  DiskCondition disk = DiskCondition.HEALTHY;
 
   /** The settings of its next start, besides those that the launcher chooses. */
   Config settings;
@@ -61,14 +60,6 @@ final class Member {
 
   String id() {
     return node.id();
-  }
-
-  void disk(DiskCondition condition) {
-    disk = condition;
-  }
-
-  FaultyDisk.Condition disk() {
-    return new FaultyDisk.Condition(disk.full(), disk.failing(), disk.latency());
   }
 
   boolean up() {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 
 /**
  * Merges the nodes' message logs, pairing each send with its receipt by the sender's id and
@@ -19,7 +20,7 @@ final class MessageFiles implements AutoCloseable {
   private final List<Member> members;
   private final Map<String, String> ids = new LinkedHashMap<>();
   private final TrafficLog log = new TrafficLog();
-  private final Map<Stamp, TrafficLog.Sent> underWay = new LinkedHashMap<>();
+  private final Map<Stamp, LongConsumer> inFlight = new LinkedHashMap<>();
   private final List<TraceEvent> receipts = new ArrayList<>();
 
   MessageFiles(List<Member> members) {
@@ -49,16 +50,16 @@ final class MessageFiles implements AutoCloseable {
 
   private void sent(TraceEvent event) {
     String to = event.text("to");
-    underWay.put(
+    inFlight.put(
         new Stamp(event.node(), event.number("number")),
         log.sent(event.node(), ids.getOrDefault(to, to), event.text("kind"), event.atMicros()));
   }
 
   /** Returns whether the matching send has been read. */
   private boolean received(TraceEvent event) {
-    var sent = underWay.remove(new Stamp(event.text("from"), event.number("number")));
+    var sent = inFlight.remove(new Stamp(event.text("from"), event.number("number")));
     if (sent != null) {
-      sent.received(event.atMicros());
+      sent.accept(event.atMicros());
     }
     return sent != null;
   }

@@ -127,18 +127,12 @@ final class NodeFolder {
 
   private static void replace(Path target, Path source) throws IOException {
     Tooling.deleteFolder(target);
-    for (Path file : tree(source)) {
-      Files.copy(file, target.resolve(source.relativize(file)));
-    }
-  }
-
-  /** Lists each folder before its contents. */
-  private static List<Path> tree(Path root) throws IOException {
-    if (Files.notExists(root)) {
-      return List.of();
-    }
-    try (var files = Files.walk(root)) {
-      return files.toList();
+    if (Files.exists(source)) {
+      try (var tree = Files.walk(source)) { // lists each folder before its contents
+        for (Path file : tree.toList()) {
+          Files.copy(file, target.resolve(source.relativize(file)));
+        }
+      }
     }
   }
 
@@ -151,12 +145,7 @@ final class NodeFolder {
     return lastLines(LAST_LINES);
   }
 
-  /** Returns the last line of the node's output. */
-  String lastWords() {
-    return lastLines(1);
-  }
-
-  private String lastLines(int count) {
+  String lastLines(int count) {
     try {
       // Decode leniently, so that invalid bytes do not hide the rest.
       List<String> lines =

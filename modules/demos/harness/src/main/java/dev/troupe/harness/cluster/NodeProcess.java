@@ -13,15 +13,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** One process of a node, and the signals that it can be sent. */
-final class NodeProcess {
+record NodeProcess(Process process) {
 
   private static final Duration LIMIT = Duration.ofSeconds(10);
-
-  private final Process process;
-
-  NodeProcess(Process process) {
-    this.process = process;
-  }
 
   long pid() {
     return process.pid();

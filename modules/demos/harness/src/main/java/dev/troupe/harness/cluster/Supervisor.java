@@ -1,6 +1,7 @@
 package dev.troupe.harness.cluster;
 
 import dev.troupe.core.trace.TraceEvent;
+import dev.troupe.harness.injection.FaultyDisk;
 import dev.troupe.harness.world.WorldException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -141,7 +142,7 @@ final class Supervisor implements AutoCloseable {
     }
     command.add("-Dtroupe.exit-on-stdin-end=true");
     command.add("-Dtroupe.faulty-clocks=" + member.clocks.sum());
-    command.add("-Dtroupe.faulty-disk=" + member.disk());
+    command.add("-Dtroupe.faulty-disk=" + FaultyDisk.command(member.disk));
     command.add("-cp");
     command.add(classPath.joined());
     command.add(spec.mainClass());
@@ -168,7 +169,7 @@ final class Supervisor implements AutoCloseable {
       report.accept(ClusterWorld.event(member.id(), "node-exited", "code", (long) code));
       end =
           "%s exited with code %d (%s): %s"
-              .formatted(member.id(), code, member.folder.output(), member.folder.lastWords());
+              .formatted(member.id(), code, member.folder.output(), member.folder.lastLines(1));
     }
     if (code == UNUSABLE) {
       progress.accept(end + "\n          It stays down until it is restarted");

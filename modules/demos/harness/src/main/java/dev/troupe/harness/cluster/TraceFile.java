@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -112,15 +113,8 @@ final class TraceFile implements AutoCloseable {
         return unreadable(text);
       }
       Map<String, Object> details = new LinkedHashMap<>();
-      event
-          .properties()
-          .forEach(
-              field -> {
-                switch (field.getKey()) {
-                  case "at", "node", "what" -> {}
-                  default -> details.put(field.getKey(), value(field.getValue()));
-                }
-              });
+      event.forEachEntry((name, value) -> details.put(name, value(value)));
+      details.keySet().removeAll(List.of("at", "node", "what"));
       String where = event.path("node").asText(node);
       return new TraceEvent(event.get("at").asLong(), where, event.get("what").asText(), details);
     } catch (JsonProcessingException e) {

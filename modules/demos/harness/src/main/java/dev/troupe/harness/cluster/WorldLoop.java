@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.PriorityQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -107,11 +108,8 @@ final class WorldLoop {
   }
 
   private void pause(long nanos) {
-    if (nanos <= 0) {
-      return;
-    }
     try {
-      wait(nanos / 1_000_000, (int) (nanos % 1_000_000));
+      TimeUnit.NANOSECONDS.timedWait(this, nanos);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new WorldException("The world's loop was interrupted", e);

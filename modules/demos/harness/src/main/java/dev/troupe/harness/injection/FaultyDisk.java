@@ -4,6 +4,7 @@ import dev.troupe.core.settings.SettingsException;
 import dev.troupe.log.storage.AppendFile;
 import dev.troupe.log.storage.ForwardingStorage;
 import dev.troupe.log.storage.Storage;
+import dev.troupe.simulation.fault.DiskCondition;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -31,59 +32,48 @@ import java.util.regex.Pattern;
  */
 public final class FaultyDisk {
 
-  /**
-   * A command of the launcher, sent as a line such as {@code disk full=false failing=false
-   * latency=PT0.2S}.
-   *
-   * @param full no byte can be appended
-   * @param failing every fsync fails
-   * @param latency the time added to each fsync
-   */
-  public record Condition(boolean full, boolean failing, Duration latency) {
+  /** The prefix of the launcher's commands for the disk. */
+  static final String PREFIX = "disk ";
 
-    /** The prefix of these lines. */
-    static final String WORD = "disk ";
-
-    private static final Pattern LINE =
-        Pattern.compile(WORD + "full=(true|false) failing=(true|false) latency=(\\S+)");
-
-    /**
-     * @throws SettingsException if the line is malformed
-     */
-    static Condition parse(String line) {
-      Matcher parts = LINE.matcher(line);
-      try {
-        if (parts.matches()) {
-          return new Condition(
-              Boolean.parseBoolean(parts.group(1)),
-              Boolean.parseBoolean(parts.group(2)),
-              Duration.parse(parts.group(3)));
-        }
-      } catch (DateTimeParseException e) {
-        // reported below
-      }
-      throw new SettingsException(
-          "'%s' is not a disk condition: give a line such as disk full=true failing=false latency=PT0.2S"
-              .formatted(line));
-    }
-
-    /** Returns the line that {@link #parse} reads. */
-    @Override
-    public String toString() {
-      return WORD + "full=%s failing=%s latency=%s".formatted(full, failing, latency);
-    }
-  }
+  private static final Pattern COMMAND =
+      Pattern.compile(PREFIX + "full=(true|false) failing=(true|false) latency=(\\S+)");
 
   /** A subfolder of the data folder with one record per data file: its fsynced length. */
   private static final String NOTES = "forced";
 
-  private volatile Condition condition;
+  private volatile DiskCondition condition;
 
-  FaultyDisk(Condition condition) {
+  FaultyDisk(DiskCondition condition) {
     this.condition = condition;
   }
 
-  void change(Condition other) {
+  /** Returns a command such as {@code disk full=false failing=false latency=PT0.2S}. */
+  public static String command(DiskCondition it) {
+    return PREFIX
+        + "full=%s failing=%s latency=%s".formatted(it.full(), it.failing(), it.latency());
+  }
+
+  /**
+   * @throws SettingsException if the line is not a {@link #command}
+   */
+  static DiskCondition parse(String line) {
+    Matcher parts = COMMAND.matcher(line);
+    try {
+      if (parts.matches()) {
+        return new DiskCondition(
+            Boolean.parseBoolean(parts.group(1)),
+            Boolean.parseBoolean(parts.group(2)),
+            Duration.parse(parts.group(3)));
+      }
+    } catch (DateTimeParseException e) {
+      // reported below
+    }
+    throw new SettingsException(
+        "'%s' is not a disk condition: give a line such as disk full=true failing=false latency=PT0.2S"
+            .formatted(line));
+  }
+
+  void change(DiskCondition other) {
     condition = other;
   }
 
@@ -178,7 +168,7 @@ public final class FaultyDisk {
       if (!known) {
         forced.putLong(0, storage.size(file));
       }
-      return new Appended(opened, file, forced);
+      return appending(opened, file, forced);
     }
 
     @Override
@@ -223,7 +213,7 @@ public final class FaultyDisk {
     }
 
     private void waitForDisk() throws IOException {
-      Condition now = condition;
+      DiskCondition now = condition;
       if (!now.latency().isZero()) {
         LockSupport.parkNanos(now.latency().toNanos());
       }
@@ -232,39 +222,31 @@ public final class FaultyDisk {
       }
     }
 
-    private final class Appended implements AppendFile {
+    private AppendFile appending(AppendFile file, String name, MappedByteBuffer forced) {
+      return new AppendFile() {
 
-      private final AppendFile file;
-      private final String name;
-      private final MappedByteBuffer forced;
-
-      Appended(AppendFile file, String name, MappedByteBuffer forced) {
-        this.file = file;
-        this.name = name;
-        this.forced = forced;
-      }
-
-      @Override
-      public void append(ByteBuffer bytes) throws IOException {
-        if (condition.full() && bytes.hasRemaining()) {
-          throw new IOException(
-              "%s/%s: No space left on device (injected fault)".formatted(describe(), name));
+        @Override
+        public void append(ByteBuffer bytes) throws IOException {
+          if (condition.full() && bytes.hasRemaining()) {
+            throw new IOException(
+                "%s/%s: No space left on device (injected fault)".formatted(describe(), name));
+          }
+          file.append(bytes);
         }
-        file.append(bytes);
-      }
 
-      @Override
-      public void force() throws IOException {
-        waitForDisk();
-        long size = storage.size(name);
-        file.force();
-        forced.putLong(0, size);
-      }
+        @Override
+        public void force() throws IOException {
+          waitForDisk();
+          long size = storage.size(name);
+          file.force();
+          forced.putLong(0, size);
+        }
 
-      @Override
-      public void close() throws IOException {
-        file.close();
-      }
+        @Override
+        public void close() throws IOException {
+          file.close();
+        }
+      };
     }
   }
 }

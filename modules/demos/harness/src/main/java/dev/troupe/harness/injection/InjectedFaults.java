@@ -26,7 +26,7 @@ public final class InjectedFaults implements Instrumentation {
   private final Optional<FaultyClocks> clocks =
       property("troupe.faulty-clocks").map(FaultyClocks::after);
   private final Optional<FaultyDisk> disk =
-      property("troupe.faulty-disk").map(FaultyDisk.Condition::parse).map(FaultyDisk::new);
+      property("troupe.faulty-disk").map(FaultyDisk::parse).map(FaultyDisk::new);
 
   private static Optional<String> property(String name) {
     return Optional.ofNullable(System.getProperty(name));
@@ -34,8 +34,8 @@ public final class InjectedFaults implements Instrumentation {
 
   @Override
   public void change(String line) {
-    if (line.startsWith(FaultyDisk.Condition.WORD)) {
-      disk.ifPresent(it -> it.change(FaultyDisk.Condition.parse(line)));
+    if (line.startsWith(FaultyDisk.PREFIX)) {
+      disk.ifPresent(it -> it.change(FaultyDisk.parse(line)));
     } else {
       clocks.ifPresent(it -> it.change(FaultyClocks.Change.parse(line)));
     }

@@ -5,7 +5,12 @@ import dev.troupe.harness.recording.AppliedFault;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Fault.At;
 import dev.troupe.harness.script.Fault.When;
+import dev.troupe.harness.script.FaultKeyword;
+import dev.troupe.harness.script.Target;
 import dev.troupe.harness.world.World;
+import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.fault.LinkRule;
+import dev.troupe.simulation.fault.ProcessFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Injects a script's faults when their triggers fire, and heals them. */
 final class FaultPlan {
@@ -23,10 +30,23 @@ final class FaultPlan {
   /** Extra time for crashing and starting nodes. */
   private static final Duration SLACK = Duration.ofSeconds(5);
 
+  private enum State {
+    WAITING,
+    ACTIVE,
+    OVER
+  }
+
+  /**
+   * @param to the receiver of a link; empty for a node
+   */
+  private record Hit(String from, String to, Runnable healing) {}
+
   private final World world;
+  private final Targets targets;
+  private final ActiveFaults active;
   private final Leader leader;
   private final Consumer<String> progress;
-  private final List<ScheduledFault> injections;
+  private final List<Injection> injections = new ArrayList<>();
   private final Map<String, Integer> seen = new LinkedHashMap<>();
   private final List<AppliedFault> applied = new ArrayList<>();
   private boolean begun;
@@ -35,20 +55,29 @@ final class FaultPlan {
     this.world = world;
     this.leader = leader;
     this.progress = progress;
-    var targets = new Targets(world, leader);
-    var active = new ActiveFaults(world);
-    this.injections =
-        faults.stream()
-            .flatMap(fault -> ScheduledFault.of(fault, targets, active).stream())
-            .toList();
+    this.targets = new Targets(world, leader);
+    this.active = new ActiveFaults(world);
+    faults.forEach(this::plan);
+  }
+
+  private void plan(Fault fault) {
+    if (fault.action() instanceof Fault.Roll(int size, Duration every)) {
+      List<String> nodes = targets.contenders();
+      for (int from = 0; from < nodes.size(); from += size) {
+        var batch = nodes.subList(from, Math.min(from + size, nodes.size()));
+        injections.add(new Injection(fault, every.multipliedBy(from / size), batch));
+      }
+    } else {
+      injections.add(new Injection(fault, Duration.ZERO, List.of()));
+    }
   }
 
   /** Marks the start of the workload, from which times and trace points are counted. */
   void begin() {
     begun = true;
-    for (ScheduledFault inject : injections) {
-      if (inject.fault().trigger() instanceof At(var delay)) {
-        world.after(delay.plus(inject.later()), () -> inject(inject, Optional.empty()));
+    for (Injection injection : injections) {
+      if (injection.fault.trigger() instanceof At(var delay)) {
+        world.after(delay.plus(injection.later), () -> injection.begin(Optional.empty()));
       }
     }
   }
@@ -58,15 +87,15 @@ final class FaultPlan {
       return;
     }
     int times = seen.merge(event.what(), 1, Integer::sum);
-    for (ScheduledFault inject : injections) {
-      if (inject.fault().trigger() instanceof When(var point, var nth)
+    for (Injection injection : injections) {
+      if (injection.fault.trigger() instanceof When(var point, var nth)
           && point.equals(event.what())
-          && isDue(inject, event, times - nth)) {
+          && isDue(injection, event, times - nth)) {
         var there = Optional.of(event.node());
-        if (inject.later().isZero()) {
-          inject(inject, there);
+        if (injection.later.isZero()) {
+          injection.begin(there);
         } else {
-          world.after(inject.later(), () -> inject(inject, there));
+          world.after(injection.later, () -> injection.begin(there));
         }
       }
     }
@@ -78,14 +107,14 @@ final class FaultPlan {
    *
    * @param late how many occurrences ago the fault was due
    */
-  private boolean isDue(ScheduledFault inject, TraceEvent event, int late) {
-    return inject.needsLeader() ? late >= 0 && leader.isPresentAt(event) : late == 0;
+  private boolean isDue(Injection injection, TraceEvent event, int late) {
+    return injection.fault.needsLeader() ? late >= 0 && leader.isPresentAt(event) : late == 0;
   }
 
   /** Returns whether every fault has been healed or missed. */
   boolean over() {
-    for (ScheduledFault inject : injections) { // no stream: called at every step of a simulation
-      if (!inject.over()) {
+    for (Injection injection : injections) { // no stream: called at every step of a simulation
+      if (injection.state != State.OVER) {
         return false;
       }
     }
@@ -98,9 +127,9 @@ final class FaultPlan {
   Duration timeout() {
     Duration timed = Duration.ZERO;
     Duration awaited = Duration.ZERO;
-    for (ScheduledFault inject : injections) {
-      Duration lasts = inject.later().plus(inject.fault().lasts().orElse(Duration.ZERO));
-      switch (inject.fault().trigger()) {
+    for (Injection injection : injections) {
+      Duration lasts = injection.later.plus(injection.fault.lasts().orElse(Duration.ZERO));
+      switch (injection.fault.trigger()) {
         case At(var delay) -> {
           Duration end = delay.plus(lasts);
           timed = end.compareTo(timed) > 0 ? end : timed;
@@ -114,17 +143,14 @@ final class FaultPlan {
 
   /** Ends the fault phase: heals the active faults and cancels the others. */
   void end() {
-    for (ScheduledFault inject : injections) {
-      if (inject.over()) {
-        continue;
+    for (Injection injection : injections) {
+      if (injection.state == State.ACTIVE) {
+        injection.heal();
+        injection.missed("it was healed only when the fault phase timed out");
+      } else if (injection.state == State.WAITING) {
+        injection.state = State.OVER;
+        injection.missed(neverInjected(injection.fault));
       }
-      boolean injected = inject.holds();
-      heal(inject);
-      inject.giveUp(
-          injected
-              ? "it was healed only when the fault phase timed out"
-              : neverInjected(inject.fault()));
-      progress.accept("missed: " + sentence(inject));
     }
   }
 
@@ -141,10 +167,7 @@ final class FaultPlan {
 
   /** Returns one sentence for each fault that was not injected as scripted, with the reason. */
   List<String> notInjected() {
-    return injections.stream()
-        .filter(inject -> !inject.shortfall().isEmpty())
-        .map(FaultPlan::sentence)
-        .toList();
+    return injections.stream().flatMap(it -> it.shortfall.stream()).toList();
   }
 
   /** Returns the injected faults, in the order in which they were healed. */
@@ -152,35 +175,98 @@ final class FaultPlan {
     return applied;
   }
 
-  private void inject(ScheduledFault inject, Optional<String> there) {
-    if (!inject.waits()) {
-      return;
-    }
-    inject.inject(world.now().toNanos(), there);
-    if (!inject.shortfall().isEmpty()) {
-      progress.accept("missed: " + sentence(inject));
-    } else {
-      progress.accept(inject.fault().text() + ": " + inject.hit());
-    }
-    if (inject.holds()) {
-      inject
-          .fault()
-          .lasts()
-          .ifPresentOrElse(time -> world.after(time, () -> heal(inject)), () -> heal(inject));
-    }
-  }
+  /** One fault of the script, or one batch of a rolling restart. */
+  private final class Injection {
+    private final Fault fault;
+    private final Duration later; // the delay between the trigger and the injection
+    private final List<String> batch;
+    private final List<Hit> hits = new ArrayList<>();
+    private State state = State.WAITING;
+    private Optional<String> shortfall = Optional.empty(); // why it was not injected as scripted
+    private long startNanos;
 
-  private void heal(ScheduledFault inject) {
-    if (!inject.holds()) {
-      return;
+    Injection(Fault fault, Duration later, List<String> batch) {
+      this.fault = fault;
+      this.later = later;
+      this.batch = batch;
     }
-    if (inject.fault().lasts().isPresent()) {
-      progress.accept("healed: " + inject.fault().text());
-    }
-    applied.addAll(inject.heal(world.now().toNanos()));
-  }
 
-  private static String sentence(ScheduledFault inject) {
-    return inject.fault().text() + ": " + inject.shortfall();
+    /**
+     * @param there the node that reported the trace point; empty for a timed fault
+     */
+    void begin(Optional<String> there) {
+      if (state != State.WAITING) {
+        return;
+      }
+      startNanos = world.now().toNanos();
+      try {
+        inject(target -> targets.resolve(target, there));
+        if (hits.isEmpty()) {
+          missed(leader.now().isEmpty() ? "there is no leader at that moment" : "it meets nobody");
+        } else {
+          String receivers = names(Hit::to);
+          progress.accept(
+              fault.text()
+                  + ": "
+                  + names(Hit::from)
+                  + (receivers.isEmpty() ? "" : " → " + receivers));
+        }
+      } catch (WorldException e) {
+        missed(e.getMessage());
+      }
+      state = hits.isEmpty() ? State.OVER : State.ACTIVE;
+      if (state == State.ACTIVE) {
+        fault.lasts().ifPresentOrElse(time -> world.after(time, this::heal), this::heal);
+      }
+    }
+
+    private void inject(Function<Target, List<String>> resolve) {
+      switch (fault.action()) {
+        case Fault.OnNodes(var target, var action) ->
+            hit(resolve.apply(target), node -> active.inject(node, action));
+        case Fault.Roll roll -> hit(batch, node -> active.inject(node, ProcessFault.CRASH));
+        case Fault.Link link ->
+            hit(resolve.apply(link.from()), resolve.apply(link.to()), link.rule());
+        case Fault.Outage(var skipped) -> hit(world.nodes(), node -> active.outage(node, skipped));
+        case Fault.Idle idle -> hit(world.nodes(), node -> active.idle());
+      }
+    }
+
+    private void hit(List<String> nodes, Function<String, Runnable> injection) {
+      nodes.forEach(node -> hits.add(new Hit(node, "", injection.apply(node))));
+    }
+
+    private void hit(List<String> senders, List<String> receivers, LinkRule rule) {
+      for (String from : senders) {
+        for (String to : receivers) {
+          if (!from.equals(to)) {
+            hits.add(new Hit(from, to, active.link(from, to, rule)));
+          }
+        }
+      }
+    }
+
+    private String names(Function<Hit, String> end) {
+      return hits.stream().map(end).distinct().collect(Collectors.joining(", "));
+    }
+
+    void heal() {
+      if (state != State.ACTIVE) {
+        return;
+      }
+      state = State.OVER;
+      fault.lasts().ifPresent(time -> progress.accept("healed: " + fault.text()));
+      long endNanos = world.now().toNanos();
+      FaultKeyword kind = FaultKeyword.of(fault.action());
+      for (Hit hit : hits) {
+        hit.healing.run();
+        applied.add(new AppliedFault(startNanos, endNanos, kind, hit.from, hit.to, fault.text()));
+      }
+    }
+
+    void missed(String reason) {
+      shortfall = Optional.of(fault.text() + ": " + reason);
+      progress.accept("missed: " + shortfall.get());
+    }
   }
 }

@@ -31,12 +31,12 @@ final class MachineSteps {
 
   /** One member may report a step in several events. */
   private boolean isNew(String machine, TraceEvent event) {
-    var told = new Newest(event.node(), event.number("index"));
+    var reported = new Newest(event.node(), event.number("index"));
     Newest before = newest.get(machine);
-    if (before != null && told.index() <= before.index()) {
-      return told.equals(before);
+    if (before != null && reported.index() <= before.index()) {
+      return reported.equals(before);
     }
-    newest.put(machine, told);
+    newest.put(machine, reported);
     return true;
   }
 

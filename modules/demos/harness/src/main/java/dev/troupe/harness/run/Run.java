@@ -55,7 +55,6 @@ public final class Run {
   private final World world;
   private final Consumer<String> progress;
   private final List<TraceEvent> events = new ArrayList<>();
-  private final Optional<String> group;
   private final Leader leader;
   private final MachineSteps steps = new MachineSteps();
   private final FaultPlan faults;
@@ -67,7 +66,6 @@ public final class Run {
     this.script = script;
     this.world = world;
     this.progress = progress;
-    this.group = group;
     this.leader = new Leader(group);
     this.faults = new FaultPlan(world, leader, script.faults(), progress);
   }
@@ -110,7 +108,7 @@ public final class Run {
         new Recording(
             title,
             world.nodes(),
-            run.group,
+            group,
             Marks.GENERAL,
             Duration.ofNanos(world.now().toNanos() - zeroNanos),
             zeroNanos,

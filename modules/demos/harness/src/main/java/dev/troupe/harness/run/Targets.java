@@ -6,15 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Resolves a target to the nodes that it currently stands for. */
-final class Targets {
-
-  private final World world;
-  private final Leader leader;
-
-  Targets(World world, Leader leader) {
-    this.world = world;
-    this.leader = leader;
-  }
+record Targets(World world, Leader leader) {
 
   /**
    * Returns no nodes for {@code leader} and {@code followers} while there is no leader.
@@ -39,11 +31,6 @@ final class Targets {
             default -> world.nodes().stream().filter(n -> n.equals(name)).toList();
           };
     };
-  }
-
-  /** Returns whether there is currently no leader. */
-  boolean leaderless() {
-    return leader.now().isEmpty();
   }
 
   /** {@code node-1} to {@code node-N}, in this order. */

@@ -6,9 +6,8 @@
  * <ul>
  *   <li>{@link dev.troupe.harness.run.Run} has the phases of a run and their time limits.
  *   <li>{@link dev.troupe.harness.run.Clients} is the interface that a workload implements.
- *   <li>{@code FaultPlan} and {@code ScheduledFault} inject and heal faults on time, {@code
- *       ActiveFaults} combines overlapping faults, and {@code Targets} and {@code Leader} resolve
- *       their targets.
+ *   <li>{@code FaultPlan} injects and heals faults on time, {@code ActiveFaults} combines
+ *       overlapping faults, and {@code Targets} and {@code Leader} resolve their targets.
  *   <li>{@link dev.troupe.harness.run.RandomFaults} adds random faults to a script.
  * </ul>
  *

@@ -74,6 +74,11 @@ public record Fault(Trigger trigger, Action action, Optional<Duration> lasts, in
     return FaultKeyword.describe(action) + how + when();
   }
 
+  /** Returns whether it targets the leader or its followers. */
+  public boolean needsLeader() {
+    return action.targets().stream().anyMatch(it -> it.names("leader") || it.names("followers"));
+  }
+
   public Fault withTrigger(Trigger other) {
     return new Fault(other, action, lasts, line);
   }

@@ -1,6 +1,5 @@
 package dev.troupe.harness.script;
 
-import dev.troupe.harness.recording.AppliedFault.Kind;
 import dev.troupe.harness.script.Fault.Link;
 import dev.troupe.harness.script.Fault.OnNodes;
 import dev.troupe.simulation.fault.DiskChange;
@@ -19,50 +18,53 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The faults of the script language: each with its action, its kind in charts, and the format of
+ * The faults of the script language: each with its action, its label in charts, and the format of
  * its description. The keyword of {@code POWER_CUT} is {@code power-cut}.
  */
 public enum FaultKeyword {
-  PAUSE(ProcessFault.PAUSE, Kind.PAUSE, "pause %s"),
-  CRASH(ProcessFault.CRASH, Kind.CRASH, "crash %s"),
-  KILL(ProcessFault.KILL, Kind.CRASH, "kill %s"),
-  POWER_CUT(ProcessFault.POWER_CUT, Kind.POWER_CUT, "cut the power of %s"),
-  LEAVE(ProcessFault.LEAVE, Kind.LEAVE, "have %s leave"),
-  ROLL(Kind.CRASH, "restart all, %s every %s, down"),
-  PARTITION(Kind.CUT, "cut %s → %s"),
-  DROP(Kind.DROP, "drop %s → %s"),
-  REFUSE(Kind.REFUSE, "refuse %s → %s"),
-  SLOW(Kind.SLOW, "slow by %3$s ± %4$s %1$s → %2$s"),
-  RESET_ONCE(Kind.RESET, "reset once %s → %s"),
-  JUMP(Kind.JUMP, "jump the clock of %s by %s"),
-  DRIFT(Kind.DRIFT, "drift the clocks of %s, rate %s,"),
-  DISK_FULL(DiskCondition.FULL, Kind.DISK, "make the disk of %s full"),
-  DISK_SLOW(Kind.DISK, "make the disk of %s slow by %s"),
-  DISK_FAILS(DiskCondition.FAILING, Kind.DISK, "make the disk of %s fail"),
-  BIT_ROT(DiskChange.BIT_ROT, Kind.BIT_ROT, "flip a bit on the disk of %s"),
-  BACKUP_DISK(DiskChange.BACKUP, Kind.BACKUP, "back up the disk of %s"),
-  EMPTY_DISK(DiskChange.EMPTY_DISK, Kind.EMPTY_DISK, "give %s an empty disk, down"),
-  OLD_DISK(DiskChange.OLD_DISK, Kind.OLD_DISK, "restore the backup of %s, down"),
-  RECONFIGURE(Kind.RECONFIGURE, "restart %s with %s, down"),
-  OUTAGE(Kind.OUTAGE, "outage of %s, down"),
-  IDLE(Kind.IDLE, "keep the clients idle"),
-  CALLBACK_THROWS(UserCodeFault.CALLBACK_THROWS, Kind.USER_CODE, "make the callbacks of %s throw"),
-  CALLBACK_HANGS(UserCodeFault.CALLBACK_HANGS, Kind.USER_CODE, "make the callbacks of %s hang"),
-  RESTART_ACTOR(UserCodeFault.RESTART_ACTOR, Kind.USER_CODE, "restart the application actor of %s");
+  PAUSE(ProcessFault.PAUSE, "paused", "pause %s"),
+  CRASH(ProcessFault.CRASH, "crashed", "crash %s"),
+  KILL(ProcessFault.KILL, "crashed", "kill %s"),
+  POWER_CUT(ProcessFault.POWER_CUT, "power cut", "cut the power of %s"),
+  LEAVE(ProcessFault.LEAVE, "asked to leave", "have %s leave"),
+  ROLL("crashed", "restart all, %s every %s, down"),
+  PARTITION("cut", "cut %s → %s"),
+  DROP("dropping", "drop %s → %s"),
+  REFUSE("refusing", "refuse %s → %s"),
+  SLOW("slow", "slow by %3$s ± %4$s %1$s → %2$s"),
+  RESET_ONCE("reset", "reset once %s → %s"),
+  JUMP("clock jumped", "jump the clock of %s by %s"),
+  DRIFT("clocks drift", "drift the clocks of %s, rate %s,"),
+  DISK_FULL(DiskCondition.FULL, "bad disk", "make the disk of %s full"),
+  DISK_SLOW("bad disk", "make the disk of %s slow by %s"),
+  DISK_FAILS(DiskCondition.FAILING, "bad disk", "make the disk of %s fail"),
+  BIT_ROT(DiskChange.BIT_ROT, "bit rot", "flip a bit on the disk of %s"),
+  BACKUP_DISK(DiskChange.BACKUP, "disk backed up", "back up the disk of %s"),
+  EMPTY_DISK(DiskChange.EMPTY_DISK, "empty disk", "give %s an empty disk, down"),
+  OLD_DISK(DiskChange.OLD_DISK, "old disk", "restore the backup of %s, down"),
+  RECONFIGURE("new settings", "restart %s with %s, down"),
+  OUTAGE("outage", "outage of %s, down"),
+  IDLE("clients idle", "keep the clients idle"),
+  CALLBACK_THROWS(
+      UserCodeFault.CALLBACK_THROWS, "application fails", "make the callbacks of %s throw"),
+  CALLBACK_HANGS(
+      UserCodeFault.CALLBACK_HANGS, "application fails", "make the callbacks of %s hang"),
+  RESTART_ACTOR(
+      UserCodeFault.RESTART_ACTOR, "application fails", "restart the application actor of %s");
 
   /** Null unless the script gives only a target. */
   final FaultAction action;
 
-  private final Kind chartKind;
+  private final String label;
   private final String description;
 
-  FaultKeyword(Kind chartKind, String description) {
-    this(null, chartKind, description);
+  FaultKeyword(String label, String description) {
+    this(null, label, description);
   }
 
-  FaultKeyword(FaultAction action, Kind chartKind, String description) {
+  FaultKeyword(FaultAction action, String label, String description) {
     this.action = action;
-    this.chartKind = chartKind;
+    this.label = label;
     this.description = description;
   }
 
@@ -99,8 +101,13 @@ public enum FaultKeyword {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  public Kind chartKind() {
-    return chartKind;
+  public String label() {
+    return label;
+  }
+
+  /** Returns whether it affects a link rather than a node. */
+  public boolean isOfLink() {
+    return List.of(PARTITION, DROP, REFUSE, SLOW, RESET_ONCE).contains(this);
   }
 
   /** Returns whether the fault has no duration. */

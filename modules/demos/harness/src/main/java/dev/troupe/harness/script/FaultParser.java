@@ -17,14 +17,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads one element of {@code faults}. */
-final class FaultParser {
+/**
+ * Reads one element of {@code faults}.
+ *
+ * @param nodes empty if the script's number of nodes is missing or invalid
+ */
+record FaultParser(Vocabulary.Words words, Optional<Integer> nodes, Problems problems) {
   private static final List<String> TRIGGERS = List.of("at", "when");
   private static final List<String> ACTIONS =
       Stream.of(FaultKeyword.values()).map(FaultKeyword::key).toList();
@@ -54,17 +58,6 @@ final class FaultParser {
           "pekko.remote.artery.bind",
           "pekko.cluster.seed-nodes");
 
-  private final Vocabulary.Words words;
-  private final OptionalInt nodes;
-  private final Problems problems;
-
-  /** {@code nodes} is empty if the script's number of nodes is missing or invalid. */
-  FaultParser(Vocabulary.Words words, OptionalInt nodes, Problems problems) {
-    this.words = words;
-    this.nodes = nodes;
-    this.problems = problems;
-  }
-
   Optional<Fault> parse(ConfigValue value) {
     if (!(value instanceof ConfigObject object)) {
       problems.add(
@@ -77,7 +70,7 @@ final class FaultParser {
     Optional<Fault.Trigger> trigger = oneOf(fault, TRIGGERS).flatMap(key -> trigger(fault, key));
     Optional<String> kind = oneOf(fault, ACTIONS);
     Optional<Fault.Action> action = kind.flatMap(key -> action(fault, key));
-    Optional<Duration> lasts = lasts(fault, kind);
+    Optional<Duration> lasts = kind.flatMap(key -> lasts(fault, key));
     kind.ifPresent(
         key -> {
           belongs(fault, "by", "jump", key);
@@ -125,16 +118,13 @@ final class FaultParser {
     return point.flatMap(name -> nth.map(count -> new Fault.When(name, count)));
   }
 
-  private Optional<Duration> lasts(Section fault, Optional<String> kind) {
-    if (kind.isEmpty()) {
-      return Optional.empty();
-    }
-    if (!FaultKeyword.withKey(kind.get()).isInstantaneous()) {
+  private Optional<Duration> lasts(Section fault, String kind) {
+    if (!FaultKeyword.withKey(kind).isInstantaneous()) {
       return fault.duration("for", false);
     }
     if (fault.has("for")) {
       problems.add(
-          fault.origin("for"), "'for' does not go with '%s', which is instantaneous", kind.get());
+          fault.origin("for"), "'for' does not go with '%s', which is instantaneous", kind);
     }
     return Optional.empty();
   }
@@ -214,7 +204,14 @@ final class FaultParser {
     link.allow(slow ? List.of("from", "to", "latency", "jitter") : List.of("from", "to"));
     Optional<Target> from = target(link, "from");
     Optional<Target> to = target(link, "to");
-    Optional<LinkRule> rule = slow ? slow(link) : Optional.of(rule(key));
+    Optional<LinkRule> rule =
+        switch (FaultKeyword.withKey(key)) {
+          case PARTITION -> Optional.of(new LinkRule.Stall());
+          case DROP -> Optional.of(new LinkRule.Drop());
+          case REFUSE -> Optional.of(new LinkRule.Refuse());
+          case RESET_ONCE -> Optional.of(new LinkRule.Reset());
+          default -> slow(link);
+        };
     if (from.isEmpty() || to.isEmpty() || rule.isEmpty()) {
       return Optional.empty();
     }
@@ -227,16 +224,6 @@ final class FaultParser {
       return Optional.empty();
     }
     return Optional.of(new Fault.Link(from.get(), to.get(), rule.get()));
-  }
-
-  private static LinkRule rule(String key) {
-    return switch (key) {
-      case "partition" -> new LinkRule.Stall();
-      case "drop" -> new LinkRule.Drop();
-      case "refuse" -> new LinkRule.Refuse();
-      case "reset-once" -> new LinkRule.Reset();
-      default -> throw new IllegalArgumentException(key);
-    };
   }
 
   private static Optional<LinkRule> slow(Section link) {
@@ -267,20 +254,20 @@ final class FaultParser {
     Matcher numbered = NODE.matcher(name);
     if (numbered.matches()) {
       int number = Integer.parseInt(numbered.group(1));
-      boolean there = number >= 1 && (nodes.isEmpty() || number <= nodes.getAsInt());
+      boolean there = number >= 1 && number <= nodes.orElse(number);
       if (!there) {
         problems.add(
             origin,
             "target '%s' does not exist: nodes = %s",
             name,
-            nodes.isPresent() ? nodes.getAsInt() + ", so node-1 to node-" + nodes.getAsInt() : "?");
+            nodes.map(count -> count + ", so node-1 to node-" + count).orElse("?"));
         return Optional.empty();
       }
       return Optional.of(new Target.Node(number));
     }
     if (!words.roles().contains(name)) {
       List<String> known = new ArrayList<>(words.roles());
-      nodes.ifPresent(count -> addNodes(known, count));
+      IntStream.rangeClosed(1, Math.min(nodes.orElse(0), 9)).forEach(it -> known.add("node-" + it));
       problems.unknown(origin, "target", name, known);
       return Optional.empty();
     }
@@ -290,12 +277,6 @@ final class FaultParser {
       return Optional.empty();
     }
     return Optional.of(new Target.Role(name));
-  }
-
-  private static void addNodes(List<String> known, int count) {
-    for (int number = 1; number <= Math.min(count, 9); number++) {
-      known.add("node-" + number);
-    }
   }
 
   /**

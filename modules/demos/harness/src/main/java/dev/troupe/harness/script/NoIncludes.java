@@ -9,30 +9,11 @@ import com.typesafe.config.ConfigObject;
 import java.io.File;
 import java.net.URL;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Rejects every form of HOCON's {@code include}, one of which would fetch from the network. */
-final class NoIncludes
+record NoIncludes(List<String> lines, Problems problems)
     implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
-
-  /** An include was met. */
-  static final class Found extends RuntimeException {
-    private final int line;
-
-    Found(int line) {
-      super("include", null, false, false);
-      this.line = line;
-    }
-
-    int line() {
-      return line;
-    }
-  }
-
-  private final List<String> lines;
-
-  NoIncludes(String text) {
-    this.lines = text.lines().toList();
-  }
 
   @Override
   public ConfigIncluder withFallback(ConfigIncluder fallback) {
@@ -60,12 +41,13 @@ final class NoIncludes
   }
 
   /** The parser does not report an include's line, so this searches the text for its target. */
-  private Found found(String what) {
-    for (int i = 0; i < lines.size(); i++) {
-      if (lines.get(i).contains("include") && lines.get(i).contains(what)) {
-        return new Found(i + 1);
-      }
-    }
-    return new Found(0);
+  private ScriptException found(String what) {
+    int index =
+        IntStream.range(0, lines.size())
+            .filter(i -> lines.get(i).contains("include") && lines.get(i).contains(what))
+            .findFirst()
+            .orElse(-1);
+    return problems.fatal(
+        index + 1, "a script cannot use 'include': copy the included settings into it");
   }
 }

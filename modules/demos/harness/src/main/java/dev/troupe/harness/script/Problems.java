@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /** Collects all problems of one file, so that they can be reported together. */
 final class Problems {
@@ -21,11 +20,7 @@ final class Problems {
   }
 
   void add(ConfigOrigin origin, String format, Object... values) {
-    add(origin.lineNumber(), format, values);
-  }
-
-  void add(int line, String format, Object... values) {
-    found.add(new Problem(line, format.formatted(values)));
+    found.add(new Problem(origin.lineNumber(), format.formatted(values)));
   }
 
   /** Reports an unknown name, with the known names and the nearest one. */
@@ -47,11 +42,9 @@ final class Problems {
             .toList());
   }
 
-  /** Returns the value, or throws if the file has any problem. */
-  <T> T unless(Optional<T> read) {
-    if (!none() || read.isEmpty()) {
-      throw exception();
-    }
-    return read.get();
+  /** Reports a problem after which parsing cannot continue. The line is 0 if there is none. */
+  ScriptException fatal(int line, String text) {
+    found.add(new Problem(line, text));
+    return exception();
   }
 }

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /**
@@ -52,12 +51,7 @@ public final class ScriptParser {
    */
   public Script parse(Path file) {
     Problems problems = new Problems(file);
-    String text = problems.unless(text(file, problems));
-    Config config = problems.unless(config(text, problems));
-    return problems.unless(script(config, file, problems));
-  }
-
-  private Optional<Script> script(Config config, Path file, Problems problems) {
+    Config config = config(text(file, problems), problems);
     Section root = new Section("the script", config.root(), problems).allow(KEYS);
     Optional<String> name = kebab(root, "name");
     List<String> patterns = root.names("pattern", "pattern", Optional.empty(), 1);
@@ -78,34 +72,26 @@ public final class ScriptParser {
             ? root.section("twin").flatMap(s -> twin(s, words, expect, problems))
             : Optional.empty();
     if (!problems.none()) {
-      return Optional.empty();
+      throw problems.exception();
     }
-    return Optional.of(
-        new Script(
-            name.orElseThrow(),
-            patterns,
-            story.orElseThrow().strip().replaceAll("\\s+", " "),
-            nodes.orElseThrow(),
-            workload.orElseThrow(),
-            faults,
-            settle.orElseThrow(),
-            expect,
-            reached,
-            twin,
-            file));
+    return new Script(
+        name.orElseThrow(),
+        patterns,
+        story.orElseThrow().strip().replaceAll("\\s+", " "),
+        nodes.orElseThrow(),
+        workload.orElseThrow(),
+        faults,
+        settle.orElseThrow(),
+        expect,
+        reached,
+        twin,
+        file);
   }
 
   /** The name becomes part of file names. */
   private static Optional<String> kebab(Section root, String key) {
     String wanted = "a name in kebab case such as zombie-leader";
-    return root.text(key, wanted)
-        .flatMap(
-            text ->
-                root.fits(
-                    key,
-                    root.values().get(key),
-                    wanted,
-                    Optional.of(text).filter(it -> KEBAB.matcher(it).matches())));
+    return root.read(key, wanted, value -> Values.text(value).filter(KEBAB.asMatchPredicate()));
   }
 
   private Optional<Workload> workload(Section section) {
@@ -127,12 +113,11 @@ public final class ScriptParser {
   }
 
   private static void check(Section section, String key, Workload.Setting setting) {
-    var value = section.values().get(key);
     switch (setting) {
-      case RATE -> section.fits(key, value, setting.wanted(), Values.perSecond(value));
+      case RATE -> section.read(key, setting.wanted(), Values::perSecond);
       case DURATION -> section.duration(key, false);
       case COUNT -> section.count(key);
-      case NUMBERS -> section.fits(key, value, setting.wanted(), Values.numbers(value));
+      case NUMBERS -> section.read(key, setting.wanted(), Values::numbers);
       case TEXT -> section.text(key, setting.wanted());
     }
   }
@@ -142,8 +127,7 @@ public final class ScriptParser {
     if (!root.has("faults")) {
       return List.of();
     }
-    OptionalInt known = nodes.isPresent() ? OptionalInt.of(nodes.get()) : OptionalInt.empty();
-    FaultParser parser = new FaultParser(words, known, problems);
+    FaultParser parser = new FaultParser(words, nodes, problems);
     return root.list("faults", "a list of faults", 0).orElse(List.of()).stream()
         .map(parser::parse)
         .flatMap(Optional::stream)
@@ -167,33 +151,27 @@ public final class ScriptParser {
     return of.flatMap(pattern -> mustBreak.map(checker -> new Script.Twin(pattern, checker)));
   }
 
-  private static Optional<String> text(Path file, Problems problems) {
+  private static String text(Path file, Problems problems) {
     try {
-      return Optional.of(Utf8.read(file));
+      return Utf8.read(file);
     } catch (NoSuchFileException e) {
-      problems.add(0, "there is no such script");
+      throw problems.fatal(0, "there is no such script");
     } catch (NotUtf8Exception e) {
-      problems.add(0, "%s", e.getMessage());
+      throw problems.fatal(0, e.getMessage());
     } catch (IOException e) {
-      problems.add(0, "cannot be read: %s", e.getMessage());
+      throw problems.fatal(0, "cannot be read: " + e.getMessage());
     }
-    return Optional.empty();
   }
 
-  private static Optional<Config> config(String text, Problems problems) {
+  private static Config config(String text, Problems problems) {
+    var includer = new NoIncludes(text.lines().toList(), problems);
     try {
-      Config parsed =
-          ConfigFactory.parseString(
-              text, ConfigParseOptions.defaults().setIncluder(new NoIncludes(text)));
-      return Optional.of(
-          parsed.resolve(ConfigResolveOptions.defaults().setUseSystemEnvironment(false)));
-    } catch (NoIncludes.Found e) {
-      problems.add(e.line(), "a script cannot use 'include': copy the included settings into it");
+      return ConfigFactory.parseString(text, ConfigParseOptions.defaults().setIncluder(includer))
+          .resolve(ConfigResolveOptions.defaults().setUseSystemEnvironment(false));
     } catch (ConfigException e) {
       int line = e.origin() == null ? 0 : e.origin().lineNumber();
       // Config's messages start with the origin, which Problems adds in its own format.
-      problems.add(line, "%s", e.getMessage().replaceFirst("^String(: \\d+)?: ", ""));
+      throw problems.fatal(line, e.getMessage().replaceFirst("^String(: \\d+)?: ", ""));
     }
-    return Optional.empty();
   }
 }

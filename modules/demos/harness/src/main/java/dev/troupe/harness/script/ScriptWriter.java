@@ -42,23 +42,15 @@ public final class ScriptWriter {
     line(text, "description", ConfigUtil.quoteString(script.story()));
     line(text, "nodes", Integer.toString(script.nodes()));
     line(text, "workload", workload(script.workload()));
-    line(
-        text,
-        "faults",
-        script.faults().stream()
-            .map(fault -> "  " + fault(fault) + "\n")
-            .collect(Collectors.joining("", "[\n", "]")));
+    var faults = script.faults().stream().map(fault -> "  " + fault(fault) + "\n");
+    line(text, "faults", faults.collect(Collectors.joining("", "[\n", "]")));
     line(text, "settle", time(script.settle()));
     line(text, "expect", names(script.expect()));
     line(text, "reached", names(script.reached()));
     script
         .twin()
-        .ifPresent(
-            twin ->
-                line(
-                    text,
-                    "twin",
-                    "{ of = %s, must-break = %s }".formatted(twin.of(), twin.mustBreak())));
+        .map(twin -> "{ of = %s, must-break = %s }".formatted(twin.of(), twin.mustBreak()))
+        .ifPresent(twin -> line(text, "twin", twin));
     return text.toString();
   }
 

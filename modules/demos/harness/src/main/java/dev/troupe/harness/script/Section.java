@@ -17,20 +17,14 @@ import java.util.function.Predicate;
  * One object of a script. If a value is missing or invalid, the getter records a problem and
  * returns empty, so that parsing continues and finds further problems.
  */
-final class Section {
+record Section(String name, ConfigObject values, Problems problems) {
   /** Longer than any sensible run; keeps sums of durations far from overflow. */
   private static final Duration LONGEST = Duration.ofHours(24);
 
   private static final Duration YEAR = Duration.ofDays(366);
 
-  private final String name;
-  private final ConfigObject values;
-  private final Problems problems;
-
-  Section(String name, ConfigObject values, Problems problems) {
-    this.name = name;
-    this.values = RenamedKeys.apply(values, problems);
-    this.problems = problems;
+  Section {
+    values = RenamedKeys.apply(values, problems);
   }
 
   ConfigOrigin origin() {
@@ -45,10 +39,6 @@ final class Section {
     return values.containsKey(key);
   }
 
-  ConfigObject values() {
-    return values;
-  }
-
   Section allow(Collection<String> keys) {
     for (String key : new TreeSet<>(values.keySet())) {
       if (!keys.contains(key)) {
@@ -56,13 +46,6 @@ final class Section {
       }
     }
     return this;
-  }
-
-  Optional<ConfigValue> value(String key, String wanted) {
-    if (!has(key)) {
-      problems.add(origin(), "%s needs '%s', %s", name, key, wanted);
-    }
-    return Optional.ofNullable(values.get(key));
   }
 
   boolean isList(String key) {
@@ -161,12 +144,15 @@ final class Section {
     return names;
   }
 
-  private <T> Optional<T> read(
-      String key, String wanted, Function<ConfigValue, Optional<T>> parser) {
-    return value(key, wanted).flatMap(v -> fits(key, v, wanted, parser.apply(v)));
+  <T> Optional<T> read(String key, String wanted, Function<ConfigValue, Optional<T>> parser) {
+    if (!has(key)) {
+      problems.add(origin(), "%s needs '%s', %s", name, key, wanted);
+      return Optional.empty();
+    }
+    return fits(key, values.get(key), wanted, parser.apply(values.get(key)));
   }
 
-  <T> Optional<T> fits(String key, ConfigValue value, String wanted, Optional<T> read) {
+  private <T> Optional<T> fits(String key, ConfigValue value, String wanted, Optional<T> read) {
     if (read.isEmpty()) {
       problems.add(value.origin(), "'%s' must be %s, but is %s", key, wanted, Values.shown(value));
     }

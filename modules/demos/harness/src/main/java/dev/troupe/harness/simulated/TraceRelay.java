@@ -83,7 +83,7 @@ final class TraceRelay {
         .observe(
             (from, to, what) -> {
               var sent = log.sent(from.name(), to.name(), simpleName(what), micros(simulation));
-              return () -> sent.received(micros(simulation));
+              return () -> sent.accept(micros(simulation));
             });
   }
 

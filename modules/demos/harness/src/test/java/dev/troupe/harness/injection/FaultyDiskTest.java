@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.core.settings.SettingsException;
-import dev.troupe.harness.injection.FaultyDisk.Condition;
 import dev.troupe.log.storage.AppendFile;
 import dev.troupe.log.storage.FileStorage;
 import dev.troupe.log.storage.Storage;
@@ -25,7 +24,7 @@ class FaultyDiskTest {
   private static final String SOUND = "disk full=false failing=false latency=PT0S";
 
   @TempDir private Path data;
-  private final FaultyDisk disk = new FaultyDisk(Condition.parse(SOUND));
+  private final FaultyDisk disk = new FaultyDisk(FaultyDisk.parse(SOUND));
   private Storage journal;
 
   @BeforeEach
@@ -91,15 +90,15 @@ class FaultyDiskTest {
   @Test
   void diskFaultLastsUntilItIsChanged() throws IOException {
     try (AppendFile file = journal.openForAppend("log")) {
-      disk.change(Condition.parse("disk full=true failing=false latency=PT0S"));
+      disk.change(FaultyDisk.parse("disk full=true failing=false latency=PT0S"));
       assertThat(journal.usableBytes()).isZero();
       assertThatThrownBy(() -> append(file, "x")).hasMessageContaining("No space left on device");
       file.force();
-      disk.change(Condition.parse("disk full=false failing=true latency=PT0.001S"));
+      disk.change(FaultyDisk.parse("disk full=false failing=true latency=PT0.001S"));
       append(file, "y");
       assertThatThrownBy(file::force).hasMessageContaining("injected fsync failure");
       assertThatThrownBy(journal::forceFolder).hasMessageContaining("injected fsync failure");
-      disk.change(Condition.parse(SOUND));
+      disk.change(FaultyDisk.parse(SOUND));
       file.force();
       assertThat(journal.usableBytes()).isPositive();
     }
@@ -114,7 +113,7 @@ class FaultyDiskTest {
         "disk full=true failing=false latency=soon"
       })
   void lineThatIsNotUnderstoodIsRejected(String line) {
-    assertThatThrownBy(() -> Condition.parse(line))
+    assertThatThrownBy(() -> FaultyDisk.parse(line))
         .isInstanceOf(SettingsException.class)
         .hasMessageContaining("'" + line + "' is not a disk condition");
   }

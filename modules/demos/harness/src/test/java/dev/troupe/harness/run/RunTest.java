@@ -114,7 +114,7 @@ class RunTest {
             "8.0 restart node-2");
     assertThat(result.recording().faults())
         .extracting(fault -> fault.kind().name())
-        .containsExactly("BACKUP", "OLD_DISK");
+        .containsExactly("BACKUP_DISK", "OLD_DISK");
   }
 
   @Test

@@ -11,8 +11,8 @@ class TrafficLogTest {
   void duplicateMessageKeepsItsFirstArrival() {
     var log = new TrafficLog();
     var sent = log.sent("a", "b", "Ping", 1);
-    sent.received(5);
-    sent.received(9);
+    sent.accept(5);
+    sent.accept(9);
     assertThat(log.traffic().messages())
         .containsExactly(new Message("a", "b", "Ping", 1, OptionalLong.of(5)));
   }
@@ -29,7 +29,7 @@ class TrafficLogTest {
   void messagesBeyondTheCapacityAreCounted() {
     var log = new TrafficLog(2);
     for (int i = 0; i < 5; i++) {
-      log.sent("a", "b", "Ping", i).received(i + 1);
+      log.sent("a", "b", "Ping", i).accept(i + 1);
     }
     assertThat(log.traffic().messages()).hasSize(2);
     assertThat(log.traffic().leftOut()).isEqualTo(3);

@@ -1,9 +1,35 @@
 package dev.troupe.reports.html;
 
+import static dev.troupe.harness.script.FaultKeyword.BACKUP_DISK;
+import static dev.troupe.harness.script.FaultKeyword.BIT_ROT;
+import static dev.troupe.harness.script.FaultKeyword.CALLBACK_HANGS;
+import static dev.troupe.harness.script.FaultKeyword.CALLBACK_THROWS;
+import static dev.troupe.harness.script.FaultKeyword.CRASH;
+import static dev.troupe.harness.script.FaultKeyword.DISK_FAILS;
+import static dev.troupe.harness.script.FaultKeyword.DISK_FULL;
+import static dev.troupe.harness.script.FaultKeyword.DISK_SLOW;
+import static dev.troupe.harness.script.FaultKeyword.DRIFT;
+import static dev.troupe.harness.script.FaultKeyword.DROP;
+import static dev.troupe.harness.script.FaultKeyword.EMPTY_DISK;
+import static dev.troupe.harness.script.FaultKeyword.IDLE;
+import static dev.troupe.harness.script.FaultKeyword.JUMP;
+import static dev.troupe.harness.script.FaultKeyword.KILL;
+import static dev.troupe.harness.script.FaultKeyword.LEAVE;
+import static dev.troupe.harness.script.FaultKeyword.OLD_DISK;
+import static dev.troupe.harness.script.FaultKeyword.OUTAGE;
+import static dev.troupe.harness.script.FaultKeyword.PARTITION;
+import static dev.troupe.harness.script.FaultKeyword.PAUSE;
+import static dev.troupe.harness.script.FaultKeyword.POWER_CUT;
+import static dev.troupe.harness.script.FaultKeyword.RECONFIGURE;
+import static dev.troupe.harness.script.FaultKeyword.REFUSE;
+import static dev.troupe.harness.script.FaultKeyword.RESTART_ACTOR;
+import static dev.troupe.harness.script.FaultKeyword.ROLL;
+import static dev.troupe.harness.script.FaultKeyword.SLOW;
+
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.harness.recording.AppliedFault.Kind;
 import dev.troupe.harness.recording.Marks;
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.harness.script.FaultKeyword;
 import dev.troupe.reports.messages.Kinds;
 import dev.troupe.reports.shapes.Signs;
 import dev.troupe.simulation.chart.LegendEntry;
@@ -39,26 +65,26 @@ public final class Legend {
                     Svg.rect("fill g1", 10, 4, 9, 12),
                     Svg.rect("fill g2", 19, 4, 9, 12)),
             "leads, a colour per generation"),
-        shown.band("pause", "paused", Kind.PAUSE),
-        shown.band("crash", "crashed", Kind.CRASH, Kind.POWER_CUT),
+        shown.band("pause", "paused", PAUSE),
+        shown.band("crash", "crashed", CRASH, KILL, ROLL, POWER_CUT),
+        new LegendEntry(shown.fault(LEAVE), Svg.rect("band crash", 12, 2, 2, 16), "asked to leave"),
+        shown.band("disk", "disk full, slow or failing", DISK_FULL, DISK_SLOW, DISK_FAILS),
+        shown.band("crash", "restarted with new settings", RECONFIGURE),
+        shown.band("crash", "outage of all nodes", OUTAGE),
         new LegendEntry(
-            shown.fault(Kind.LEAVE), Svg.rect("band crash", 12, 2, 2, 16), "asked to leave"),
-        shown.band("disk", "disk full, slow or failing", Kind.DISK),
-        shown.band("crash", "restarted with new settings", Kind.RECONFIGURE),
-        shown.band("crash", "outage of all nodes", Kind.OUTAGE),
-        new LegendEntry(
-            shown.fault(Kind.BIT_ROT, Kind.BACKUP),
+            shown.fault(BIT_ROT, BACKUP_DISK),
             Svg.rect("band disk", 12, 2, 2, 16),
             "bit rot, or a backup"),
-        shown.band("disk", "down while its disk is replaced", Kind.EMPTY_DISK, Kind.OLD_DISK),
-        shown.band("pause", "application code fails", Kind.USER_CODE),
-        shown.band("slow", "clients idle", Kind.IDLE),
-        shown.band("clock", "clock jumps or drifts", Kind.JUMP, Kind.DRIFT),
+        shown.band("disk", "down while its disk is replaced", EMPTY_DISK, OLD_DISK),
+        shown.band(
+            "pause", "application code fails", CALLBACK_THROWS, CALLBACK_HANGS, RESTART_ACTOR),
+        shown.band("slow", "clients idle", IDLE),
+        shown.band("clock", "clock jumps or drifts", JUMP, DRIFT),
         new LegendEntry(
-            shown.fault(Kind.CUT, Kind.DROP, Kind.REFUSE),
+            shown.fault(PARTITION, DROP, REFUSE),
             Svg.rect("band cut", 1, 4, 26, 12),
             "outgoing link cut"),
-        new LegendEntry(shown.fault(Kind.SLOW), Svg.rect("band slow", 1, 4, 26, 12), "slow"));
+        new LegendEntry(shown.fault(SLOW), Svg.rect("band slow", 1, 4, 26, 12), "slow"));
   }
 
   private static List<LegendEntry> writes(Shown shown) {
@@ -99,11 +125,11 @@ public final class Legend {
     }
 
     /** Explains a band of full height. */
-    LegendEntry band(String style, String text, Kind... kinds) {
+    LegendEntry band(String style, String text, FaultKeyword... kinds) {
       return new LegendEntry(fault(kinds), Svg.rect("band " + style, 1, 2, 26, 16), text);
     }
 
-    boolean fault(Kind... kinds) {
+    boolean fault(FaultKeyword... kinds) {
       return recordings.stream()
           .anyMatch(r -> r.faults().stream().anyMatch(f -> List.of(kinds).contains(f.kind())));
     }

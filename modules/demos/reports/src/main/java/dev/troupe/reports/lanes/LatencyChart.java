@@ -138,9 +138,9 @@ public final class LatencyChart {
   private static String name(List<AppliedFault> same) {
     AppliedFault fault = same.getFirst();
     String to = same.stream().map(AppliedFault::to).collect(Collectors.joining(", "));
-    return fault.kind().link()
-        ? "%s → %s %s".formatted(fault.from(), to, fault.kind().word())
-        : "%s %s".formatted(fault.from(), fault.kind().word());
+    return fault.kind().isOfLink()
+        ? "%s → %s %s".formatted(fault.from(), to, fault.kind().label())
+        : "%s %s".formatted(fault.from(), fault.kind().label());
   }
 
   /** Draws a line through the quantile of each interval, with gaps where there was no response. */

@@ -15,24 +15,12 @@ import java.util.List;
 import java.util.Map;
 
 /** A node's lane: its terms as leader, its faults and its events. */
-public final class NodeLane implements LaneChart.Lane {
+public record NodeLane(
+    String node, Recording recording, Timeline timeline, Axis axis, FaultBands faults)
+    implements LaneChart.Lane {
   private static final double BODY = 46;
   private static final double BAND_TOP = 17;
   private static final double BAND = 19;
-
-  private final String node;
-  private final Recording recording;
-  private final Timeline timeline;
-  private final Axis axis;
-  private final FaultBands faults;
-
-  public NodeLane(String node, Recording recording, Timeline timeline, Axis axis) {
-    this.node = node;
-    this.recording = recording;
-    this.timeline = timeline;
-    this.axis = axis;
-    this.faults = RunChart.faults(node, recording, axis);
-  }
 
   @Override
   public String name() {

@@ -28,8 +28,8 @@ public final class RunChart {
   private static LaneChart.Lane lane(
       String node, Recording recording, Timeline timeline, Axis axis, int peak) {
     return timeline.resources().contains(node)
-        ? new WritesLane(node, recording, timeline, axis, peak)
-        : new NodeLane(node, recording, timeline, axis);
+        ? new WritesLane(node, timeline, axis, Math.max(1, peak), faults(node, recording, axis))
+        : new NodeLane(node, recording, timeline, axis, faults(node, recording, axis));
   }
 
   /** Returns the faults of a node and its outgoing links. */
@@ -45,17 +45,17 @@ public final class RunChart {
         recording.seconds(fault.startNanos()),
         recording.seconds(fault.endNanos()),
         style(fault),
-        fault.kind().word(),
+        fault.kind().label(),
         fault.text());
   }
 
   public static String style(AppliedFault fault) {
     return switch (fault.kind()) {
-      case PAUSE, USER_CODE -> "pause";
-      case CRASH, POWER_CUT, LEAVE, RECONFIGURE, OUTAGE -> "crash";
-      case DISK, BIT_ROT, BACKUP, EMPTY_DISK, OLD_DISK -> "disk";
+      case PAUSE, CALLBACK_THROWS, CALLBACK_HANGS, RESTART_ACTOR -> "pause";
+      case CRASH, KILL, ROLL, POWER_CUT, LEAVE, RECONFIGURE, OUTAGE -> "crash";
+      case DISK_FULL, DISK_SLOW, DISK_FAILS, BIT_ROT, BACKUP_DISK, EMPTY_DISK, OLD_DISK -> "disk";
       case JUMP, DRIFT -> "clock";
-      case CUT, DROP, REFUSE, RESET -> "cut";
+      case PARTITION, DROP, REFUSE, RESET_ONCE -> "cut";
       case SLOW, IDLE -> "slow";
     };
   }

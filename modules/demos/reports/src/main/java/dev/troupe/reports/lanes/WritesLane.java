@@ -1,6 +1,5 @@
 package dev.troupe.reports.lanes;
 
-import dev.troupe.harness.recording.Recording;
 import dev.troupe.reports.lanes.Timeline.Fate;
 import dev.troupe.reports.lanes.Timeline.Write;
 import dev.troupe.reports.shapes.Signs;
@@ -19,28 +18,15 @@ import java.util.stream.Collectors;
  * The lane of a fenced resource: a histogram of writes. Those of the newest generation are above
  * the line. Those of older generations are below it, as crosses if rejected and solid if accepted.
  */
-public final class WritesLane implements LaneChart.Lane {
+public record WritesLane(String node, Timeline timeline, Axis axis, int peak, FaultBands faults)
+    implements LaneChart.Lane {
   private static final double BIN = 4;
   private static final double LINE = 68;
   private static final double ABOVE = 46;
   private static final double BELOW = 16;
   private static final double BODY = 106;
   private static final double SAME_LABEL = 140;
-  private static final int TOLD = 4;
-
-  private final String node;
-  private final Timeline timeline;
-  private final Axis axis;
-  private final int peak;
-  private final FaultBands faults;
-
-  WritesLane(String node, Recording recording, Timeline timeline, Axis axis, int peak) {
-    this.node = node;
-    this.timeline = timeline;
-    this.axis = axis;
-    this.peak = Math.max(1, peak);
-    this.faults = RunChart.faults(node, recording, axis);
-  }
+  private static final int MAX_LISTED = 4;
 
   /** Returns the largest number of writes of the newest generation in one bin. */
   public static int peak(Timeline timeline, Axis axis) {
@@ -206,8 +192,9 @@ public final class WritesLane implements LaneChart.Lane {
   }
 
   private static String tip(String what, long generation, List<Write> writes) {
-    String some = writes.stream().limit(TOLD).map(Write::what).collect(Collectors.joining(", "));
-    int more = writes.size() - TOLD;
+    String some =
+        writes.stream().limit(MAX_LISTED).map(Write::what).collect(Collectors.joining(", "));
+    int more = writes.size() - MAX_LISTED;
     return "%s s: %s %s, generation %d: %s%s"
         .formatted(
             Texts.number(writes.getFirst().at()),

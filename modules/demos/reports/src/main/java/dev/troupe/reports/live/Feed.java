@@ -25,7 +25,7 @@ final class Feed {
   private static final int BACKLOG = 100;
 
   private final ObjectNode about;
-  private final TraceConverter telling;
+  private final TraceConverter converter;
   private final Deque<TraceEvent> remembered = new ArrayDeque<>();
 
   /** The latest event of each lasting condition, however old. */
@@ -40,11 +40,11 @@ final class Feed {
    */
   Feed(ObjectNode about, List<String> unlisted) {
     this.about = about;
-    this.telling = new TraceConverter(unlisted);
+    this.converter = new TraceConverter(unlisted);
   }
 
   synchronized void take(TraceEvent event) {
-    telling.take(event);
+    converter.take(event);
   }
 
   /** Sets the status line, which stays until it is replaced. */
@@ -74,9 +74,9 @@ final class Feed {
 
   /** Sends all pages the events since the last call. */
   synchronized void tell(long nowMicros) {
-    List<TraceEvent> news = telling.since(nowMicros);
-    news.forEach(this::remember);
-    String message = message(nowMicros, news).toString();
+    List<TraceEvent> events = converter.since(nowMicros);
+    events.forEach(this::remember);
+    String message = message(nowMicros, events).toString();
     pages.removeIf(page -> !page.offer(message));
   }
 
@@ -96,17 +96,17 @@ final class Feed {
     return page;
   }
 
-  synchronized boolean isTold(BlockingQueue<String> page) {
-    return pages.stream().anyMatch(told -> told == page);
+  synchronized boolean isSubscribed(BlockingQueue<String> page) {
+    return pages.contains(page);
   }
 
   /** Returns whether all pages have consumed their messages. */
-  synchronized boolean isHeard() {
+  synchronized boolean isDrained() {
     return pages.stream().allMatch(BlockingQueue::isEmpty);
   }
 
   synchronized void close(BlockingQueue<String> page) {
-    pages.removeIf(told -> told == page);
+    pages.remove(page);
   }
 
   private ObjectNode message(long nowMicros, Collection<TraceEvent> events) {

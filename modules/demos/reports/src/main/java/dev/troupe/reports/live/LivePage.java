@@ -78,7 +78,7 @@ public final class LivePage implements AutoCloseable {
   private final HttpServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final String token;
-  private volatile ShownWorld act;
+  private volatile ShownWorld shown;
 
   private LivePage(List<Pattern> catalog) throws IOException {
     this.catalog = catalog;
@@ -107,8 +107,8 @@ public final class LivePage implements AutoCloseable {
 
   /** Switches the page to this world. Updates are sent only while the world's loop runs. */
   public void show(World world, About about) {
-    ShownWorld before = act;
-    act = new ShownWorld(world, about);
+    ShownWorld before = shown;
+    shown = new ShownWorld(world, about);
     if (before != null) {
       before.end();
     }
@@ -116,7 +116,7 @@ public final class LivePage implements AutoCloseable {
 
   /** Sets the status line. Thread-safe. */
   public void say(String line) {
-    ShownWorld now = act;
+    ShownWorld now = shown;
     if (now != null) {
       now.say(line);
     }
@@ -141,10 +141,10 @@ public final class LivePage implements AutoCloseable {
         Web.say(request, 403, "this page is served only at http://%s/".formatted(host()));
       } else if (request.getRequestMethod().equals("GET") && Web.isFile(path)) {
         Web.file(request, path);
-      } else if (act == null) {
+      } else if (shown == null) {
         Web.say(request, 503, "nothing runs yet");
       } else {
-        answer(request, path, act);
+        answer(request, path, shown);
       }
     }
   }
@@ -225,15 +225,7 @@ public final class LivePage implements AutoCloseable {
   /** Runs the request on the world's loop. */
   private static void reply(HttpExchange request, ShownWorld now, Supplier<String> task)
       throws IOException {
-    var done = new CompletableFuture<String>();
-    now.world.post(
-        () -> {
-          try {
-            done.complete(task.get());
-          } catch (RuntimeException e) {
-            done.completeExceptionally(e);
-          }
-        });
+    var done = CompletableFuture.supplyAsync(task, now.world::post);
     try {
       Web.say(request, 200, done.get(10, TimeUnit.SECONDS));
     } catch (ExecutionException e) {
@@ -261,7 +253,7 @@ public final class LivePage implements AutoCloseable {
         if (message != null) {
           out.write("data: %s\n\n".formatted(message).getBytes(StandardCharsets.UTF_8));
           out.flush();
-        } else if (now.isOver() || !now.feed.isTold(messages)) {
+        } else if (now.isOver() || !now.feed.isSubscribed(messages)) {
           return;
         }
       }
@@ -275,12 +267,12 @@ public final class LivePage implements AutoCloseable {
   /** Waits briefly for open pages to receive their last messages. */
   @Override
   public void close() {
-    if (act != null) {
+    if (shown != null) {
       long end = System.nanoTime() + FAREWELL.toNanos();
-      while (!act.feed.isHeard() && System.nanoTime() < end) {
+      while (!shown.feed.isDrained() && System.nanoTime() < end) {
         LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
       }
-      act.end();
+      shown.end();
     }
     server.stop(0);
     answers.close();

@@ -4,6 +4,7 @@ import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Target;
 import dev.troupe.harness.world.World;
 import dev.troupe.simulation.fault.DiskCondition;
+import dev.troupe.simulation.fault.FaultAction;
 import dev.troupe.simulation.fault.FaultAction.ClockJump;
 import dev.troupe.simulation.fault.LinkRule;
 import dev.troupe.simulation.fault.ProcessFault;
@@ -53,18 +54,14 @@ final class ManualFaults {
   void obey(Click click) {
     String node = known(click.node());
     switch (click.act()) {
-      case "pause" -> {
-        world.pause(node);
-        begin("pause " + node, new Fault.OnNodes(target(node), ProcessFault.PAUSE));
-      }
+      case "pause" -> inject("pause", node, ProcessFault.PAUSE);
       case "resume" -> {
         world.resume(node);
         end("pause " + node);
       }
       case "crash" -> {
-        world.crash(node);
+        inject("crash", node, ProcessFault.CRASH);
         end("pause " + node);
-        begin("crash " + node, new Fault.OnNodes(target(node), ProcessFault.CRASH));
       }
       case "restart" -> {
         world.restart(node);
@@ -79,16 +76,11 @@ final class ManualFaults {
               new LinkRule.Slow(Duration.ofMillis(click.by()), Duration.ofMillis(click.by() / 4)));
       case "heal" -> link(node, known(click.to()), new LinkRule.Pass());
       case "jump" -> {
-        var by = Duration.ofMillis(click.by());
-        world.inject(node, new ClockJump(by));
-        over.add(
-            new Done(
-                world.now(), new Fault.OnNodes(target(node), new ClockJump(by)), Optional.empty()));
+        var jump = new ClockJump(Duration.ofMillis(click.by()));
+        world.inject(node, jump);
+        over.add(new Done(world.now(), new Fault.OnNodes(target(node), jump), Optional.empty()));
       }
-      case "fill-disk" -> {
-        world.inject(node, DiskCondition.FULL);
-        begin("disk " + node, new Fault.OnNodes(target(node), DiskCondition.FULL));
-      }
+      case "fill-disk" -> inject("disk", node, DiskCondition.FULL);
       case "free-disk" -> {
         world.inject(node, DiskCondition.HEALTHY);
         end("disk " + node);
@@ -99,6 +91,11 @@ final class ManualFaults {
                       + "fill-disk or free-disk")
                   .formatted(click.act()));
     }
+  }
+
+  private void inject(String kind, String node, FaultAction action) {
+    world.inject(node, action);
+    begin(kind + " " + node, new Fault.OnNodes(target(node), action));
   }
 
   private String known(String node) {

@@ -64,18 +64,12 @@ final class NodeQueries implements AutoCloseable {
     if (names.has("problem")) {
       return CompletableFuture.completedFuture(names);
     }
-    var answers = JSON.createObjectNode();
-    var all = CompletableFuture.<Void>completedFuture(null);
+    var all = CompletableFuture.completedFuture(JSON.createObjectNode());
     for (JsonNode name : names.path(names.fieldNames().next())) {
-      var told = get(node, path + encoded(name.asText()));
-      all = all.thenCombine(told, (before, answer) -> put(answers, name.asText(), answer));
+      var response = get(node, path + encoded(name.asText()));
+      all = all.thenCombine(response, (responses, one) -> responses.set(name.asText(), one));
     }
-    return all.thenApply(done -> answers);
-  }
-
-  private static Void put(ObjectNode answers, String name, JsonNode answer) {
-    answers.set(name, answer);
-    return null;
+    return all.thenApply(JsonNode.class::cast);
   }
 
   private CompletableFuture<JsonNode> get(URI node, String path) {

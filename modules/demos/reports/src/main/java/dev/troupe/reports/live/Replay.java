@@ -7,15 +7,12 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.harness.support.Tooling;
 import dev.troupe.reports.html.ReportInput;
 import dev.troupe.reports.outcome.RunResult;
-import java.io.IOException;
+import dev.troupe.simulation.chart.Html;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
@@ -42,21 +39,14 @@ public final class Replay {
    * @throws UncheckedIOException naming the file when it cannot be written
    */
   public static void write(ReportInput input, Path file) {
-    try {
-      Files.writeString(file, page(input));
-    } catch (IOException e) {
-      throw new UncheckedIOException(
-          "the recording %s cannot be written: %s. Name a folder that exists, is writable and has free space."
-              .formatted(file, e.getMessage()),
-          e);
-    }
+    Html.write(page(input), file);
   }
 
   private static String page(ReportInput input) {
     String script = SCRIPTS.stream().map(Replay::inlined).collect(Collectors.joining());
     String policy =
         "default-src 'none'; img-src data:; style-src 'unsafe-inline'; script-src 'sha256-%s'"
-            .formatted(hash(script));
+            .formatted(Base64.getEncoder().encodeToString(Tooling.sha256(script)));
     return Web.page()
         .replace(
             "<link rel=\"stylesheet\" href=\"live.css\">",
@@ -83,17 +73,7 @@ public final class Replay {
 
   /** The modules are concatenated into one script, so imports and exports are removed. */
   private static String inlined(String name) {
-    return Web.script(name).replaceAll("(?m)^import .*\n", "").replaceAll("(?m)^export ", "");
-  }
-
-  private static String hash(String script) {
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256").digest(script.getBytes(StandardCharsets.UTF_8));
-      return Base64.getEncoder().encodeToString(hash);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // every JDK has it
-    }
+    return Web.read(name).replaceAll("(?m)^import .*\n", "").replaceAll("(?m)^export ", "");
   }
 
   private static ObjectNode recording(ReportInput input) {
@@ -111,23 +91,23 @@ public final class Replay {
     side.put("verdict", judged.verdict().label()).put("end", run.duration().toMillis());
     side.set(
         "about", ShownWorld.facts(run.title(), run.group().orElse(""), run.nodes(), run.marks()));
-    side.set("events", TraceConverter.json(told(run), run.zeroMicros()));
+    side.set("events", TraceConverter.json(converted(run), run.zeroMicros()));
     return side;
   }
 
-  private static List<TraceEvent> told(Recording run) {
-    var telling = new TraceConverter(run.marks().unlisted());
-    var told = new ArrayList<TraceEvent>();
+  private static List<TraceEvent> converted(Recording run) {
+    var converter = new TraceConverter(run.marks().unlisted());
+    var converted = new ArrayList<TraceEvent>();
     long tick = Long.MIN_VALUE;
     for (TraceEvent event :
         run.events().stream().sorted(Comparator.comparingLong(TraceEvent::atMicros)).toList()) {
       if (event.atMicros() >= tick) {
-        told.addAll(telling.since(tick));
+        converted.addAll(converter.since(tick));
         tick = event.atMicros() + TICK_MICROS;
       }
-      telling.take(event);
+      converter.take(event);
     }
-    told.addAll(telling.since(tick));
-    return told;
+    converted.addAll(converter.since(tick));
+    return converted;
   }
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 final class TraceConverter {
 
   private final List<String> unlisted;
-  private final List<TraceEvent> news = new ArrayList<>();
+  private final List<TraceEvent> pending = new ArrayList<>();
   private final Map<String, long[]> writes = new LinkedHashMap<>();
 
   /**
@@ -30,7 +30,7 @@ final class TraceConverter {
       case "write-refused" -> writes.computeIfAbsent(event.node(), node -> new long[2])[1]++;
       default -> {
         if (!unlisted.contains(event.what())) {
-          news.add(event);
+          pending.add(event);
         }
       }
     }
@@ -42,11 +42,11 @@ final class TraceConverter {
   List<TraceEvent> since(long nowMicros) {
     writes.forEach(
         (node, count) ->
-            news.add(
+            pending.add(
                 TraceEvent.of(
                     nowMicros, node, "writes", "accepted", count[0], "refused", count[1])));
-    var all = List.copyOf(news);
-    news.clear();
+    var all = List.copyOf(pending);
+    pending.clear();
     writes.clear();
     return all;
   }
@@ -57,12 +57,12 @@ final class TraceConverter {
    * @param zeroMicros the origin of those times
    */
   static ArrayNode json(Collection<TraceEvent> events, long zeroMicros) {
-    var told = JSON.createArrayNode();
+    var array = JSON.createArrayNode();
     for (TraceEvent event : events) {
       long at = Math.round((event.atMicros() - zeroMicros) / 1e3);
-      var one = told.addObject().put("at", at).put("node", event.node());
+      var one = array.addObject().put("at", at).put("node", event.node());
       one.put("what", event.what()).putPOJO("details", event.details());
     }
-    return told;
+    return array;
   }
 }

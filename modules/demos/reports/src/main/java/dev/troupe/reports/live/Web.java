@@ -29,28 +29,20 @@ final class Web {
           "patterns.js",
           "live.js");
 
-  private static final Map<String, String> FILES = new TreeMap<>();
-
-  static {
-    FILES.put("/", "text/html; charset=utf-8");
-    FILES.put("/live.css", "text/css; charset=utf-8");
-    SCRIPTS.forEach(script -> FILES.put("/" + script, "text/javascript; charset=utf-8"));
-  }
-
   private Web() {}
 
   static boolean isFile(String path) {
-    return FILES.containsKey(path);
+    return path.equals("/")
+        || path.equals("/live.css")
+        || SCRIPTS.stream().anyMatch(script -> path.equals("/" + script));
   }
 
   static void file(HttpExchange request, String path) throws IOException {
-    String text =
-        switch (path) {
-          case "/" -> page();
-          case "/live.css" -> style();
-          default -> script(path.substring(1));
-        };
-    send(request, 200, FILES.get(path), text.getBytes(StandardCharsets.UTF_8));
+    switch (path) {
+      case "/" -> sendText(request, 200, "html", page());
+      case "/live.css" -> sendText(request, 200, "css", style());
+      default -> sendText(request, 200, "javascript", read(path.substring(1)));
+    }
   }
 
   static String page() {
@@ -61,12 +53,8 @@ final class Web {
     return Html.css() + read("live.css");
   }
 
-  static String script(String name) {
-    return read(name);
-  }
-
   /** The files that the page of an application also uses are in the management module. */
-  private static String read(String name) {
+  static String read(String name) {
     String path =
         Web.class.getResource("/dev/troupe/web/" + name) == null ? name : "/dev/troupe/web/" + name;
     try (InputStream in = Web.class.getResourceAsStream(path)) {
@@ -92,7 +80,13 @@ final class Web {
   }
 
   static void say(HttpExchange request, int status, String text) throws IOException {
-    send(request, status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
+    sendText(request, status, "plain", text);
+  }
+
+  private static void sendText(HttpExchange request, int status, String type, String text)
+      throws IOException {
+    send(
+        request, status, "text/" + type + "; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
   }
 
   static void send(HttpExchange request, int status, String type, byte[] body) throws IOException {

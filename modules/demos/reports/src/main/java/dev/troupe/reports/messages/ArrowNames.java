@@ -15,24 +15,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Places the labels of a chart's arrows. */
-final class ArrowNames {
+/**
+ * Places the labels of a chart's arrows.
+ *
+ * @param labels the areas that are already occupied
+ */
+record ArrowNames(Axis axis, Labels labels, Function<Flight, String> style) {
 
   /** The minimum distance in pixels between two labels for the same message of one node. */
   private static final double NAMED_AGAIN = 130;
-
-  private final Axis axis;
-  private final Labels labels;
-  private final Function<Flight, String> style;
-
-  /**
-   * @param labels the areas that are already occupied
-   */
-  ArrowNames(Axis axis, Labels labels, Function<Flight, String> style) {
-    this.axis = axis;
-    this.labels = labels;
-    this.style = style;
-  }
 
   /** Draws the labels that fit, by {@link Arrow#urgency} and then in time order. */
   Svg draw(List<Arrow> arrows) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 /**
  * The arrows of a scene, reduced to a readable number.
@@ -47,7 +48,8 @@ public record Flights(List<Flight> all, int messages) {
             .toList();
     List<Flight> few = flights;
     for (double same = SAME; same == SAME || few.size() > MAX_ARROWS && same < 200; same *= 2) {
-      few = thinned(joined(flights, same), scene.focus());
+      double distance = same;
+      few = thinned(joined(flights, (one, next) -> samePlace(one, next, distance)), scene.focus());
     }
     return new Flights(
         few.stream().sorted(Comparator.comparingDouble(Flight::sent)).toList(), flights.size());
@@ -89,12 +91,12 @@ public record Flights(List<Flight> all, int messages) {
             1));
   }
 
-  /** Merges arrows that would overlap. */
-  private static List<Flight> joined(List<Flight> flights, double same) {
+  /** Merges each arrow into the latest similar one that meets the condition. */
+  private static List<Flight> joined(List<Flight> flights, BiPredicate<Flight, Flight> merges) {
     List<Flight> joined = new ArrayList<>();
     for (Flight next : flights) {
       int at = joined.size() - 1;
-      while (at >= 0 && !(joined.get(at).like(next) && samePlace(joined.get(at), next, same))) {
+      while (at >= 0 && !(joined.get(at).like(next) && merges.test(joined.get(at), next))) {
         at--;
       }
       if (at >= 0) {
@@ -123,7 +125,7 @@ public record Flights(List<Flight> all, int messages) {
     while (left.size() > MAX_ARROWS) {
       Map<List<String>, Long> repeated = new LinkedHashMap<>();
       for (Flight flight : left) {
-        if (flight.fate() == Fate.ARRIVED && !told(flight, focus)) {
+        if (flight.fate() == Fate.ARRIVED && !isInFocus(flight, focus)) {
           repeated.merge(way(flight), 1L, Long::sum);
         }
       }
@@ -132,27 +134,13 @@ public record Flights(List<Flight> all, int messages) {
       if (max.isEmpty() || max.get().getValue() == 1) {
         break;
       }
-      left = behindFirst(left, max.get().getKey());
+      List<String> way = max.get().getKey();
+      left = joined(left, (first, next) -> next.fate() == Fate.ARRIVED && way(next).equals(way));
     }
     return left;
   }
 
-  private static List<Flight> behindFirst(List<Flight> flights, List<String> way) {
-    List<Flight> left = new ArrayList<>();
-    int first = -1;
-    for (Flight flight : flights) {
-      boolean concerned = flight.fate() == Fate.ARRIVED && way(flight).equals(way);
-      if (concerned && first >= 0) {
-        left.set(first, left.get(first).and(flight));
-      } else {
-        first = concerned ? left.size() : first;
-        left.add(flight);
-      }
-    }
-    return left;
-  }
-
-  private static boolean told(Flight flight, Set<String> focus) {
+  private static boolean isInFocus(Flight flight, Set<String> focus) {
     return focus.contains(flight.from()) && focus.contains(flight.to());
   }
 

@@ -36,7 +36,7 @@ public final class LamportChart {
   private static final double STUB_Y = 30;
 
   /** A node's line, and the rows of its link faults below it. */
-  private record Strip(double top, double bottom) {
+  private record Strip(NodeLane lane, double top, double bottom) {
     double middle() {
       return top + STRIP / 2;
     }
@@ -48,7 +48,6 @@ public final class LamportChart {
   private final Flights flights;
   private final Kinds kinds;
   private final Map<String, Strip> strips = new LinkedHashMap<>();
-  private final Map<String, FaultBands> faults = new LinkedHashMap<>();
   private final double height;
 
   private LamportChart(Side side, Axis axis, Flights flights, Kinds kinds) {
@@ -60,8 +59,8 @@ public final class LamportChart {
     double y = TOP;
     for (String node : recording.nodes()) {
       FaultBands bands = RunChart.faults(node, recording, axis);
-      faults.put(node, bands);
-      Strip strip = new Strip(y, y + STRIP + bands.linkHeight());
+      var lane = new NodeLane(node, recording, timeline, axis, bands);
+      Strip strip = new Strip(lane, y, y + STRIP + bands.linkHeight());
       strips.put(node, strip);
       y = strip.bottom() + BETWEEN;
     }
@@ -87,7 +86,7 @@ public final class LamportChart {
                   .tip(node));
         });
     chart.with(LaneChart.grid(axis, TOP, height - BOTTOM));
-    strips.forEach((node, strip) -> chart.with(life(node, strip)));
+    strips.forEach((node, strip) -> chart.with(lifeline(node, strip)));
     List<Arrow> arrows = flights.all().stream().map(this::arrow).toList();
     Svg lines = Svg.group("messages");
     arrows.stream()
@@ -108,18 +107,18 @@ public final class LamportChart {
   }
 
   /** Draws the node's terms as leader, and its faults. */
-  private Svg life(String node, Strip strip) {
-    Svg life = Svg.group("life");
-    for (var tenure : new NodeLane(node, recording, timeline, axis).visibleTenures()) {
+  private Svg lifeline(String node, Strip strip) {
+    Svg lifeline = Svg.group("life");
+    for (var tenure : strip.lane().visibleTenures()) {
       double x = axis.clamped(tenure.start());
       double width = Math.max(1.5, axis.clamped(tenure.end()) - x);
       String style = "fill " + NodeLane.generation(tenure.generation());
-      life.with(
+      lifeline.with(
           Svg.rect(style, x, strip.top() + 5, width, STRIP - 10)
               .tip("%s leads in generation %d".formatted(node, tenure.generation())));
     }
-    life.with(faults.get(node).nodeBands(strip.top(), STRIP));
-    return life.with(faults.get(node).linkBands(strip.top() + STRIP));
+    lifeline.with(strip.lane().faults().nodeBands(strip.top(), STRIP));
+    return lifeline.with(strip.lane().faults().linkBands(strip.top() + STRIP));
   }
 
   /** Omits a symbol that would cover an identical one, which bounds the size of the chart. */
@@ -135,7 +134,7 @@ public final class LamportChart {
         last.put(write.fate().name(), x);
       }
     }
-    return new NodeLane(node, recording, timeline, axis).marks(marks, strip.middle());
+    return strip.lane().marks(marks, strip.middle());
   }
 
   private static Svg written(Write write, double x, Strip strip) {

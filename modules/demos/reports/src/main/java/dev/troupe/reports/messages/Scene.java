@@ -107,11 +107,11 @@ public record Scene(double anchor, double before, double after, String why, Set<
         Math.max(end - first.at(), LEAST) + 0.04 * span,
         "%sthe first write of a stale leader, %s of generation %d, at %s s, and its result."
             .formatted(
-                woke.map(mark -> first.by() + " wakes up at " + moment(mark.at()) + " s; then ")
+                woke.map(mark -> first.by() + " wakes up at " + timestamp(mark.at()) + " s; then ")
                     .orElse("Around "),
                 first.by(),
                 first.generation(),
-                moment(first.at())),
+                timestamp(first.at())),
         focus);
   }
 
@@ -154,9 +154,9 @@ public record Scene(double anchor, double before, double after, String why, Set<
             .formatted(
                 event.node(),
                 event.number("generation"),
-                moment(elected.at()),
+                timestamp(elected.at()),
                 fault.isPresent()
-                    ? ", the first after a fault (at " + moment(fault.getAsDouble()) + " s)"
+                    ? ", the first after a fault (at " + timestamp(fault.getAsDouble()) + " s)"
                     : ""),
         Set.of());
   }
@@ -170,11 +170,11 @@ public record Scene(double anchor, double before, double after, String why, Set<
         SILENCE,
         SILENCE / 8,
         "Before %s marks %s as failed, at %s s: the messages between these two nodes."
-            .formatted(observer, peer, moment(failed.at())),
+            .formatted(observer, peer, timestamp(failed.at())),
         Set.of(observer, peer));
   }
 
-  private static String moment(double at) {
+  private static String timestamp(double at) {
     return String.format(Locale.ROOT, "%.3f", at);
   }
 

@@ -2,8 +2,6 @@ package dev.troupe.reports.outcome;
 
 import static dev.troupe.harness.support.Tooling.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.checkers.CheckResult;
@@ -70,26 +68,22 @@ public record Outcome(
    * the pattern's.
    */
   public String toJson() {
-    return json(JSON.writerWithDefaultPrettyPrinter());
+    return json().toPrettyString() + "\n";
   }
 
   /** Returns the same JSON on one line. */
   public String toJsonLine() {
-    return json(JSON.writer());
+    return json() + "\n";
   }
 
-  private String json(ObjectWriter writer) {
+  private ObjectNode json() {
     ObjectNode node = JSON.createObjectNode();
     node.put("scenario", scenario).put("world", world).put("seed", seed);
     node.set("pattern", judged(pattern));
     twin.ifPresent(side -> node.set("twin", judged(side)));
     node.put("report", report);
     pattern.trace().ifPresent(hash -> node.put("trace", hash));
-    try {
-      return writer.writeValueAsString(node) + "\n";
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree of plain values is always JSON", e);
-    }
+    return node;
   }
 
   private static ObjectNode judged(RunResult side) {

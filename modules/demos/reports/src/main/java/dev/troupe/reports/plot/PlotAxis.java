@@ -1,5 +1,6 @@
 package dev.troupe.reports.plot;
 
+import dev.troupe.simulation.chart.Axis;
 import dev.troupe.simulation.chart.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,21 +48,12 @@ final class PlotAxis {
   /** Returns round values within the range. */
   List<Double> ticks() {
     var ticks = new ArrayList<Double>();
-    double step = logarithmic ? Math.max(1, Math.ceil((high - low) / TICKS)) : step();
+    double least = (high - low) / TICKS;
+    double step = logarithmic ? Math.max(1, Math.ceil(least)) : Axis.roundStep(least);
     for (long i = (long) Math.ceil(low / step - 1e-9); i * step <= high + 1e-9 * step; i++) {
       ticks.add(logarithmic ? Math.pow(10, i * step) : i * step);
     }
     return ticks;
-  }
-
-  private double step() {
-    double min = (high - low) / TICKS;
-    double power = Math.pow(10, Math.floor(Math.log10(min)));
-    return DoubleStream.of(1, 2, 5, 10)
-        .map(factor -> factor * power)
-        .filter(step -> step >= min - 1e-12)
-        .findFirst()
-        .orElse(10 * power);
   }
 
   /** Formats a tick. On a logarithmic axis, the tick below the smallest power of ten is 0. */

@@ -4,6 +4,7 @@ import dev.troupe.checkers.history.History;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.AppliedFault;
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.harness.script.FaultKeyword;
 import dev.troupe.harness.world.Message;
 import dev.troupe.harness.world.Traffic;
 import java.time.Duration;
@@ -32,7 +33,7 @@ public final class Hostile {
     List<AppliedFault> faults = new ArrayList<>(run.faults());
     faults.add(
         new AppliedFault(
-            run.zeroNanos(), Long.MAX_VALUE, AppliedFault.Kind.CUT, "node-1", text, text));
+            run.zeroNanos(), Long.MAX_VALUE, FaultKeyword.PARTITION, "node-1", text, text));
     List<Message> messages = new ArrayList<>();
     for (long ms = 9_000; ms < 10_000; ms++) {
       long at = run.zeroMicros() + ms * 1000;

@@ -9,9 +9,9 @@ import dev.troupe.checkers.history.Operation;
 import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.AppliedFault;
-import dev.troupe.harness.recording.AppliedFault.Kind;
 import dev.troupe.harness.recording.Marks;
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.harness.script.FaultKeyword;
 import dev.troupe.reports.lanes.Timeline;
 import dev.troupe.reports.outcome.Outcome;
 import dev.troupe.reports.outcome.RunResult;
@@ -151,35 +151,35 @@ public final class SampleRun {
             new AppliedFault(
                 nanos(3_000),
                 nanos(8_000),
-                Kind.PAUSE,
+                FaultKeyword.PAUSE,
                 "node-1",
                 "",
                 "pause leader for 5s when batch-half-sent"),
             new AppliedFault(
                 nanos(11_000),
                 nanos(14_000),
-                Kind.CUT,
+                FaultKeyword.PARTITION,
                 "node-2",
                 "node-1",
                 "cut leader → followers for 3s at 11s"),
             new AppliedFault(
                 nanos(11_000),
                 nanos(14_000),
-                Kind.CUT,
+                FaultKeyword.PARTITION,
                 "node-2",
                 "node-3",
                 "cut leader → followers for 3s at 11s"),
             new AppliedFault(
                 nanos(15_200),
                 nanos(16_000),
-                Kind.CRASH,
+                FaultKeyword.CRASH,
                 "node-3",
                 "",
                 "crash node-3 for 800ms at 15.2s"),
             new AppliedFault(
                 nanos(13_500),
                 nanos(16_500),
-                Kind.SLOW,
+                FaultKeyword.SLOW,
                 "node-2",
                 "ledger",
                 "slow by 5ms ± 2ms leader → ledger"));

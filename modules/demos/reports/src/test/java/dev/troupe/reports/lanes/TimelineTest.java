@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.troupe.checkers.history.History;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.AppliedFault;
-import dev.troupe.harness.recording.AppliedFault.Kind;
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.harness.script.FaultKeyword;
 import dev.troupe.harness.world.Traffic;
 import dev.troupe.reports.html.SampleRun;
 import dev.troupe.reports.lanes.Timeline.Fate;
@@ -133,10 +133,12 @@ class TimelineTest {
     Recording run =
         recording(
             List.of(
-                new AppliedFault(0, 5_000_000_000L, Kind.CUT, "n1", "n2", "cut"),
-                new AppliedFault(0, 5_000_000_000L, Kind.CUT, "n1", "n3", "cut"),
-                new AppliedFault(4_000_000_000L, 6_000_000_000L, Kind.SLOW, "n1", "n2", "slow"),
-                new AppliedFault(7_000_000_000L, Long.MAX_VALUE, Kind.DROP, "n1", "n2", "drop")));
+                new AppliedFault(0, 5_000_000_000L, FaultKeyword.PARTITION, "n1", "n2", "cut"),
+                new AppliedFault(0, 5_000_000_000L, FaultKeyword.PARTITION, "n1", "n3", "cut"),
+                new AppliedFault(
+                    4_000_000_000L, 6_000_000_000L, FaultKeyword.SLOW, "n1", "n2", "slow"),
+                new AppliedFault(
+                    7_000_000_000L, Long.MAX_VALUE, FaultKeyword.DROP, "n1", "n2", "drop")));
     FaultBands bands = RunChart.faults("n1", run, LaneChart.axis(0, 10));
     assertThat(bands.linkHeight()).isEqualTo(2 * FaultBands.ROW);
     assertThat(bands.linkBands(0).render())
@@ -148,11 +150,11 @@ class TimelineTest {
 
   @Test
   void invalidFaultIsRejected() {
-    assertThatThrownBy(() -> new AppliedFault(5, 4, Kind.PAUSE, "n1", "", "p"))
+    assertThatThrownBy(() -> new AppliedFault(5, 4, FaultKeyword.PAUSE, "n1", "", "p"))
         .hasMessageContaining("ends at 4, before it starts at 5");
-    assertThatThrownBy(() -> new AppliedFault(4, 5, Kind.PAUSE, "n1", "n2", "p"))
+    assertThatThrownBy(() -> new AppliedFault(4, 5, FaultKeyword.PAUSE, "n1", "n2", "p"))
         .hasMessageContaining("only a link has a receiver");
-    assertThatThrownBy(() -> new AppliedFault(4, 5, Kind.CUT, "n1", "", "p"))
+    assertThatThrownBy(() -> new AppliedFault(4, 5, FaultKeyword.PARTITION, "n1", "", "p"))
         .hasMessageContaining("only a link has a receiver");
   }
 

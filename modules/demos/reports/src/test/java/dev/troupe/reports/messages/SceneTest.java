@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.AppliedFault;
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.harness.script.FaultKeyword;
 import dev.troupe.harness.world.Message;
 import dev.troupe.reports.html.Recordings;
 import dev.troupe.reports.lanes.Timeline;
@@ -93,7 +94,7 @@ class SceneTest {
             run.history(),
             List.of(
                 new AppliedFault(
-                    2_000_000_000L, 9_000_000_000L, AppliedFault.Kind.PAUSE, "a", "", "pause a")),
+                    2_000_000_000L, 9_000_000_000L, FaultKeyword.PAUSE, "a", "", "pause a")),
             run.files());
     return Scene.of(recording, Timeline.of(recording));
   }
