@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -125,6 +126,18 @@ class GuardTest {
   void secureRandomOutsideAStepIsNotSeeded() throws Exception {
     inAStep(SomeLibrary::draws); // the guard is installed
     assertThat(SomeLibrary.draws()).isNotEqualTo(SomeLibrary.draws());
+  }
+
+  @Test
+  void everyMethodOfThreadLocalRandomIsSeededInAVirtualisedPackage() {
+    Callable<List<Number>> values =
+        () -> {
+          var random = ThreadLocalRandom.current();
+          return List.of(
+              random.nextInt(), random.nextDouble(0.5), random.nextFloat(), random.longs(3).sum());
+        };
+    assertThat(inAStep(values, "dev.troupe.simulation"))
+        .isEqualTo(inAStep(values, "dev.troupe.simulation"));
   }
 
   @Test

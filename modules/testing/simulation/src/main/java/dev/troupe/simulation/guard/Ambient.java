@@ -4,15 +4,17 @@ import dev.troupe.simulation.kernel.CallerFrame;
 import dev.troupe.simulation.kernel.Loop;
 import dev.troupe.simulation.kernel.Problem;
 import dev.troupe.simulation.kernel.World;
+import java.lang.invoke.CallSite;
+import java.lang.invoke.ConstantCallSite;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
-import java.util.Arrays;
 import java.util.Random;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -24,9 +26,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import org.apache.pekko.util.WallClock;
-import org.objectweb.asm.Type;
 import scala.concurrent.Await$;
 import scala.concurrent.Awaitable;
 import scala.concurrent.Future;
@@ -38,18 +38,7 @@ import scala.concurrent.duration.Duration;
  */
 public final class Ambient {
 
-  /** The replaced methods of random generators, by name and descriptor. */
-  private static final Set<String> DRAWS =
-      Arrays.stream(Ambient.class.getDeclaredMethods())
-          .filter(m -> m.getParameterCount() > 0 && m.getParameterTypes()[0] == Random.class)
-          .map(m -> m.getName() + Type.getMethodDescriptor(m))
-          .collect(Collectors.toUnmodifiableSet());
-
   private Ambient() {}
-
-  static boolean draws(String name, String descriptor) {
-    return DRAWS.contains(name + CallSites.withReceiver("java/util/Random", descriptor));
-  }
 
   /** Fails the run because application code made a forbidden call. */
   public static void refuse(String what) {
@@ -250,47 +239,14 @@ public final class Ambient {
     return loop == null ? real : generator(loop);
   }
 
-  public static int nextInt(Random real) {
-    return source(real).nextInt();
-  }
-
-  public static int nextInt(Random real, int bound) {
-    return source(real).nextInt(bound);
-  }
-
-  public static int nextInt(Random real, int from, int bound) {
-    return source(real).nextInt(from, bound);
-  }
-
-  public static long nextLong(Random real) {
-    return source(real).nextLong();
-  }
-
-  public static long nextLong(Random real, long bound) {
-    return source(real).nextLong(bound);
-  }
-
-  public static long nextLong(Random real, long from, long bound) {
-    return source(real).nextLong(from, bound);
-  }
-
-  public static double nextDouble(Random real) {
-    return source(real).nextDouble();
-  }
-
-  public static double nextDouble(Random real, double from, double bound) {
-    return source(real).nextDouble(from, bound);
-  }
-
-  public static boolean nextBoolean(Random real) {
-    return source(real).nextBoolean();
-  }
-
-  public static double nextGaussian(Random real) {
-    return source(real).nextGaussian();
-  }
-
-  public static void nextBytes(Random real, byte[] bytes) {
-    source(real).nextBytes(bytes);
+  /** Links a call on {@link ThreadLocalRandom} to the same method of the node's generator. */
+  public static CallSite onGenerator(MethodHandles.Lookup caller, String name, MethodType type)
+      throws ReflectiveOperationException {
+    Class<?> generator = RandomGenerator.class;
+    var lookup = MethodHandles.lookup();
+    var method = lookup.findVirtual(generator, name, type.dropParameterTypes(0, 1));
+    var source =
+        lookup.findStatic(Ambient.class, "source", MethodType.methodType(generator, generator));
+    return new ConstantCallSite(MethodHandles.filterArguments(method, 0, source).asType(type));
   }
 }

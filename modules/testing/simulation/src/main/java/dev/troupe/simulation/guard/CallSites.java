@@ -40,14 +40,9 @@ final class CallSites extends Sites {
           "org/apache/pekko/persistence/state/scaladsl/DurableStateUpdateStore.upsertObject",
           "org/apache/pekko/persistence/state/javadsl/DurableStateUpdateStore.upsertObject");
 
-  private static final Handle LINK_OF =
-      new Handle(
-          Opcodes.H_INVOKESTATIC,
-          Replacement.ORDERED,
-          "of",
-          "(Ljava/lang/invoke/MethodHandles$Lookup;Ljava/lang/String;Ljava/lang/invoke/MethodType;)"
-              + "Ljava/lang/invoke/CallSite;",
-          false);
+  private static final String BOOTSTRAP =
+      "(Ljava/lang/invoke/MethodHandles$Lookup;Ljava/lang/String;Ljava/lang/invoke/MethodType;)"
+          + "Ljava/lang/invoke/CallSite;";
 
   /** Types whose asynchronous methods default to the common pool. */
   private static final Set<String> FUTURES =
@@ -142,8 +137,7 @@ final class CallSites extends Sites {
       } else if (Replacement.isLinked(owner, name, descriptor)) {
         call(Replacement.ORDERED, name, descriptor);
       } else if (Replacement.isOf(owner, name) && canLink) {
-        changed = true;
-        super.visitInvokeDynamicInsn(name, descriptor, LINK_OF);
+        link(Replacement.ORDERED, "of", name, descriptor);
       } else if (isUnseeded(owner, name, descriptor)) {
         refuse("new " + owner);
         if (made(owner).equals(owner)) {
@@ -152,8 +146,8 @@ final class CallSites extends Sites {
         } else {
           super.visitMethodInsn(opcode, made(owner), name, descriptor, false);
         }
-      } else if (opcode == Opcodes.INVOKEVIRTUAL && isRandom(owner, name, descriptor)) {
-        ambient(name, withReceiver("java/util/Random", descriptor));
+      } else if (opcode == Opcodes.INVOKEVIRTUAL && isRandom(owner, name) && canLink) {
+        link(Replacement.AMBIENT, "onGenerator", name, withReceiver(owner, descriptor));
       } else if (isUnplaced(owner, name, descriptor)) {
         refuse(method);
         ambient("executor", "()" + EXECUTOR);
@@ -279,6 +273,13 @@ final class CallSites extends Sites {
       return new Handle(Opcodes.H_INVOKESTATIC, owner, from.getName(), from.getDesc(), false);
     }
 
+    /** Replaces a call by one whose target a bootstrap method chooses. */
+    private void link(String owner, String bootstrap, String name, String descriptor) {
+      changed = true;
+      super.visitInvokeDynamicInsn(
+          name, descriptor, new Handle(Opcodes.H_INVOKESTATIC, owner, bootstrap, BOOTSTRAP, false));
+    }
+
     private void ambient(String name, String descriptor) {
       call(Replacement.AMBIENT, name, descriptor);
     }
@@ -302,8 +303,8 @@ final class CallSites extends Sites {
         && (owner.equals("java/util/Random") || owner.equals("java/util/SplittableRandom"));
   }
 
-  private static boolean isRandom(String owner, String name, String descriptor) {
-    return owner.equals(LOCAL_RANDOM) && Ambient.draws(name, descriptor);
+  private static boolean isRandom(String owner, String name) {
+    return owner.equals(LOCAL_RANDOM) && name.matches("next\\w+|ints|longs|doubles");
   }
 
   /** Matches a call that starts or continues a future on the common pool. */
