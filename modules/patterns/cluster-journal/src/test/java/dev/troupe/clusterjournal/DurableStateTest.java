@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.core.settings.KnownKeys;
+import dev.troupe.journal.state.States;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,15 +24,17 @@ import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.UpdatedDurableState;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.state.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Actors without a history, over two groups. */
+/** Tests the durable state stores of both journals. */
 @Timeout(120)
 class DurableStateTest {
 
@@ -64,25 +71,15 @@ class DurableStateTest {
     }
   }
 
-  private final Config config = TckConfig.in("states");
   private ActorTestKit kit;
-  private ClusterDurableStateStore<String> store;
+  private States<String> store;
 
-  @BeforeEach
   @SuppressWarnings("unchecked") // all states of this test are texts
-  void start() {
-    kit =
-        ActorTestKit.create(
-            ConfigFactory.parseString(
-                    """
-                    pekko.persistence.state.plugin = "troupe.cluster-state-store"
-                    troupe.cluster-state-store.poll-interval = 20ms
-                    """)
-                .withFallback(config));
+  private void start(Config config) {
+    kit = ActorTestKit.create(config);
+    String plugin = config.getString("pekko.persistence.state.plugin");
     store =
-        DurableStateStoreRegistry.get(kit.system())
-            .getDurableStateStoreFor(
-                ClusterDurableStateStore.class, ClusterDurableStateStore.IDENTIFIER);
+        DurableStateStoreRegistry.get(kit.system()).getDurableStateStoreFor(States.class, plugin);
   }
 
   @AfterEach
@@ -104,28 +101,46 @@ class DurableStateTest {
     return reply.receiveMessage(TIMEOUT);
   }
 
-  @Test
-  void theLatestStateIsThereAfterARestart() {
+  private void writeAndRestart(Config config, int writes) {
+    start(config);
     var basket = kit.spawn(new Basket("one"));
-    for (int i = 0; i < 50; i++) {
+    for (int i = 0; i < writes; i++) {
       put(basket, "x");
     }
     stop();
-    start();
+    start(config);
     basket = kit.spawn(new Basket("one"));
-    assertThat(put(basket, "")).hasSize(50);
-    assertThat(put(basket, "y")).hasSize(51);
+    assertThat(put(basket, "")).hasSize(writes);
+    assertThat(put(basket, "y")).hasSize(writes + 1);
   }
 
   @Test
-  void ofTwoWritersOneIsRefused() {
+  void clusterStoreKeepsTheLatestStateOverARestart() {
+    writeAndRestart(JournalKind.CLUSTER.config(), 50);
+  }
+
+  @Test
+  void embeddedStoreKeepsTheLatestStateOverARestartAndReclaimsOlderOnes() throws IOException {
+    Config config = JournalKind.EMBEDDED.config();
+    writeAndRestart(config, 500);
+
+    try (var files = Files.list(Path.of(config.getString("troupe.durable-state-store.folder")))) {
+      long bytes = files.mapToLong(file -> file.toFile().length()).sum();
+      assertThat(bytes).as("500 states of up to 500 bytes").isBetween(501L, 49_999L);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void secondWriterOfARevisionIsRejected(JournalKind kind) {
+    start(kind.config());
     now(store.upsertObject("Basket|one", 1, "ale", ""));
     assertThatThrownBy(() -> now(store.upsertObject("Basket|one", 1, "bread", "")))
-        .hasStackTraceContaining("another writer uses this id");
+        .hasMessageFindingMatch("[Aa]nother writer uses this id");
     assertThatThrownBy(() -> now(store.upsertObject("Basket|one", 3, "bread", "")))
         .hasStackTraceContaining("Basket|one");
     assertThatThrownBy(() -> now(store.deleteObject("Basket|one", 1)))
-        .hasStackTraceContaining("another writer uses this id");
+        .hasMessageFindingMatch("[Aa]nother writer uses this id");
     now(store.deleteObject("Basket|one", 2));
     var gone = now(store.getObject("Basket|one"));
     assertThat(gone.value()).isEmpty();
@@ -134,10 +149,26 @@ class DurableStateTest {
   }
 
   @Test
-  void aStateThatIsTooLargeIsRefusedWithARemedy() {
+  void clusterStoreRejectsATooLargeStateWithARemedy() {
+    start(JournalKind.CLUSTER.config());
     assertThatThrownBy(() -> now(store.upsertObject("Basket|one", 1, "x".repeat(8 << 20), "")))
         .hasStackTraceContaining("the limit is 8388608: split it");
     now(store.upsertObject("Basket|one", 1, "ale", ""));
+  }
+
+  @Test
+  void storesAcceptTheSettingsThatTheyInheritButNoOthers() {
+    start(
+        ConfigFactory.parseString(
+                """
+                troupe.durable-state-store { fsync = never, recovery-timeout = 1m }
+                troupe.cluster-state-store.recovery-timeout = 1m
+                """)
+            .withFallback(JournalKind.EMBEDDED.config()));
+    now(store.upsertObject("Basket|one", 1, "ale", ""));
+
+    var misspelled = ConfigFactory.parseString("troupe.durable-state-store.fsnyc = never");
+    assertThatThrownBy(() -> KnownKeys.check(misspelled)).hasMessageContaining("fsnyc");
   }
 
   private static String text(DurableStateChange<String> change) {
@@ -148,8 +179,10 @@ class DurableStateTest {
     };
   }
 
-  @Test
-  void changesAreReportedByTagAndBySlice() {
+  @ParameterizedTest
+  @EnumSource
+  void changesAreReportedByTagAndBySlice(JournalKind kind) {
+    start(kind.config());
     var live =
         store
             .changes("basket", Offset.noOffset())

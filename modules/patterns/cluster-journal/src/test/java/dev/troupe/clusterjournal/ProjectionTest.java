@@ -17,19 +17,22 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.japi.function.Function;
-import org.apache.pekko.persistence.query.typed.EventEnvelope;
+import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.projection.ProjectionBehavior;
 import org.apache.pekko.projection.ProjectionId;
+import org.apache.pekko.projection.eventsourced.EventEnvelope;
 import org.apache.pekko.projection.eventsourced.javadsl.EventSourcedProvider;
+import org.apache.pekko.projection.javadsl.SourceProvider;
 import org.apache.pekko.projection.jdbc.JdbcSession;
 import org.apache.pekko.projection.jdbc.javadsl.JdbcHandler;
 import org.apache.pekko.projection.jdbc.javadsl.JdbcProjection;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Pekko's own projections read this journal, and keep their offsets in an SQL database. */
+/** Pekko's own projections read both journals, and keep their offsets in an SQL database. */
 @Timeout(120)
 class ProjectionTest {
 
@@ -68,22 +71,28 @@ class ProjectionTest {
     }
   }
 
-  /** A row for each event, in the transaction that keeps the offset. */
-  private static final class Rows extends JdbcHandler<EventEnvelope<String>, Session> {
+  /** Inserts a row for each event, in the transaction that stores the offset. */
+  private static final class Rows<E> extends JdbcHandler<E, Session> {
+    private final java.util.function.Function<E, String> text;
+
+    Rows(java.util.function.Function<E, String> text) {
+      this.text = text;
+    }
+
     @Override
-    public void process(Session session, EventEnvelope<String> envelope) throws SQLException {
+    public void process(Session session, E envelope) throws SQLException {
       try (var insert =
           session.connection().prepareStatement("insert into fruit (name) values (?)")) {
-        insert.setString(1, envelope.event());
+        insert.setString(1, text.apply(envelope));
         insert.executeUpdate();
       }
     }
   }
 
-  private final Config config = TckConfig.in("projection");
-
   @TempDir Path folder;
   private String url;
+  private String readJournal;
+  private Config config;
 
   @BeforeEach
   void createTable() throws SQLException {
@@ -108,18 +117,38 @@ class ProjectionTest {
     return rows;
   }
 
-  private Behavior<ProjectionBehavior.Command> exactlyOnce(ActorSystem<?> system) {
+  private <E> Behavior<ProjectionBehavior.Command> exactlyOnce(
+      ActorSystem<?> system,
+      SourceProvider<Offset, E> source,
+      java.util.function.Function<E, String> text) {
     return ProjectionBehavior.create(
         JdbcProjection.exactlyOnce(
             ProjectionId.of("fruit", "all"),
-            EventSourcedProvider.<String>eventsBySlices(
-                system, ClusterReadJournal.IDENTIFIER, "Fruit", 0, 1023),
+            source,
             () -> Session.open(url),
-            Rows::new,
+            () -> new Rows<>(text),
             system));
   }
 
-  private void inSystem(List<String> added, List<String> expected) {
+  private Behavior<ProjectionBehavior.Command> byTag(ActorSystem<?> system) {
+    return exactlyOnce(
+        system,
+        EventSourcedProvider.<String>eventsByTag(system, readJournal, "fruit"),
+        EventEnvelope::event);
+  }
+
+  private Behavior<ProjectionBehavior.Command> bySlices(ActorSystem<?> system) {
+    return exactlyOnce(
+        system,
+        EventSourcedProvider.<String>eventsBySlices(system, readJournal, "Fruit", 0, 1023),
+        org.apache.pekko.persistence.query.typed.EventEnvelope::event);
+  }
+
+  /** In the cluster journal, the ids of these texts belong to several groups. */
+  private void inSystem(
+      java.util.function.Function<ActorSystem<?>, Behavior<ProjectionBehavior.Command>> projection,
+      List<String> added,
+      List<String> expected) {
     ActorTestKit kit =
         ActorTestKit.create(
             ConfigFactory.parseString(
@@ -132,7 +161,7 @@ class ProjectionTest {
       JdbcProjection.createTablesIfNotExists(() -> Session.open(url), kit.system())
           .toCompletableFuture()
           .join();
-      kit.spawn(exactlyOnce(kit.system()));
+      kit.spawn(projection.apply(kit.system()));
       TestProbe<Done> done = kit.createTestProbe();
       for (String text : added) {
         kit.spawn(new Notes("Fruit|" + text)).tell(new Notes.Add(List.of(text), done.ref()));
@@ -149,10 +178,21 @@ class ProjectionTest {
     }
   }
 
-  /** These ids belong to several groups. */
-  @Test
-  void eachEventOfATypeIsProjectedOnceOverARestart() {
-    inSystem(List.of("apple", "berry"), List.of("apple", "berry"));
-    inSystem(List.of("cherry"), List.of("apple", "berry", "cherry"));
+  @ParameterizedTest
+  @EnumSource
+  void eachEventWithATagIsProjectedOnceOverARestart(JournalKind kind) {
+    readJournal = kind.readJournal;
+    config = kind.config();
+    inSystem(this::byTag, List.of("apple", "berry"), List.of("apple", "berry"));
+    inSystem(this::byTag, List.of("cherry"), List.of("apple", "berry", "cherry"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void eachEventOfATypeIsProjectedOnceOverARestart(JournalKind kind) {
+    readJournal = kind.readJournal;
+    config = kind.config();
+    inSystem(this::bySlices, List.of("apple", "berry"), List.of("apple", "berry"));
+    inSystem(this::bySlices, List.of("cherry"), List.of("apple", "berry", "cherry"));
   }
 }

@@ -3,11 +3,14 @@ package dev.troupe.clusterjournal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.ConfigFactory;
+import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.journal.query.JournalStreams;
+import dev.troupe.journal.query.Queries;
+import dev.troupe.journal.query.ScalaLogReadJournal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -19,35 +22,36 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.TimeBasedUUID;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.SinkQueueWithCancel;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import scala.jdk.javaapi.FutureConverters;
 
-/** Queries over two groups while actors write. */
+/** Queries both journals while actors write. */
 @Timeout(120)
 class QueriesTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /** Of different groups. */
+  /** Of different groups of the cluster journal. */
   private static final String LOW = "Cart|low";
 
   private static final String HIGH = "Cart|high";
 
   private ActorTestKit kit;
-  private ClusterReadJournal journal;
+  private Queries journal;
+  private ConsumerOffsets consumers;
 
-  @BeforeEach
-  void start() {
-    var config = ConfigFactory.parseString("troupe.cluster-read-journal.poll-interval = 20ms");
-    kit = ActorTestKit.create(config.withFallback(TckConfig.in("queries")));
-    journal =
-        PersistenceQuery.get(kit.system())
-            .getReadJournalFor(ClusterReadJournal.class, ClusterReadJournal.IDENTIFIER);
+  private void start(JournalKind kind) {
+    kit = ActorTestKit.create(kind.config());
+    journal = PersistenceQuery.get(kit.system()).getReadJournalFor(Queries.class, kind.readJournal);
+    consumers = (ConsumerOffsets) journal;
     assertThat(journal.sliceForPersistenceId(LOW)).isLessThan(512);
     assertThat(journal.sliceForPersistenceId(HIGH)).isGreaterThanOrEqualTo(512);
   }
@@ -91,8 +95,10 @@ class QueriesTest {
     return found.stream().map(EventEnvelope::event).toList();
   }
 
-  @Test
-  void eventsOfOneIdAreReadByRange() {
+  @ParameterizedTest
+  @EnumSource
+  void eventsOfOneIdAreReadByRange(JournalKind kind) {
+    start(kind);
     add(notes("one"), "a", "b", "c");
     var found = all(journal.currentEventsByPersistenceId("one", 2, Long.MAX_VALUE));
     assertThat(events(found)).containsExactly("b", "c");
@@ -106,8 +112,10 @@ class QueriesTest {
     assertThat(now(journal.<String>loadEnvelope("one", 2)).event()).isEqualTo("b");
   }
 
-  @Test
-  void loadedEnvelopeHasTheOffsetOfTheQueryBySlices() {
+  @ParameterizedTest
+  @EnumSource
+  void loadedEnvelopeHasTheOffsetOfTheQueryBySlices(JournalKind kind) {
+    start(kind);
     add(notes("Cart|a"), "a", "b", "c");
     var found = all(journal.currentEventsBySlices("Cart", 0, 1023, Offset.sequence(-2)));
     assertThat(found).as("after a negative offset").hasSize(3);
@@ -116,7 +124,8 @@ class QueriesTest {
 
   @Test
   void consumerHoldsOnlyTheDeletedEventsOfItsSlices() {
-    now(journal.seen("low", 0, 511, Offset.noOffset()));
+    start(JournalKind.CLUSTER);
+    now(consumers.seen("low", 0, 511, Offset.noOffset()));
     for (String id : List.of(LOW, HIGH)) {
       var notes = notes(id);
       for (int i = 0; i < 35; i++) {
@@ -130,10 +139,11 @@ class QueriesTest {
 
   @Test
   void nextOffsetOfAQuietGroupsConsumerPassesTheBusyGroupEvenIfItNamesNoSlices() {
+    start(JournalKind.CLUSTER);
     var quiet = notes(LOW);
     add(quiet, "a");
     add(notes(HIGH), "a", "b", "c", "d", "e");
-    now(journal.seen("low", now(journal.loadEnvelope(LOW, 1)).offset()));
+    now(consumers.seen("low", now(journal.loadEnvelope(LOW, 1)).offset()));
     add(quiet, "b");
 
     assertThat(JournalStreams.position(now(journal.loadEnvelope(LOW, 2)).offset()))
@@ -142,17 +152,20 @@ class QueriesTest {
 
   @Test
   void seenRejectsAnOffsetThatTheJournalHasNotIssued() {
+    start(JournalKind.CLUSTER);
     add(notes(HIGH), "a", "b", "c");
-    assertThatThrownBy(() -> now(journal.seen("view", Offset.sequence(Long.MAX_VALUE / 2))))
+    assertThatThrownBy(() -> now(consumers.seen("view", Offset.sequence(Long.MAX_VALUE / 2))))
         .hasRootCauseInstanceOf(IllegalArgumentException.class);
     Offset aheadOfTheOtherGroup = now(journal.loadEnvelope(HIGH, 3)).offset();
-    now(journal.seen("view", aheadOfTheOtherGroup));
+    now(consumers.seen("view", aheadOfTheOtherGroup));
     assertThat(now(JournalAdmin.get(kit.system()).maintenance().consumers()))
         .containsEntry("view", aheadOfTheOtherGroup);
   }
 
-  @Test
-  void liveQueriesEmitNewEvents() {
+  @ParameterizedTest
+  @EnumSource
+  void liveQueriesEmitNewEvents(JournalKind kind) {
+    start(kind);
     var ids = follow(journal.persistenceIds());
     var own = follow(journal.eventsByPersistenceId(LOW, 0, 3));
     var fruit = follow(journal.eventsByTag("fruit", Offset.noOffset()));
@@ -172,6 +185,7 @@ class QueriesTest {
   /** The idle group's counter is far behind. */
   @Test
   void laterWriteOfAnIdleGroupIsNotSkipped() {
+    start(JournalKind.CLUSTER);
     var high = notes(HIGH);
     for (int i = 0; i < 9; i++) {
       add(high, "apple");
@@ -184,8 +198,10 @@ class QueriesTest {
   }
 
   /** A reader that resumes from any offset gets each later event once, while actors write. */
-  @Test
-  void resumingFromAnOffsetSkipsAndRepeatsNothing() {
+  @ParameterizedTest
+  @EnumSource
+  void resumingFromAnOffsetSkipsAndRepeatsNothing(JournalKind kind) {
+    start(kind);
     var done = kit.<Done>createTestProbe();
     for (int i = 0; i < 10; i++) {
       var notes = notes("Cart|" + i * 100);
@@ -212,8 +228,10 @@ class QueriesTest {
   }
 
   /** The results exceed one page. */
-  @Test
-  void resultsOfSeveralPagesAreComplete() {
+  @ParameterizedTest
+  @EnumSource
+  void resultsOfSeveralPagesAreComplete(JournalKind kind) {
+    start(kind);
     var ids = IntStream.range(0, 150).mapToObj(i -> "Cart|" + i).toList();
     ids.forEach(id -> add(notes(id), "plain", "one of many"));
     assertThat(all(journal.currentPersistenceIds())).containsExactlyInAnyOrderElementsOf(ids);
@@ -230,19 +248,10 @@ class QueriesTest {
     assertThat(slices).hasSize(300).doesNotHaveDuplicates();
   }
 
-  @Test
-  void queryBySlicesFiltersByEntityType() {
-    add(notes("Order|1"), "other");
-    var live = follow(journal.<String>eventsBySlices("Cart", 0, 1023, Offset.noOffset()));
-    add(notes(HIGH), "new");
-    var event = next(live);
-    assertThat(event.event()).isEqualTo("new");
-    assertThat(event.entityType()).isEqualTo("Cart");
-    assertThat(event.slice()).isEqualTo(journal.sliceForPersistenceId(HIGH));
-  }
-
-  @Test
-  void queriesSkipDeletedEvents() {
+  @ParameterizedTest
+  @EnumSource
+  void queriesSkipDeletedEvents(JournalKind kind) {
+    start(kind);
     var busy = notes("busy");
     for (int i = 0; i < 60; i++) {
       add(busy, "x");
@@ -256,11 +265,83 @@ class QueriesTest {
 
   @Test
   void foreignOffsetIsRejected() {
+    start(JournalKind.CLUSTER);
     add(notes("one"), "apple");
     var beyond = Offset.sequence(1_000_000);
     assertThatThrownBy(() -> all(journal.eventsByTag("fruit", beyond)))
         .hasStackTraceContaining("Rebuild the view from the start");
     assertThatThrownBy(() -> journal.eventsBySlices("Cart", 0, 1024, Offset.noOffset()))
         .hasMessageContaining("slice range 0 to 1024");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void scalaFutureFailsWithTheDocumentedException(JournalKind kind) {
+    start(kind);
+    ScalaLogReadJournal forScala =
+        PersistenceQuery.get(kit.system()).readJournalFor(kind.readJournal);
+    assertThat(now(FutureConverters.asJava(forScala.loadEnvelope("nobody", 1).failed())))
+        .isInstanceOf(NoSuchElementException.class);
+  }
+
+  /** Pekko would parse this id as a replicated entity's, and fail to find its replica. */
+  @ParameterizedTest
+  @EnumSource
+  void queryBySliceToleratesAnyPersistenceId(JournalKind kind) {
+    start(kind);
+    var live = follow(journal.<String>eventsBySlices("order", 0, 1023, Offset.noOffset()));
+    add(notes("order|42|"), "odd");
+    assertThat(next(live).event()).isEqualTo("odd");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void slicesPartitionTheEventsOfAnEntityType(JournalKind kind) {
+    start(kind);
+    IntStream.range(0, 20).forEach(i -> add(notes("Cart|" + i), "a" + i, "b" + i));
+    add(notes("Order|1"), "other");
+    var ranges = journal.sliceRanges(4);
+    var found =
+        ranges.stream()
+            .flatMap(
+                range ->
+                    all(
+                        journal.<String>currentEventsBySlices(
+                            "Cart", range.first(), range.second(), Offset.noOffset()))
+                        .stream())
+            .map(envelope -> envelope.event())
+            .toList();
+    assertThat(found).hasSize(40).doesNotHaveDuplicates().doesNotContain("other");
+    var live = follow(journal.<String>eventsBySlices("Cart", 0, 1023, Offset.noOffset()));
+    for (int i = 0; i < 40; i++) {
+      next(live);
+    }
+    add(notes("Cart|new"), "new");
+    var last = next(live);
+    assertThat(last.event()).isEqualTo("new");
+    assertThat(last.entityType()).isEqualTo("Cart");
+    assertThat(last.slice()).isEqualTo(journal.sliceForPersistenceId("Cart|new"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anOffsetOfAnotherJournalIsRefused(JournalKind kind) {
+    start(kind);
+    var other =
+        new TimeBasedUUID(java.util.UUID.fromString("49225740-2019-11ea-a752-ffae2393b6e4"));
+    assertThatThrownBy(() -> journal.eventsByTag("fruit", other))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("is not an offset of this journal");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void eachEventOfAWriteHasItsOwnTags(JournalKind kind) {
+    start(kind);
+    add(notes("one"), "apple", "plain bread", "berry");
+    var found = all(journal.currentEventsByTag("fruit", Offset.noOffset()));
+    assertThat(events(found)).containsExactly("apple", "berry");
+    assertThat(events(all(journal.currentEventsByTag("fruit", found.getFirst().offset()))))
+        .containsExactly("berry");
   }
 }

@@ -30,6 +30,7 @@ final class TckConfig {
             Map.entry("troupe.cluster-journal.groups", 2),
             Map.entry("troupe.cluster-journal.snapshot-every", "4KiB"),
             Map.entry("troupe.cluster-journal.folder", folder.resolve("files").toString()),
+            Map.entry("troupe.durable-state-store.folder", folder.resolve("states").toString()),
             Map.entry("troupe.journal.folder", folder.resolve("journal").toString()),
             Map.entry("troupe.snapshot-store.folder", folder.resolve("snapshots").toString()));
     return ConfigFactory.parseMap(settings).withFallback(ConfigFactory.load());

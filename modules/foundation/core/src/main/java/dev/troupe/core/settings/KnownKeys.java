@@ -154,7 +154,14 @@ public final class KnownKeys {
         all = withPekkos(all, section, "journal-plugin-fallback");
       } else if (section.contains("snapshot-store")) {
         all = withPekkos(all, section, "snapshot-store-plugin-fallback");
+      } else if (section.endsWith("state-store")) {
+        all = withPekkos(all, section, "state-plugin-fallback");
       }
+    }
+    if (all.hasPath("troupe.durable-state-store.class")) { // it inherits the journal's settings
+      all =
+          all.withFallback(
+              reference.getConfig("troupe.journal").atPath("troupe.durable-state-store"));
     }
     return all.withFallback(ConfigFactory.parseString(ROOT + " {}")).getObject(ROOT);
   }

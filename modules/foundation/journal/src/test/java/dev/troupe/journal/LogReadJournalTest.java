@@ -6,13 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.journal.example.NewOrders;
 import dev.troupe.journal.query.LogReadJournal;
-import dev.troupe.journal.query.ScalaLogReadJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +24,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
-import org.apache.pekko.persistence.query.TimeBasedUUID;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -37,11 +34,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import scala.jdk.javaapi.FutureConverters;
 
-/** Queries while actors write, and over restarts. */
+/** What only the embedded journal guarantees. The cluster journal's suite tests both journals. */
 @Timeout(120)
-class QueriesTest {
+class LogReadJournalTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -142,29 +138,6 @@ class QueriesTest {
   }
 
   @Test
-  void eventsByIdHonourTheSequenceNumberRange() {
-    add(recorder("one"), "a", "b", "c");
-    var found = all(journal.currentEventsByPersistenceId("one", 2, Long.MAX_VALUE));
-    assertThat(events(found)).containsExactly("b", "c");
-    assertThat(found.getFirst().offset()).isEqualTo(Offset.sequence(2));
-    assertThat(found.getFirst().timestamp()).isPositive();
-    assertThat(events(all(journal.currentEventsByPersistenceId("one", 0, 2)))).hasSize(2);
-    assertThat(all(journal.currentEventsByPersistenceId("nobody", 0, 2))).isEmpty();
-    assertThat(now(journal.currentLastSequenceNumberByPersistenceId("one"))).hasValue(3L);
-    assertThat(now(journal.currentLastSequenceNumberByPersistenceId("nobody"))).isEmpty();
-    assertThat(now(journal.timestampOf("one", 2))).isPresent();
-    assertThat(now(journal.<String>loadEnvelope("one", 2)).event()).isEqualTo("b");
-  }
-
-  @Test
-  void loadedEnvelopeHasTheOffsetOfTheQueryBySlices() {
-    add(recorder("Cart|a"), "a", "b", "c");
-    var found = all(journal.currentEventsBySlices("Cart", 0, 1023, Offset.sequence(-2)));
-    assertThat(found).as("after a negative offset").hasSize(3);
-    assertThat(now(journal.loadEnvelope("Cart|a", 2)).offset()).isEqualTo(found.get(1).offset());
-  }
-
-  @Test
   void currentQueryCompletesWithoutFurtherDemand() {
     add(recorder("one"), "a");
     var running =
@@ -178,15 +151,7 @@ class QueriesTest {
   }
 
   @Test
-  void scalaFutureFailsWithTheDocumentedException() {
-    ScalaLogReadJournal forScala =
-        PersistenceQuery.get(kit.system()).readJournalFor(LogReadJournal.IDENTIFIER);
-    assertThat(now(FutureConverters.asJava(forScala.loadEnvelope("nobody", 1).failed())))
-        .isInstanceOf(NoSuchElementException.class);
-  }
-
-  @Test
-  void liveQueriesEmitNewEvents() {
+  void liveQueriesEmitTheEventsOfAllIdsInWriteOrder() {
     var ids = follow(journal.persistenceIds());
     var own = follow(journal.eventsByPersistenceId("one", 0, 3));
     var fruit = follow(journal.eventsByTag("fruit", Offset.noOffset()));
@@ -222,15 +187,6 @@ class QueriesTest {
         .extracting(EventEnvelope::sequenceNr)
         .endsWith(268L, 269L, 270L);
     assertThat(all(journal.currentEventsByTag("fruit", Offset.noOffset()))).hasSizeGreaterThan(250);
-  }
-
-  @Test
-  void eachEventOfAWriteHasItsOwnTags() {
-    add(recorder("one"), "apple", "plain bread", "berry");
-    var found = all(journal.currentEventsByTag("fruit", Offset.noOffset()));
-    assertThat(events(found)).containsExactly("apple", "berry");
-    assertThat(events(all(journal.currentEventsByTag("fruit", found.getFirst().offset()))))
-        .containsExactly("berry");
   }
 
   @Test
@@ -273,26 +229,6 @@ class QueriesTest {
   }
 
   @Test
-  void liveQueryContinuesAfterDeletedEvents() {
-    var busy = recorder("busy");
-    for (int i = 0; i < 60; i++) {
-      add(busy, "x");
-    }
-    assertThat(all(journal.eventsByPersistenceId("busy", 1, 5))).isEmpty();
-    assertThat(all(journal.currentEventsByPersistenceId("busy", 1, 5))).isEmpty();
-    assertThat(next(follow(journal.eventsByPersistenceId("busy", 1, 99))).sequenceNr())
-        .isGreaterThan(5);
-  }
-
-  /** Pekko would parse this id as a replicated entity's, and fail to find its replica. */
-  @Test
-  void queryBySliceToleratesAnyPersistenceId() {
-    var live = follow(journal.<String>eventsBySlices("order", 0, 1023, Offset.noOffset()));
-    add(recorder("order|42|"), "odd");
-    assertThat(next(live).event()).isEqualTo("odd");
-  }
-
-  @Test
   void unknownOffsetFailsTheQuery() {
     add(recorder("one"), "apple");
     var beyond = Offset.sequence(1_000_000);
@@ -301,33 +237,6 @@ class QueriesTest {
     assertThatThrownBy(() -> all(journal.currentEventsByTag("fruit", beyond)))
         .hasStackTraceContaining("offset 1000000 is unknown to this journal");
     assertThat(all(journal.currentEventsByTag("fruit", now(journal.newest())))).isEmpty();
-  }
-
-  @Test
-  void slicesPartitionTheEventsOfAnEntityType() {
-    IntStream.range(0, 20).forEach(i -> add(recorder("Cart|" + i), "a" + i, "b" + i));
-    add(recorder("Order|1"), "other");
-    var ranges = journal.sliceRanges(4);
-    var found =
-        ranges.stream()
-            .flatMap(
-                range ->
-                    all(
-                        journal.<String>currentEventsBySlices(
-                            "Cart", range.first(), range.second(), Offset.noOffset()))
-                        .stream())
-            .map(envelope -> envelope.event())
-            .toList();
-    assertThat(found).hasSize(40).doesNotHaveDuplicates().doesNotContain("other");
-    var live = follow(journal.<String>eventsBySlices("Cart", 0, 1023, Offset.noOffset()));
-    for (int i = 0; i < 40; i++) {
-      next(live);
-    }
-    add(recorder("Cart|new"), "new");
-    var last = next(live);
-    assertThat(last.event()).isEqualTo("new");
-    assertThat(last.entityType()).isEqualTo("Cart");
-    assertThat(last.slice()).isEqualTo(journal.sliceForPersistenceId("Cart|new"));
   }
 
   @Test
@@ -352,14 +261,5 @@ class QueriesTest {
     add(recorder("two"), "order 2");
     assertThat(told.receiveMessage(TIMEOUT).event()).isEqualTo("order 1");
     assertThat(told.receiveMessage(TIMEOUT).event()).isEqualTo("order 2");
-  }
-
-  @Test
-  void anOffsetOfAnotherJournalIsRefused() {
-    var other =
-        new TimeBasedUUID(java.util.UUID.fromString("49225740-2019-11ea-a752-ffae2393b6e4"));
-    assertThatThrownBy(() -> journal.eventsByTag("fruit", other))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("is not an offset of this journal");
   }
 }
