@@ -322,8 +322,7 @@ final class Committer extends AbstractActorWithTimers {
       completions.clear();
       inFlight.clear();
       live.tell(store);
-      store.maintain();
-      if (store.hasPendingMaintenance()) {
+      if (store.maintain()) {
         queueCommit();
       }
       completeCompactions();

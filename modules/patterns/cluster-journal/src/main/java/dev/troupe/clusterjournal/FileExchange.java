@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.core.Actors;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeContext;
@@ -95,16 +96,14 @@ public final class FileExchange {
    */
   public static Behavior<Message> create(
       NodeContext node, String group, Storage storage, Consumer<IOException> onDamage) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  var key = new ProtocolKey<>("files-of-" + group, Message.class);
-                  node.discovery().announce(key, context.getSelf());
-                  Peers<Message> peers = node.discovery().peers(key);
-                  var exchange = new FileExchange(context, timers, storage, peers, onDamage);
-                  return Behaviors.receiveMessage(exchange::receive);
-                }));
+    return Actors.withTimers(
+        (context, timers) -> {
+          var key = new ProtocolKey<>("files-of-" + group, Message.class);
+          node.discovery().announce(key, context.getSelf());
+          Peers<Message> peers = node.discovery().peers(key);
+          var exchange = new FileExchange(context, timers, storage, peers, onDamage);
+          return Behaviors.receiveMessage(exchange::receive);
+        });
   }
 
   private FileExchange(

@@ -15,6 +15,7 @@ import dev.troupe.clusterjournal.protocol.Admin.Plan;
 import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.runtime.JournalRestore;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
+import dev.troupe.core.PerSystem;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.TroupeException;
@@ -29,7 +30,6 @@ import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
 import org.apiguardian.api.API;
 
 /**
@@ -88,13 +88,7 @@ public final class JournalAdmin implements Extension {
   public record RecoveredGroup(
       String name, String source, long lastIndex, List<String> voters, String mayBeLost) {}
 
-  private static final ExtensionId<JournalAdmin> ID =
-      new ExtensionId<>() {
-        @Override
-        public JournalAdmin createExtension(ActorSystem<?> system) {
-          return new JournalAdmin(system);
-        }
-      };
+  private static final PerSystem<JournalAdmin> ID = new PerSystem<>(JournalAdmin::new);
 
   private final ActorSystem<?> system;
   private final JournalRuntime groups;
@@ -112,7 +106,7 @@ public final class JournalAdmin implements Extension {
    * @throws IllegalArgumentException if {@code troupe.cluster-journal.nodes} is empty
    */
   public static JournalAdmin get(ActorSystem<?> system) {
-    return ID.apply(system);
+    return ID.in(system);
   }
 
   /** Returns the journal's status within about a second. It needs no quorum, and does not fail. */

@@ -55,10 +55,8 @@ final class Index {
           }
         }
       }
-      case JournalRecord.Head.OfDeletion(JournalRecord.Deletion deletion) ->
-          garbageBytes +=
-              of(deletion.persistenceId())
-                  .delete(deletion.deletedTo(), deletion.highest(), offset, length, mark);
+      case JournalRecord.Deletion(String name, long to, long highest) ->
+          garbageBytes += of(name).delete(to, highest, offset, length, mark);
       case JournalRecord.Erasure(String name) -> erase(name, offset);
       case JournalRecord.Epoch epoch -> {
         epochs.add(epoch, offset);

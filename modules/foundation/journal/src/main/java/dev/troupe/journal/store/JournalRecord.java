@@ -88,7 +88,8 @@ public sealed interface JournalRecord {
    * @param deletedTo the last deleted sequence number
    * @param highest the id's highest sequence number at that time, which this record preserves
    */
-  record Deletion(String persistenceId, long deletedTo, long highest) implements JournalRecord {}
+  record Deletion(String persistenceId, long deletedTo, long highest)
+      implements JournalRecord, Head {}
 
   /** All records of the id that precede this one in the log are void. It is never moved. */
   record Erasure(String persistenceId) implements JournalRecord, Head {}
@@ -129,8 +130,6 @@ public sealed interface JournalRecord {
     record OfWrite(String persistenceId, long first, int count, long position) implements Head {
       public static final long HERE = -1;
     }
-
-    record OfDeletion(Deletion deletion) implements Head {}
   }
 
   /** The bytes that are logged. */
@@ -170,7 +169,7 @@ public sealed interface JournalRecord {
     long position = kind == MOVED ? source.getLong() : Head.OfWrite.HERE;
     String persistenceId = ByteSink.text(source);
     return kind == DELETION
-        ? new Head.OfDeletion(new Deletion(persistenceId, source.getLong(), source.getLong()))
+        ? new Deletion(persistenceId, source.getLong(), source.getLong())
         : new Head.OfWrite(persistenceId, source.getLong(), source.getInt(), position);
   }
 
@@ -191,17 +190,14 @@ public sealed interface JournalRecord {
 
   /** Reads a whole record. */
   static JournalRecord decode(ByteBuffer source) throws IOException {
-    return switch (decodeHead(source)) {
-      case Head.OfWrite head -> {
-        List<byte[]> events = new ArrayList<>();
-        for (int i = 0; i < head.count(); i++) {
-          events.add(ByteSink.bytes(source));
-        }
-        yield new Write(head.persistenceId(), head.first(), events);
-      }
-      case Head.OfDeletion head -> head.deletion();
-      case Erasure erasure -> erasure;
-      case Epoch epoch -> epoch;
-    };
+    Head head = decodeHead(source);
+    if (!(head instanceof Head.OfWrite write)) {
+      return (JournalRecord) head; // the other records are their own heads
+    }
+    List<byte[]> events = new ArrayList<>();
+    for (int i = 0; i < write.count(); i++) {
+      events.add(ByteSink.bytes(source));
+    }
+    return new Write(write.persistenceId(), write.first(), events);
   }
 }

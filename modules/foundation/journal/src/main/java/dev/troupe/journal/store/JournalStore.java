@@ -52,8 +52,6 @@ public final class JournalStore implements Closeable {
   /** The seed of the epoch that the next write starts. */
   private OptionalLong pendingEpoch = OptionalLong.empty();
 
-  private boolean hasPendingMaintenance;
-
   private JournalStore(
       StoreSettings settings,
       Tags tags,
@@ -286,14 +284,11 @@ public final class JournalStore implements Closeable {
   /**
    * Writes a checkpoint and cleans, if either is due. Copies at most one segment. Call it after
    * each commit. Does nothing without {@link #hasReserve()}, since a failed write poisons the log.
+   *
+   * @return whether work is left that it can continue at once
    */
-  public void maintain() throws IOException {
-    hasPendingMaintenance = maintenance.run();
-  }
-
-  /** Returns whether the last {@link #maintain()} left work that it can continue at once. */
-  public boolean hasPendingMaintenance() {
-    return hasPendingMaintenance;
+  public boolean maintain() throws IOException {
+    return maintenance.run();
   }
 
   /**

@@ -26,7 +26,7 @@ public final class LostEvents implements RecordVisitor {
     switch (JournalRecord.decodeHead(record)) {
       case Head.OfWrite write ->
           add(write.persistenceId(), write.first(), write.first() + write.count() - 1);
-      case Head.OfDeletion(var deletion) -> add(deletion.persistenceId(), 1, deletion.deletedTo());
+      case JournalRecord.Deletion it -> add(it.persistenceId(), 1, it.deletedTo());
       case JournalRecord.Erasure(String id) -> found.remove(id);
       case JournalRecord.Epoch epoch -> {}
     }

@@ -28,8 +28,7 @@ class ErasureTest {
   private static void commit(JournalStore store) throws IOException {
     do {
       store.commit();
-      store.maintain();
-    } while (store.hasPendingMaintenance());
+    } while (store.maintain());
   }
 
   /** Writes events of "a" and "b" into mostly live segments, with a few of "private" among them. */

@@ -77,8 +77,7 @@ class IndexTest {
   }
 
   private static Found delete(long to, long highest, long offset) {
-    return new Found(
-        new JournalRecord.Head.OfDeletion(new JournalRecord.Deletion("a", to, highest)), offset);
+    return new Found(new JournalRecord.Deletion("a", to, highest), offset);
   }
 
   private static Answers answers(List<Found> records) {

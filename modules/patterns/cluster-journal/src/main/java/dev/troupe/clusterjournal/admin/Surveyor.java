@@ -11,6 +11,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import dev.troupe.core.Actors;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
@@ -34,8 +35,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
 
@@ -102,10 +101,7 @@ public final class Surveyor {
     } catch (IllegalArgumentException e) {
       return failedStage(new RejectedException(e.getMessage()));
     }
-    system.systemActorOf(
-        Behaviors.supervise(round.behavior()).onFailure(SupervisorStrategy.resume()),
-        "cluster-journal-survey-" + taken.incrementAndGet(),
-        Props.empty());
+    Actors.start(system, "cluster-journal-survey-" + taken.incrementAndGet(), round.behavior());
     return round.result;
   }
 
@@ -128,21 +124,19 @@ public final class Surveyor {
     }
 
     Behavior<Object> behavior() {
-      return Behaviors.setup(
-          context ->
-              Behaviors.withTimers(
-                  timers -> {
-                    timers.startTimerWithFixedDelay(Timer.RESEND, RESEND_INTERVAL);
-                    timers.startSingleTimer(Timer.TIMEOUT, TIMEOUT);
-                    ask(context.getSelf());
-                    return Behaviors.receive(Object.class)
-                        .onMessageEquals(Timer.RESEND, () -> ask(context.getSelf()))
-                        .onMessageEquals(Timer.TIMEOUT, Behaviors::stopped)
-                        .onMessage(NodeInfo.class, info -> received(info, context.getSelf()))
-                        .onMessage(Status.class, this::received)
-                        .onSignal(PostStop.class, stop -> complete())
-                        .build();
-                  }));
+      return Actors.withTimers(
+          (context, timers) -> {
+            timers.startTimerWithFixedDelay(Timer.RESEND, RESEND_INTERVAL);
+            timers.startSingleTimer(Timer.TIMEOUT, TIMEOUT);
+            ask(context.getSelf());
+            return Behaviors.receive(Object.class)
+                .onMessageEquals(Timer.RESEND, () -> ask(context.getSelf()))
+                .onMessageEquals(Timer.TIMEOUT, Behaviors::stopped)
+                .onMessage(NodeInfo.class, info -> received(info, context.getSelf()))
+                .onMessage(Status.class, this::received)
+                .onSignal(PostStop.class, stop -> complete())
+                .build();
+          });
     }
 
     private Behavior<Object> ask(ActorRef<Object> self) {

@@ -3,6 +3,7 @@ package dev.troupe.clusterjournal.backup;
 import dev.troupe.clusterjournal.replica.NodeInfo.Backups;
 import dev.troupe.clusterjournal.replica.NodeInfo.StoredBackup;
 import dev.troupe.clusterjournal.replica.NodeInfo.Task;
+import dev.troupe.core.Actors;
 import dev.troupe.core.node.MonotonicClock;
 import java.time.Duration;
 import java.util.Optional;
@@ -68,9 +69,7 @@ public final class BackupReport {
               .thenAccept(it -> newest = it)
               .handle((any, failure) -> next.complete(null))
               .toCompletableFuture();
-      system
-          .scheduler()
-          .scheduleOnce(MAX_WAIT, () -> next.complete(null), system.executionContext());
+      Actors.schedule(system, MAX_WAIT, () -> next.complete(null));
     }
     return listing;
   }

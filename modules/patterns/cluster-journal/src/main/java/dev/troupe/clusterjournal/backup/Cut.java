@@ -154,15 +154,13 @@ public record Cut(Exports exports, List<Located> groups, long at, Survey survey)
    * Returns the records from these marks to the point. The other groups must have been captured.
    */
   Source<Object, NotUsed> records(Map<String, Mark> continued, Point point) {
-    var moved =
-        continued.keySet().stream()
-            .filter(it -> !continued.get(it).equals(point.groups().get(it)))
-            .toList();
+    Predicate<String> hasMoved =
+        it -> continued.containsKey(it) && !continued.get(it).equals(point.groups().get(it));
     return exports
         .states(groups.stream().filter(it -> !continued.containsKey(it.group().name())).toList())
         .concatLazy(
             Source.from(groups)
-                .filter(it -> moved.contains(it.group().name()))
+                .filter(it -> hasMoved.test(it.group().name()))
                 .flatMapConcat(it -> exports.entries(continued.get(it.group().name()), it)))
         .concatLazy(Source.single(point));
   }

@@ -11,6 +11,7 @@ import dev.troupe.clusterjournal.state.TreeCopy;
 import dev.troupe.consensus.replicatedlog.Entry;
 import dev.troupe.consensus.replicatedlog.Transcript;
 import dev.troupe.consensus.replicatedlog.raft.LogAccess;
+import dev.troupe.core.Actors;
 import dev.troupe.core.Wire;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
@@ -28,8 +29,6 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -114,15 +113,10 @@ public final class Exporter {
 
   public static void start(ActorSystem<?> system, NodeContext node) {
     Behavior<Message> actor =
-        Behaviors.setup(
-            context ->
-                Behaviors.withTimers(
-                    timers ->
-                        Behaviors.receiveMessage(new Exporter(context, timers, node)::receive)));
-    system.systemActorOf(
-        Behaviors.supervise(actor).onFailure(SupervisorStrategy.resume()),
-        KEY.name(),
-        Props.empty());
+        Actors.withTimers(
+            (context, timers) ->
+                Behaviors.receiveMessage(new Exporter(context, timers, node)::receive));
+    Actors.start(system, KEY.name(), actor);
   }
 
   private Behavior<Message> receive(Message message) {

@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal.client;
 
 import dev.troupe.clusterjournal.protocol.Journal.Claimed;
+import dev.troupe.core.Actors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +16,6 @@ import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.NoSerializationVerificationNeeded;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -58,11 +57,7 @@ public final class Claims {
 
   public Claims(ActorSystem<?> system, ActorClaim.Groups groups) {
     this.groups = groups;
-    this.watcher =
-        system.systemActorOf(
-            Behaviors.supervise(watching()).onFailure(SupervisorStrategy.resume()),
-            "claims",
-            Props.empty());
+    this.watcher = Actors.start(system, "claims", watching());
   }
 
   private Behavior<Watch> watching() {

@@ -16,6 +16,7 @@ import dev.troupe.clusterjournal.protocol.RefusedException;
 import dev.troupe.clusterjournal.protocol.RefusedException.Code;
 import dev.troupe.clusterjournal.protocol.Split.NotYet;
 import dev.troupe.clusterjournal.replica.Placement;
+import dev.troupe.core.Actors;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeContext;
 import java.time.Duration;
@@ -30,8 +31,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.Patterns;
 import org.apiguardian.api.API;
 
@@ -82,8 +81,7 @@ public final class GroupClients implements GroupRequests {
     String name = ClusterJournalSettings.group(group) + "-client";
     var actor =
         system.systemActorOf(
-            Behaviors.supervise(GroupClient.create(node, settings, placement, group))
-                .onFailure(SupervisorStrategy.resume()),
+            Actors.resuming(GroupClient.create(node, settings, placement, group)),
             name,
             ClusterJournalSettings.dispatcher(system));
     var config = system.settings().config();

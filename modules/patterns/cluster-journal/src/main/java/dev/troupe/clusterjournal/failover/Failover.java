@@ -1,11 +1,9 @@
 package dev.troupe.clusterjournal.failover;
 
 import dev.troupe.clusterjournal.protocol.GroupRequests;
+import dev.troupe.core.Actors;
 import dev.troupe.core.node.NodeContext;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
 
 /**
@@ -33,11 +31,10 @@ public final class Failover {
     var config = system.settings().config();
     String key = "pekko.cluster.downing-provider-class";
     if (config.hasPath(key) && config.getString(key).equals(PROVIDER)) {
-      system.systemActorOf(
-          Behaviors.supervise(Downer.create(node, groups, DowningSettings.from(config)))
-              .onFailure(SupervisorStrategy.resume()),
+      Actors.start(
+          system,
           "cluster-journal-downing",
-          Props.empty());
+          Downer.create(node, groups, DowningSettings.from(config)));
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.Journal.AdvancePosition;
 import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
+import dev.troupe.core.Actors;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -36,10 +37,7 @@ public final class WriteProbe {
 
   public CompletionStage<Health> check() {
     var result = new CompletableFuture<Health>();
-    var timer =
-        system
-            .scheduler()
-            .scheduleOnce(TIMEOUT, () -> result.complete(timedOut()), system.executionContext());
+    var timer = Actors.schedule(system, TIMEOUT, () -> result.complete(timedOut()));
     current().thenAccept(result::complete).thenRun(timer::cancel);
     return result;
   }

@@ -485,7 +485,11 @@ public final class Journal {
       long deletedTo,
       List<Placed> events,
       Optional<PlacedState> state,
-      Found newest) {}
+      Found newest) {
+    public Entity part(List<Placed> someEvents, Optional<PlacedState> itsState) {
+      return new Entity(id, highest, deletedTo, someEvents, itsState, newest);
+    }
+  }
 
   /**
    * @param position in the order of the journal

@@ -6,6 +6,7 @@ import dev.troupe.clusterjournal.protocol.Journal.AdvancePosition;
 import dev.troupe.clusterjournal.protocol.Journal.Highest;
 import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.state.GroupFiles;
+import dev.troupe.core.Actors;
 import dev.troupe.journal.tools.JournalMaintenance;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -140,10 +141,7 @@ public final class LocalCompaction {
         if (isDone.test(polls)) {
           done.complete(Done.getInstance());
         } else {
-          system
-              .scheduler()
-              .scheduleOnce(
-                  POLL_INTERVAL, () -> poll(isDone, polls + 1, done), system.executionContext());
+          Actors.schedule(system, POLL_INTERVAL, () -> poll(isDone, polls + 1, done));
         }
       } catch (IllegalStateException e) {
         done.completeExceptionally(e);

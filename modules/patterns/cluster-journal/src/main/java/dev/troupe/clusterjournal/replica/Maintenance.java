@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal.replica;
 
 import dev.troupe.clusterjournal.state.GroupFiles;
+import dev.troupe.core.Actors;
 import dev.troupe.log.lsm.LsmTree;
 import dev.troupe.log.storage.CorruptFileException;
 import java.io.IOException;
@@ -70,24 +71,22 @@ public final class Maintenance {
   /** Returns the actor. Start it once. */
   public Behavior<Message> behavior() {
     Duration pace = interval.compareTo(PACE) < 0 ? interval : PACE;
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  attempt(context, age::load);
-                  timers.startSingleTimer(new Tick(), pace);
-                  return Behaviors.receiveMessage(
-                      message -> {
-                        switch (message) {
-                          case Merge(var job) -> mergeFailure = attempt(context, job::write);
-                          case Tick tick -> {
-                            tick(context, pace);
-                            timers.startSingleTimer(tick, pace);
-                          }
-                        }
-                        return Behaviors.same();
-                      });
-                }));
+    return Actors.withTimers(
+        (context, timers) -> {
+          attempt(context, age::load);
+          timers.startSingleTimer(new Tick(), pace);
+          return Behaviors.receiveMessage(
+              message -> {
+                switch (message) {
+                  case Merge(var job) -> mergeFailure = attempt(context, job::write);
+                  case Tick tick -> {
+                    tick(context, pace);
+                    timers.startSingleTimer(tick, pace);
+                  }
+                }
+                return Behaviors.same();
+              });
+        });
   }
 
   /** Returns the problem for the status. Any thread. */

@@ -7,6 +7,7 @@ import dev.troupe.consensus.replicatedlog.ReadPolicy;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
+import dev.troupe.core.Actors;
 import dev.troupe.core.Bytes;
 import dev.troupe.log.lsm.LsmTree;
 import dev.troupe.log.storage.CorruptFileException;
@@ -74,14 +75,11 @@ public final class Repair {
   private long ticks;
 
   public static Behavior<Message> create(Storage storage, GroupFiles damaged, Ports ports) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(new Tick(), TICK);
-                  return Behaviors.receiveMessage(
-                      new Repair(context, storage, damaged, ports)::receive);
-                }));
+    return Actors.withTimers(
+        (context, timers) -> {
+          timers.startTimerWithFixedDelay(new Tick(), TICK);
+          return Behaviors.receiveMessage(new Repair(context, storage, damaged, ports)::receive);
+        });
   }
 
   private Repair(ActorContext<Message> context, Storage storage, GroupFiles damaged, Ports ports) {

@@ -8,6 +8,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Role;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import dev.troupe.core.Actors;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -47,15 +48,13 @@ public final class SplitDriver {
 
   public static Behavior<Object> create(
       ActorRef<ReplicatedLog.Command> member, Splitter splitter, LocalNode local) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(new Tick(), PACE);
-                  var growth = new SplitDriver(context, splitter);
-                  local.report("the split of " + growth.group, () -> growth.state);
-                  return Behaviors.receiveMessage(message -> growth.receive(member, message));
-                }));
+    return Actors.withTimers(
+        (context, timers) -> {
+          timers.startTimerWithFixedDelay(new Tick(), PACE);
+          var growth = new SplitDriver(context, splitter);
+          local.report("the split of " + growth.group, () -> growth.state);
+          return Behaviors.receiveMessage(message -> growth.receive(member, message));
+        });
   }
 
   private Behavior<Object> receive(ActorRef<ReplicatedLog.Command> member, Object message) {

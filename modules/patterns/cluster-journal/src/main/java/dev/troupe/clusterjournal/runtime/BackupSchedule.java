@@ -16,6 +16,7 @@ import dev.troupe.clusterjournal.replica.NodeInfo;
 import dev.troupe.clusterjournal.replica.NodeInfo.Backups;
 import dev.troupe.clusterjournal.replica.NodeInfo.StoredBackup;
 import dev.troupe.clusterjournal.replica.NodeInfo.Task;
+import dev.troupe.core.Actors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ final class BackupSchedule {
   private volatile long coveredAt;
   private long takeoverAt;
 
-  private BackupSchedule(
+  BackupSchedule(
       ActorSystem<?> system, JournalRuntime groups, BackupSettings settings, Path folder) {
     this.system = system;
     this.groups = groups;
@@ -69,16 +70,11 @@ final class BackupSchedule {
             reason -> system.log().error("A scheduled backup has failed: {}", reason));
   }
 
-  /** Starts the schedule if this node has a folder for it. */
-  static void start(ActorSystem<?> system, JournalRuntime groups, BackupSettings settings) {
-    settings.folder().ifPresent(it -> new BackupSchedule(system, groups, settings, it).start());
-  }
-
   private long now() {
     return groups.node().monotonic().nanos();
   }
 
-  private void start() {
+  void start() {
     var report =
         new BackupReport(
             system,
@@ -99,7 +95,7 @@ final class BackupSchedule {
                             .thenCompose(this::check)
                             .exceptionally(failure -> tick))
                 .run(system);
-    system.scheduler().scheduleOnce(PAUSE, checking, system.executionContext());
+    Actors.schedule(system, PAUSE, checking);
   }
 
   private Task state() {

@@ -23,6 +23,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.consensus.replicatedlog.Replicator;
+import dev.troupe.core.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.journal.JournalFailureSetup;
@@ -46,7 +47,6 @@ import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -113,21 +113,18 @@ final class JournalNode {
   static Behavior<Message> create(
       Replicas shared, ActorRef<NodeAgent.Message> agent, Splitter splitter) {
     String group = ClusterJournalSettings.group(splitter.group());
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(new Tick(), STATUS_INTERVAL);
-                  try {
-                    Storage storage =
-                        new GroupFolders(context.getSystem(), shared.settings())
-                            .open(splitter.group());
-                    StorageLock lock = storage.lock();
-                    return new JournalNode(context, shared, agent, splitter, storage).run(lock);
-                  } catch (IOException e) {
-                    return fail(context, "the folder of " + group + " cannot be opened", e);
-                  }
-                }));
+    return Actors.withTimers(
+        (context, timers) -> {
+          timers.startTimerWithFixedDelay(new Tick(), STATUS_INTERVAL);
+          try {
+            Storage storage =
+                new GroupFolders(context.getSystem(), shared.settings()).open(splitter.group());
+            StorageLock lock = storage.lock();
+            return new JournalNode(context, shared, agent, splitter, storage).run(lock);
+          } catch (IOException e) {
+            return fail(context, "the folder of " + group + " cannot be opened", e);
+          }
+        });
   }
 
   /** Starts a member as a system actor, and fails the node's journal if that actor stops. */
@@ -146,7 +143,7 @@ final class JournalNode {
                               : fail(context, "the actor of " + name + " has stopped", null))
                   .build();
             });
-    return Behaviors.supervise(watcher).onFailure(SupervisorStrategy.resume());
+    return Actors.resuming(watcher);
   }
 
   private JournalNode(

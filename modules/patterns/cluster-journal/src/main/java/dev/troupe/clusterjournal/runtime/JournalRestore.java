@@ -202,17 +202,9 @@ public record JournalRestore(ActorSystem<?> system, JournalRuntime groups, Path 
       return List.of(record);
     }
     var parts = new ArrayList<Object>();
-    parts.add(
-        new Entity(it.id(), it.highest(), it.deletedTo(), List.of(), it.state(), it.newest()));
+    parts.add(it.part(List.of(), it.state()));
     for (Placed event : it.events()) {
-      parts.add(
-          new Entity(
-              it.id(),
-              it.highest(),
-              it.deletedTo(),
-              List.of(event),
-              Optional.empty(),
-              it.newest()));
+      parts.add(it.part(List.of(event), Optional.empty()));
     }
     return parts;
   }
@@ -252,7 +244,7 @@ public record JournalRestore(ActorSystem<?> system, JournalRuntime groups, Path 
 
   /** An application can have keys, jobs or state machines although its journal is empty. */
   private CompletionStage<?> checkExtensions(Point target) {
-    return isRestored()
+    return hasRecordedRestore()
         .thenCompose(
             has -> has ? completedStage(List.<String>of()) : inExtensions(this::nameIfUsed))
         .thenAccept(
@@ -271,12 +263,12 @@ public record JournalRestore(ActorSystem<?> system, JournalRuntime groups, Path 
     return groups.exports().position(group).thenApply(it -> it.hasData() ? group.name() : "");
   }
 
-  private CompletionStage<Boolean> isRestored() {
+  private CompletionStage<Boolean> hasRecordedRestore() {
     return groups.catalog().thenApply(it -> it.layout().restored().isPresent());
   }
 
   private CompletionStage<?> awaitExtensions() {
-    return isRestored()
+    return hasRecordedRestore()
         .thenCompose(has -> has ? inExtensions(this::checkLoaded) : completedStage(null));
   }
 

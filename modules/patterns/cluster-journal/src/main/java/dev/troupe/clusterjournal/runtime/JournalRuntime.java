@@ -45,6 +45,7 @@ import dev.troupe.clusterjournal.replica.Registrar;
 import dev.troupe.clusterjournal.state.EntityKeys;
 import dev.troupe.clusterjournal.watch.Wakeups;
 import dev.troupe.consensus.extension.MovableGroups;
+import dev.troupe.core.Actors;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.monitoring.Monitoring;
@@ -61,9 +62,6 @@ import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
 
 /** Runs this node's members of the groups, and routes its requests to all groups. Thread-safe. */
@@ -118,7 +116,7 @@ public final class JournalRuntime {
     new Replicas(system, node, settings, placement, clients, local, compaction, resizer, maxBytes)
         .start();
     restore.start();
-    BackupSchedule.start(system, this, backups);
+    backups.folder().ifPresent(it -> new BackupSchedule(system, this, backups, it).start());
   }
 
   /** Monitoring discards protocol steps. The node's trace also reaches a simulation. */
@@ -171,10 +169,9 @@ public final class JournalRuntime {
   /** Returns the actor at which this node's live queries wait. */
   synchronized org.apache.pekko.actor.typed.ActorRef<Wakeups.Message> wakeups() {
     if (wakeups == null) {
-      var actor =
-          Behaviors.supervise(Wakeups.create(node, settings, placement))
-              .onFailure(SupervisorStrategy.resume());
-      wakeups = system.systemActorOf(actor, "cluster-journal-wakeups", Props.empty());
+      wakeups =
+          Actors.start(
+              system, "cluster-journal-wakeups", Wakeups.create(node, settings, placement));
     }
     return wakeups;
   }

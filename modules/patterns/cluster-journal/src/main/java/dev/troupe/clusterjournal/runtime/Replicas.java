@@ -11,6 +11,7 @@ import dev.troupe.clusterjournal.replica.LocalNode;
 import dev.troupe.clusterjournal.replica.NodeAgent;
 import dev.troupe.clusterjournal.replica.Placement;
 import dev.troupe.clusterjournal.replica.Splitter;
+import dev.troupe.core.Actors;
 import dev.troupe.core.node.NodeContext;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,7 +21,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
@@ -72,11 +72,7 @@ record Replicas(
     Behavior<NodeAgent.Message> behavior =
         Behaviors.setup(
             it -> new NodeAgent(it, node.id(), hosted, host, placement, compaction, local).start());
-    var agent =
-        system.systemActorOf(
-            Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()),
-            "cluster-journal-agent",
-            Props.empty());
+    var agent = Actors.start(system, "cluster-journal-agent", behavior);
     hosted.forEach(group -> host.accept(agent, group));
   }
 

@@ -17,6 +17,7 @@ import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.replica.LocalNode;
 import dev.troupe.clusterjournal.replica.NodeInfo.Restore;
+import dev.troupe.core.Actors;
 import dev.troupe.core.extension.Troupe;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -133,7 +134,7 @@ public final class StartupRestore implements LocalNode.Restores {
                   .mapAsync(1, tick -> check().exceptionally(unavailable -> false))
                   .takeWhile(isSettled -> !isSettled)
                   .run(system);
-      system.scheduler().scheduleOnce(POLL_INTERVAL, checking, system.executionContext());
+      Actors.schedule(system, POLL_INTERVAL, checking);
     }
   }
 

@@ -20,10 +20,7 @@ import java.util.TreeSet;
 final class ChunkCollector {
 
   /** Consecutive sequence numbers. */
-  private static final class Run {
-    private long first;
-    private long last;
-  }
+  private record Run(long first, long last) {}
 
   private byte[] id = {};
   private final Set<Long> referenced = new TreeSet<>();
@@ -58,11 +55,8 @@ final class ChunkCollector {
   }
 
   private void addEvent(long number) {
-    if (events.isEmpty() || events.getLast().last != number - 1) {
-      events.add(new Run());
-      events.getLast().first = number;
-    }
-    events.getLast().last = number;
+    boolean continues = !events.isEmpty() && events.getLast().last == number - 1;
+    events.add(new Run(continues ? events.removeLast().first : number, number));
   }
 
   private boolean isNeeded(ChunkId chunk) {

@@ -9,6 +9,7 @@ import dev.troupe.clusterjournal.protocol.Journal.ReadOrder;
 import dev.troupe.clusterjournal.protocol.Journal.Wanted;
 import dev.troupe.clusterjournal.replica.Placement;
 import dev.troupe.clusterjournal.watch.WatchServer.Wake;
+import dev.troupe.core.Actors;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
@@ -105,14 +106,12 @@ public final class Wakeups {
 
   public static Behavior<Message> create(
       NodeContext node, ClusterJournalSettings settings, Placement placement) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  var wakes = context.messageAdapter(Wake.class, it -> new Ended(it.id()));
-                  var wakeups = new Wakeups(node, settings, placement, timers, wakes);
-                  return Behaviors.receiveMessage(wakeups::receive);
-                }));
+    return Actors.withTimers(
+        (context, timers) -> {
+          var wakes = context.messageAdapter(Wake.class, it -> new Ended(it.id()));
+          var wakeups = new Wakeups(node, settings, placement, timers, wakes);
+          return Behaviors.receiveMessage(wakeups::receive);
+        });
   }
 
   private Wakeups(

@@ -8,6 +8,7 @@ import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.clusterjournal.state.JournalMachine;
 import dev.troupe.consensus.replicatedlog.ReadPolicy;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
+import dev.troupe.core.Actors;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeContext;
@@ -56,15 +57,13 @@ public final class WatchServer {
    */
   public static Behavior<Message> create(
       NodeContext node, int group, JournalMachine machine, ActorRef<ReplicatedLog.Command> member) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  var server = new WatchServer(context, timers, node, member);
-                  machine.onWrite(server.table);
-                  node.discovery().announce(key(group), context.getSelf());
-                  return Behaviors.receiveMessage(server::receive);
-                }));
+    return Actors.withTimers(
+        (context, timers) -> {
+          var server = new WatchServer(context, timers, node, member);
+          machine.onWrite(server.table);
+          node.discovery().announce(key(group), context.getSelf());
+          return Behaviors.receiveMessage(server::receive);
+        });
   }
 
   private WatchServer(
