@@ -8,7 +8,7 @@ import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.StateClient;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.coordination.lease.LeaseHolder;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.node.NodeContext;
 import java.time.Duration;

@@ -188,11 +188,11 @@ public record CoordinationState(
     return switch (change) {
       case Lease.Revoke revoke -> revoke(revoke, time);
       case Lease.Command<?> it -> then(leases.apply(it, time), this::with);
-      case Lock.Command<?> it -> then(locks.apply(it, time), this::with);
+      case Lock.Command<?> it -> then(locks.apply(it), this::with);
       case Requests.Hold(var acquire) -> then(locks.hold(acquire), this::with);
       case Requests.Withdraw it ->
           then(locks.withdraw(it.name(), it.lease(), it.ticket()), this::with);
-      case Key.Write it -> then(keys.apply(it, time), this::with);
+      case Key.Write it -> then(keys.apply(it), this::with);
       case Job.Command<?> it -> then(jobs.apply(it, time), this::with);
       case Claims.Command<?> it -> then(jobs.apply(it, time), this::with);
       case Limit.Claim it ->
@@ -387,9 +387,9 @@ public record CoordinationState(
     CoordinationState left = this;
     for (long lease : over) {
       left = left.with(steps.take(left.locks.leaseEnded(lease, time)));
-      left = left.with(steps.take(left.keys.leaseEnded(lease, time)));
+      left = left.with(steps.take(left.keys.leaseEnded(lease)));
       left = left.with(steps.take(left.jobs.leaseEnded(lease, time)));
-      left = left.with(steps.take(left.limits.leaseEnded(lease, time)));
+      left = left.with(steps.take(left.limits.leaseEnded(lease)));
     }
     return steps.endingIn(left);
   }

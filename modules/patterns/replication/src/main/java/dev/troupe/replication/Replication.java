@@ -1,6 +1,7 @@
 package dev.troupe.replication;
 
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.Troupe;
@@ -22,7 +23,6 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.pattern.Patterns;
 import org.apiguardian.api.API;
 
@@ -35,13 +35,7 @@ public final class Replication implements Extension {
 
   private static final String NODES = "troupe.store.nodes";
 
-  private static final ExtensionId<Replication> ID =
-      new ExtensionId<>() {
-        @Override
-        public Replication createExtension(ActorSystem<?> system) {
-          return new Replication(system);
-        }
-      };
+  private static final PerSystem<Replication> INSTANCE = new PerSystem<>(Replication::new);
 
   private final ActorSystem<?> system;
   private final ActorRef<Store.Command> store;
@@ -78,7 +72,7 @@ public final class Replication implements Extension {
 
   /** Returns the extension, and starts this node's part of the store on first use. */
   public static Replication get(ActorSystem<?> system) {
-    return ID.apply(system);
+    return INSTANCE.in(system);
   }
 
   /** Returns the values under the key prefix {@code name/}, at level {@link Level#QUORUM}. */

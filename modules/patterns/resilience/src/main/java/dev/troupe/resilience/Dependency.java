@@ -1,6 +1,6 @@
 package dev.troupe.resilience;
 
-import dev.troupe.core.PerSystem;
+import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.resilience.Guard.Call;

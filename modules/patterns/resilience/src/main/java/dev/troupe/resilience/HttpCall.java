@@ -14,8 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
@@ -64,26 +62,14 @@ public final class HttpCall {
    */
   public static <T> Call<HttpResponse<T>> of(
       ActorSystem<?> system, HttpClient client, HttpRequest request, BodyHandler<T> body) {
-    return deadline ->
-        sent(system, client, timed(request, deadline), body, deadline)
-            .thenCompose(
-                response ->
-                    response.statusCode() < SERVER_ERROR
-                        ? CompletableFuture.completedFuture(response)
-                        : CompletableFuture.failedFuture(failure(response)));
-  }
-
-  /** The HTTP client's own timeout covers only the headers, and the body may never arrive. */
-  private static <T> CompletionStage<HttpResponse<T>> sent(
-      ActorSystem<?> system,
-      HttpClient client,
-      HttpRequest request,
-      BodyHandler<T> body,
-      Deadline deadline) {
-    var sent = client.sendAsync(request, body);
-    return new TimeLimiter(system, deadline.left(), 0)
-        .call(deadline, left -> sent.copy())
-        .whenComplete((response, failure) -> sent.cancel(true));
+    return deadline -> {
+      var sent = client.sendAsync(timed(request, deadline), body);
+      // The HTTP client's own timeout covers only the headers, and the body may never arrive.
+      return new TimeLimiter(system, deadline.left(), 0)
+          .call(deadline, left -> sent.copy())
+          .whenComplete((response, failure) -> sent.cancel(true))
+          .thenApply(HttpCall::checked);
+    };
   }
 
   private static HttpRequest timed(HttpRequest request, Deadline deadline) {
@@ -101,10 +87,13 @@ public final class HttpCall {
         .formatted(uri.getScheme(), uri.getHost(), port, response.statusCode());
   }
 
-  private static ServerFailure failure(HttpResponse<?> response) {
+  private static <T> HttpResponse<T> checked(HttpResponse<T> response) {
     int status = response.statusCode();
+    if (status < SERVER_ERROR) {
+      return response;
+    }
     String message = describe(response);
-    return status == NOT_IMPLEMENTED
+    throw status == NOT_IMPLEMENTED
         ? new NotImplemented(message, status)
         : new ServerFailure(message, status, retryAfter(response.headers()));
   }

@@ -1,6 +1,6 @@
 package dev.troupe.resilience;
 
-import dev.troupe.core.PerSystem;
+import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.Troupe;

@@ -1,5 +1,6 @@
 package dev.troupe.transactions;
 
+import dev.troupe.core.actor.PerSystem;
 import dev.troupe.transactions.cqrs.Projection;
 import dev.troupe.transactions.cqrs.ReadModel;
 import dev.troupe.transactions.cqrs.ViewBuilder;
@@ -13,7 +14,6 @@ import dev.troupe.transactions.typedsaga.Sagas;
 import javax.sql.DataSource;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
 import org.apiguardian.api.API;
 
 /**
@@ -27,13 +27,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public final class Transactions implements Extension {
 
-  private static final ExtensionId<Transactions> ID =
-      new ExtensionId<>() {
-        @Override
-        public Transactions createExtension(ActorSystem<?> system) {
-          return new Transactions(system);
-        }
-      };
+  private static final PerSystem<Transactions> INSTANCE = new PerSystem<>(Transactions::new);
 
   private final Placement placement;
 
@@ -42,7 +36,7 @@ public final class Transactions implements Extension {
   }
 
   public static Transactions get(ActorSystem<?> system) {
-    return ID.apply(system);
+    return INSTANCE.in(system);
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.coordination.Coordination;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
@@ -51,13 +52,11 @@ final class VoteHandover {
   private Ring ring = new Ring(List.of(), 0, 0);
 
   static Behavior<?> create(NodeContext node) {
-    return Behaviors.<Message>setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(new Poll(), POLL_INTERVAL);
-                  return Behaviors.receiveMessage(new VoteHandover(node, context)::receive);
-                }));
+    return Actors.<Message>withTimers(
+        (context, timers) -> {
+          timers.startTimerWithFixedDelay(new Poll(), POLL_INTERVAL);
+          return Behaviors.receiveMessage(new VoteHandover(node, context)::receive);
+        });
   }
 
   private VoteHandover(NodeContext node, ActorContext<Message> context) {

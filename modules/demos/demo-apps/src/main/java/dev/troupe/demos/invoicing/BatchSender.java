@@ -8,6 +8,7 @@ import dev.troupe.coordination.fencing.FencingToken;
 import dev.troupe.coordination.fencing.Ledger;
 import dev.troupe.coordination.fencing.Ledger.BookReply;
 import dev.troupe.coordination.fencing.Ledger.Invoice;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.Peers;
@@ -54,12 +55,9 @@ final class BatchSender {
   private long sequence;
 
   static Behavior<Command> create(NodeContext node, InvoicingSettings settings) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    Behaviors.receiveMessage(
-                        new BatchSender(node, settings, context, timers)::receive)));
+    return Actors.withTimers(
+        (context, timers) ->
+            Behaviors.receiveMessage(new BatchSender(node, settings, context, timers)::receive));
   }
 
   private BatchSender(

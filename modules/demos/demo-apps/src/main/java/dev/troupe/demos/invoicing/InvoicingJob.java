@@ -11,6 +11,7 @@ import dev.troupe.coordination.fencing.Ledger.Invoice;
 import dev.troupe.coordination.fencing.Ledger.LeaderReply;
 import dev.troupe.coordination.fencing.Ledger.Raised;
 import dev.troupe.coordination.fencing.Ledger.StaleToken;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Ownership;
 import dev.troupe.core.node.NodeContext;
 import java.util.List;
@@ -55,12 +56,9 @@ public final class InvoicingJob {
   private OptionalLong dueSince = OptionalLong.empty();
 
   static Behavior<?> create(Setup setup, Ownership lease) {
-    return Behaviors.<Message>setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    Behaviors.receiveMessage(
-                        new InvoicingJob(setup, lease, context, timers)::receive)));
+    return Actors.<Message>withTimers(
+        (context, timers) ->
+            Behaviors.receiveMessage(new InvoicingJob(setup, lease, context, timers)::receive));
   }
 
   private InvoicingJob(

@@ -7,6 +7,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leading;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.core.Bytes;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.node.mailing.Mailing.Answered;
 import dev.troupe.node.mailing.Mailing.Command;
@@ -17,7 +18,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /** Mails one customer after the other while this node is the leader. */
@@ -36,15 +36,13 @@ public final class MailingActor extends AbstractBehavior<Command> {
    */
   public static Behavior<Command> create(
       NodeContext node, Duration pace, ActorRef<ReplicatedLog.Command> group) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  var news = context.messageAdapter(Leadership.class, LeadershipSeen::new);
-                  group.tell(new ReplicatedLog.Subscribe(news));
-                  timers.startTimerWithFixedDelay(new Next(), pace);
-                  return new MailingActor(node, group, context);
-                }));
+    return Actors.withTimers(
+        (context, timers) -> {
+          var news = context.messageAdapter(Leadership.class, LeadershipSeen::new);
+          group.tell(new ReplicatedLog.Subscribe(news));
+          timers.startTimerWithFixedDelay(new Next(), pace);
+          return new MailingActor(node, group, context);
+        });
   }
 
   private MailingActor(

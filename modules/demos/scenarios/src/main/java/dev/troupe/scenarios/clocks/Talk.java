@@ -2,6 +2,7 @@ package dev.troupe.scenarios.clocks;
 
 import com.typesafe.config.Config;
 import dev.troupe.core.Wire;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.clock.ClockSettings;
 import dev.troupe.core.clock.HybridClock;
 import dev.troupe.core.node.NodeContext;
@@ -64,29 +65,27 @@ final class Talk {
 
   private static Behavior<Message> talking(
       NodeContext node, List<NodeId> others, LongSupplier now) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  node.discovery().announce(KEY, context.getSelf());
-                  var peers = node.discovery().peers(KEY);
-                  others.forEach(peers::find); // starts the discovery of these peers
-                  timers.startTimerWithFixedDelay(new Next(), PACE);
-                  long incarnation = node.wall().now().toEpochMilli();
-                  var asked = new int[1];
-                  return Behaviors.receiveMessage(
-                      message -> {
-                        switch (message) {
-                          case Next next -> {
-                            String about = "%s/%d/%d".formatted(node.id(), incarnation, ++asked[0]);
-                            say(node, about, "question", now);
-                            peers.tell(others.get(asked[0] % others.size()), new Question(about));
-                          }
-                          case Question(String about) -> say(node, about, "answer", now);
-                        }
-                        return Behaviors.same();
-                      });
-                }));
+    return Actors.withTimers(
+        (context, timers) -> {
+          node.discovery().announce(KEY, context.getSelf());
+          var peers = node.discovery().peers(KEY);
+          others.forEach(peers::find); // starts the discovery of these peers
+          timers.startTimerWithFixedDelay(new Next(), PACE);
+          long incarnation = node.wall().now().toEpochMilli();
+          var asked = new int[1];
+          return Behaviors.receiveMessage(
+              message -> {
+                switch (message) {
+                  case Next next -> {
+                    String about = "%s/%d/%d".formatted(node.id(), incarnation, ++asked[0]);
+                    say(node, about, "question", now);
+                    peers.tell(others.get(asked[0] % others.size()), new Question(about));
+                  }
+                  case Question(String about) -> say(node, about, "answer", now);
+                }
+                return Behaviors.same();
+              });
+        });
   }
 
   private static void say(NodeContext node, String about, String part, LongSupplier now) {

@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.clocks;
 
 import com.typesafe.config.Config;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.clock.BoundedClock;
 import dev.troupe.core.clock.ClockSettings;
 import dev.troupe.core.node.NodeContext;
@@ -51,38 +52,35 @@ final class Writer {
 
   private static Behavior<Message> writing(
       NodeContext node, Duration maxError, Answering answering) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  var clock = new BoundedClock(context.getSystem(), node, () -> maxError);
-                  var random = node.random("writer");
-                  timers.startSingleTimer(new Next(), Duration.ofMillis(LONGEST_REST));
-                  return Behaviors.receiveMessage(
-                      message -> {
-                        switch (message) {
-                          case Next next -> {
-                            long begun = node.monotonic().nanos();
-                            Instant date = clock.now().latest();
-                            context.pipeToSelf(
-                                answering.when(clock, date),
-                                (passed, failure) -> new Written(date, begun));
-                          }
-                          case Written(Instant date, long begun) -> {
-                            long took = node.monotonic().nanos() - begun;
-                            node.trace()
-                                .emit(
-                                    "written",
-                                    "took",
-                                    TimeUnit.NANOSECONDS.toMicros(took),
-                                    "date",
-                                    ChronoUnit.MICROS.between(Instant.EPOCH, date));
-                            timers.startSingleTimer(
-                                new Next(), Duration.ofMillis(random.nextInt(1, LONGEST_REST)));
-                          }
-                        }
-                        return Behaviors.same();
-                      });
-                }));
+    return Actors.withTimers(
+        (context, timers) -> {
+          var clock = new BoundedClock(context.getSystem(), node, () -> maxError);
+          var random = node.random("writer");
+          timers.startSingleTimer(new Next(), Duration.ofMillis(LONGEST_REST));
+          return Behaviors.receiveMessage(
+              message -> {
+                switch (message) {
+                  case Next next -> {
+                    long begun = node.monotonic().nanos();
+                    Instant date = clock.now().latest();
+                    context.pipeToSelf(
+                        answering.when(clock, date), (passed, failure) -> new Written(date, begun));
+                  }
+                  case Written(Instant date, long begun) -> {
+                    long took = node.monotonic().nanos() - begun;
+                    node.trace()
+                        .emit(
+                            "written",
+                            "took",
+                            TimeUnit.NANOSECONDS.toMicros(took),
+                            "date",
+                            ChronoUnit.MICROS.between(Instant.EPOCH, date));
+                    timers.startSingleTimer(
+                        new Next(), Duration.ofMillis(random.nextInt(1, LONGEST_REST)));
+                  }
+                }
+                return Behaviors.same();
+              });
+        });
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.scenarios.clustering;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.scenarios.clustering.Counter.Add;
 import dev.troupe.scenarios.clustering.Counter.Added;
@@ -27,38 +28,35 @@ final class Customers {
    * @param names of the entities
    */
   static Behavior<?> create(NodeContext node, List<String> names) {
-    return Behaviors.<Message>setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(new Next(), PACE);
-                  var sharding = ClusterSharding.get(context.getSystem());
-                  var answers = context.messageAdapter(Added.class, Answered::new);
-                  // Different nodes start with different entities.
-                  var turn = new int[] {node.random("customers").nextInt(names.size())};
-                  return Behaviors.receiveMessage(
-                      message -> {
-                        switch (message) {
-                          case Next next -> {
-                            String name = names.get(turn[0]++ % names.size());
-                            sharding
-                                .entityRefFor(Counter.KEY, name)
-                                .tell(new Add(node.monotonic().nanos(), answers));
-                          }
-                          case Answered(Added(String of, long begun, long count)) ->
-                              node.trace()
-                                  .emit(
-                                      "counted",
-                                      "of",
-                                      of,
-                                      "took",
-                                      TimeUnit.NANOSECONDS.toMicros(
-                                          node.monotonic().nanos() - begun),
-                                      "count",
-                                      count);
-                        }
-                        return Behaviors.same();
-                      });
-                }));
+    return Actors.<Message>withTimers(
+        (context, timers) -> {
+          timers.startTimerWithFixedDelay(new Next(), PACE);
+          var sharding = ClusterSharding.get(context.getSystem());
+          var answers = context.messageAdapter(Added.class, Answered::new);
+          // Different nodes start with different entities.
+          var turn = new int[] {node.random("customers").nextInt(names.size())};
+          return Behaviors.receiveMessage(
+              message -> {
+                switch (message) {
+                  case Next next -> {
+                    String name = names.get(turn[0]++ % names.size());
+                    sharding
+                        .entityRefFor(Counter.KEY, name)
+                        .tell(new Add(node.monotonic().nanos(), answers));
+                  }
+                  case Answered(Added(String of, long begun, long count)) ->
+                      node.trace()
+                          .emit(
+                              "counted",
+                              "of",
+                              of,
+                              "took",
+                              TimeUnit.NANOSECONDS.toMicros(node.monotonic().nanos() - begun),
+                              "count",
+                              count);
+                }
+                return Behaviors.same();
+              });
+        });
   }
 }

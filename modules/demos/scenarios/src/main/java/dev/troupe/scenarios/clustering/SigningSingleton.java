@@ -1,5 +1,6 @@
 package dev.troupe.scenarios.clustering;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -63,17 +64,15 @@ final class SigningSingleton {
     var writer =
         context.getSystem().systemActorOf(supervised, "signatures", DispatcherSelector.blocking());
     Behavior<Message> clerk =
-        Behaviors.setup(
-            own ->
-                Behaviors.withTimers(
-                    timers -> {
-                      timers.startSingleTimer(new Begin(), RESTS);
-                      var it = new SigningSingleton(own, timers, node, writer, right.get());
-                      return Behaviors.receive(Message.class)
-                          .onMessage(Message.class, it::receive)
-                          .onSignal(PostStop.class, stopped -> it.end())
-                          .build();
-                    }));
+        Actors.withTimers(
+            (own, timers) -> {
+              timers.startSingleTimer(new Begin(), RESTS);
+              var it = new SigningSingleton(own, timers, node, writer, right.get());
+              return Behaviors.receive(Message.class)
+                  .onMessage(Message.class, it::receive)
+                  .onSignal(PostStop.class, stopped -> it.end())
+                  .build();
+            });
     ClusterSingleton.get(context.getSystem())
         .init(SingletonActor.of(clerk, NAME).withProps(DispatcherSelector.blocking()));
   }

@@ -1,5 +1,6 @@
 package dev.troupe.scenarios.gossip;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
@@ -100,15 +101,13 @@ final class Liar {
   private static Behavior<Gossip.Command> lying(
       NodeContext node, GossipSettings settings, Profile profile) {
     Behavior<Object> behavior =
-        Behaviors.setup(
-            context ->
-                Behaviors.withTimers(
-                    timers -> {
-                      node.discovery().announce(Gossip.KEY, context.getSelf().narrow());
-                      var liar = new Liar(node, settings, profile, timers);
-                      liar.sleep();
-                      return Behaviors.receiveMessage(liar::receive);
-                    }));
+        Actors.withTimers(
+            (context, timers) -> {
+              node.discovery().announce(Gossip.KEY, context.getSelf().narrow());
+              var liar = new Liar(node, settings, profile, timers);
+              liar.sleep();
+              return Behaviors.receiveMessage(liar::receive);
+            });
     return behavior.narrow();
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.scenarios.journal;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.scenarios.journal.checkers.NothingNotedIsLost;
 import dev.troupe.scenarios.noting.Notebook;
@@ -19,7 +20,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
@@ -51,9 +51,8 @@ final class Writer extends AbstractBehavior<Writer.Message> {
   private long last;
 
   static Behavior<Message> create(NodeContext node, ActorRef<Notebook.Command> notebook) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(timers -> new Writer(context, timers, node, notebook).look()));
+    return Actors.withTimers(
+        (context, timers) -> new Writer(context, timers, node, notebook).look());
   }
 
   private Writer(

@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.resilience;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
@@ -24,7 +25,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
@@ -102,10 +102,8 @@ final class Service extends AbstractBehavior<Service.Message> {
 
   static Behavior<Message> create(
       NodeContext node, List<NodeId> next, Others others, Capacity capacity) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new Service(context, timers, node, next, others, capacity)));
+    return Actors.withTimers(
+        (context, timers) -> new Service(context, timers, node, next, others, capacity));
   }
 
   private Service(

@@ -1,5 +1,6 @@
 package dev.troupe.scenarios.resilience;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.resilience.waitinglist.RequestWaitingList;
@@ -33,39 +34,35 @@ final class Users {
   private Users() {}
 
   static Behavior<?> create(NodeContext node, Wants wants, ActorRef<Service.Message> first) {
-    return Behaviors.<Turn>setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  var system = context.getSystem();
-                  var asked = new RequestWaitingList<Answer>("first", MAX, system, node);
-                  var answers = Children.watched(context, asked.receiver(), "answers");
-                  var turn = new int[1];
-                  timers.startTimerAtFixedRate(
-                      Turn.NEXT, Duration.ofSeconds(1).dividedBy(wants.perSecond()));
-                  return Behaviors.receiveMessage(
-                      next -> {
-                        boolean alone = wants.alone() > 0 && ++turn[0] % wants.alone() == 0;
-                        var deadline = Deadline.in(system, TIMEOUT);
-                        long begun = node.monotonic().nanos();
-                        asked
-                            .ask(
-                                deadline,
-                                id -> first.tell(new Request(id, alone, deadline, answers)))
-                            .whenComplete(
-                                (answer, failure) ->
-                                    node.trace()
-                                        .emit(
-                                            "called",
-                                            "alone",
-                                            alone ? 1 : 0,
-                                            "ok",
-                                            failure == null && answer.ok() ? 1 : 0,
-                                            "took",
-                                            TimeUnit.NANOSECONDS.toMicros(
-                                                node.monotonic().nanos() - begun)));
-                        return Behaviors.same();
-                      });
-                }));
+    return Actors.<Turn>withTimers(
+        (context, timers) -> {
+          var system = context.getSystem();
+          var asked = new RequestWaitingList<Answer>("first", MAX, system, node);
+          var answers = Children.watched(context, asked.receiver(), "answers");
+          var turn = new int[1];
+          timers.startTimerAtFixedRate(
+              Turn.NEXT, Duration.ofSeconds(1).dividedBy(wants.perSecond()));
+          return Behaviors.receiveMessage(
+              next -> {
+                boolean alone = wants.alone() > 0 && ++turn[0] % wants.alone() == 0;
+                var deadline = Deadline.in(system, TIMEOUT);
+                long begun = node.monotonic().nanos();
+                asked
+                    .ask(deadline, id -> first.tell(new Request(id, alone, deadline, answers)))
+                    .whenComplete(
+                        (answer, failure) ->
+                            node.trace()
+                                .emit(
+                                    "called",
+                                    "alone",
+                                    alone ? 1 : 0,
+                                    "ok",
+                                    failure == null && answer.ok() ? 1 : 0,
+                                    "took",
+                                    TimeUnit.NANOSECONDS.toMicros(
+                                        node.monotonic().nanos() - begun)));
+                return Behaviors.same();
+              });
+        });
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.scenarios.sagas;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
@@ -59,14 +60,12 @@ final class SequentialCalls extends AbstractBehavior<Object> {
   private int requests;
 
   static Behavior<Object> create(Services services, Work work, ActorRef<Ended> parent) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  var calls = new SequentialCalls(context, services, work, parent, timers);
-                  calls.next();
-                  return calls;
-                }));
+    return Actors.withTimers(
+        (context, timers) -> {
+          var calls = new SequentialCalls(context, services, work, parent, timers);
+          calls.next();
+          return calls;
+        });
   }
 
   private SequentialCalls(

@@ -1,10 +1,9 @@
 package dev.troupe.scenarios.stage;
 
+import dev.troupe.core.actor.Actors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Spawns child actors so that none can fail unnoticed. */
 public final class Children {
@@ -20,6 +19,6 @@ public final class Children {
 
   /** Spawns a child that stops after one request. Its exceptions are logged, and it continues. */
   public static <T> ActorRef<T> forOneRequest(ActorContext<?> parent, Behavior<T> child) {
-    return parent.spawnAnonymous(Behaviors.supervise(child).onFailure(SupervisorStrategy.resume()));
+    return parent.spawnAnonymous(Actors.resuming(child));
   }
 }

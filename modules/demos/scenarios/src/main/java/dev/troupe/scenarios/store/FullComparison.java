@@ -1,5 +1,6 @@
 package dev.troupe.scenarios.store;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
@@ -46,19 +47,17 @@ final class FullComparison {
 
   static Behavior<AntiEntropy.Command> create(
       NodeContext node, Directory ring, AntiEntropySettings settings, Duration unused) {
-    return Behaviors.<Object>setup(
-            context ->
-                Behaviors.withTimers(
-                    timers -> {
-                      var twin = new FullComparison(node, ring, context.getSelf());
-                      var pause = settings.every().dividedBy(twin.partitions.size());
-                      timers.startTimerWithFixedDelay(NOW, pause);
-                      return Behaviors.receiveMessage(
-                          message -> {
-                            twin.receive(message);
-                            return Behaviors.same();
-                          });
-                    }))
+    return Actors.<Object>withTimers(
+            (context, timers) -> {
+              var twin = new FullComparison(node, ring, context.getSelf());
+              var pause = settings.every().dividedBy(twin.partitions.size());
+              timers.startTimerWithFixedDelay(NOW, pause);
+              return Behaviors.receiveMessage(
+                  message -> {
+                    twin.receive(message);
+                    return Behaviors.same();
+                  });
+            })
         .narrow();
   }
 

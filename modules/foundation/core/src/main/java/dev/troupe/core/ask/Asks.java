@@ -1,7 +1,7 @@
 package dev.troupe.core.ask;
 
-import dev.troupe.core.Actors;
-import dev.troupe.core.PerSystem;
+import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.PerSystem;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

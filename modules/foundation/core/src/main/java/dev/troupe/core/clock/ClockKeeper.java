@@ -1,7 +1,7 @@
 package dev.troupe.core.clock;
 
-import dev.troupe.core.Actors;
 import dev.troupe.core.Wire;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.time.hybrid.HybridTime;
@@ -58,8 +58,7 @@ final class ClockKeeper extends PersistentActor<ClockKeeper.Tick, ClockKeeper.Bo
                 Behaviors.withStash(
                     MAX_STASHED,
                     stash -> {
-                      var keeper = create(node, clock, context.getSelf());
-                      context.watch(context.spawn(keeper, "clock"));
+                      Actors.spawnWatched(context, create(node, clock, context.getSelf()), "clock");
                       clock.follow(
                           context.getSystem()); // stashed messages must advance the clock too
                       return waiting(

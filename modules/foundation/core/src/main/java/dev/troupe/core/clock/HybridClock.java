@@ -1,6 +1,6 @@
 package dev.troupe.core.clock;
 
-import dev.troupe.core.PerSystem;
+import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.time.hybrid.HybridTime;
 import java.time.Duration;

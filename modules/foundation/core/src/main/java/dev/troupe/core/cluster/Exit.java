@@ -1,7 +1,7 @@
 package dev.troupe.core.cluster;
 
-import dev.troupe.core.Actors;
-import dev.troupe.core.PerSystem;
+import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.trace.Trace;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;

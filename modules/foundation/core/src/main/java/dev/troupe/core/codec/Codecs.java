@@ -3,7 +3,7 @@ package dev.troupe.core.codec;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigUtil;
-import dev.troupe.core.PerSystem;
+import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.settings.SettingsException;
 import java.util.List;

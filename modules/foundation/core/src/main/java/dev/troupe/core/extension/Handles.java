@@ -1,6 +1,6 @@
 package dev.troupe.core.extension;
 
-import dev.troupe.core.PerSystem;
+import dev.troupe.core.actor.PerSystem;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;

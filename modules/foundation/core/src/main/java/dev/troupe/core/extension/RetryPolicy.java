@@ -1,7 +1,7 @@
 package dev.troupe.core.extension;
 
 import com.typesafe.config.Config;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.settings.Keys;
 import java.time.Duration;
 import java.util.random.RandomGenerator;

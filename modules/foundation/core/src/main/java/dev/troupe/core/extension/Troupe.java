@@ -2,8 +2,8 @@ package dev.troupe.core.extension;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
-import dev.troupe.core.Actors;
-import dev.troupe.core.PerSystem;
+import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.node.Delegated;
@@ -179,10 +179,6 @@ public final class Troupe implements Extension {
   }
 
   private static NodeId nodeId(Keys keys, String key, String name) {
-    try {
-      return new NodeId(name);
-    } catch (IllegalArgumentException e) {
-      throw keys.refuse(key, e.getMessage());
-    }
+    return keys.validated(key, () -> new NodeId(name));
   }
 }

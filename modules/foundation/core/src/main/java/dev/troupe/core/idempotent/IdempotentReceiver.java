@@ -1,5 +1,6 @@
 package dev.troupe.core.idempotent;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.WallClock;
 import dev.troupe.core.retention.PersistentActor;
 import org.apache.pekko.actor.typed.Behavior;
@@ -59,8 +60,7 @@ public final class IdempotentReceiver {
       PersistenceId id, Behavior<C> receiver, WallClock clock, SessionSettings settings) {
     return Behaviors.setup(
         context -> {
-          var child = context.spawn(receiver, "receiver");
-          context.watch(child);
+          var child = Actors.spawnWatched(context, receiver, "receiver");
           return around(new Forwarder<>(id, context, child), clock, settings);
         });
   }

@@ -1,7 +1,7 @@
 package dev.troupe.core.live;
 
-import dev.troupe.core.Actors;
-import dev.troupe.core.PerSystem;
+import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.node.Discovery;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;

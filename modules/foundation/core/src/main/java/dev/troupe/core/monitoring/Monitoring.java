@@ -1,6 +1,6 @@
 package dev.troupe.core.monitoring;
 
-import dev.troupe.core.PerSystem;
+import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.live.ClockSetup;
 import dev.troupe.core.trace.Trace;
 import org.apache.pekko.actor.typed.ActorSystem;

@@ -1,7 +1,7 @@
 package dev.troupe.consensus.extension;
 
 import dev.troupe.consensus.state.StateGroup;
-import dev.troupe.core.PerSystem;
+import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.codec.Codecs;
 import dev.troupe.core.extension.Troupe;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.troupe.consensus.extension;
 
 import dev.troupe.consensus.replicatedlog.Incarnation;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.pekko.PluginAccess;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.troupe.consensus.extension;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leadership;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leading;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.MonotonicClock;
 import java.time.Duration;
 import java.util.function.Function;

@@ -14,8 +14,8 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.state.Host;
-import dev.troupe.core.Actors;
 import dev.troupe.core.Bytes;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
@@ -118,8 +118,7 @@ final class RecordExecutor<S extends Record> {
             (context, timers) ->
                 Behaviors.receiveMessage(
                     new RecordExecutor<>(context, timers, host, codec, changes)::receive));
-    var executor = host.context().spawn(behavior, "executor");
-    host.context().watch(executor);
+    var executor = Actors.spawnWatched(host.context(), behavior, "executor");
     Consumer<View<S>> observer =
         next -> {
           if (changes.getAndSet(next) == null) { // A replay must not fill the mailbox with states.

@@ -1,6 +1,6 @@
 package dev.troupe.consensus.extension;
 
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Handles;
 import java.util.LinkedHashSet;
 import java.util.List;

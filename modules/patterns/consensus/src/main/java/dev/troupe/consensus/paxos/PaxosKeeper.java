@@ -12,7 +12,7 @@ import dev.troupe.consensus.paxos.Paxos.Status;
 import dev.troupe.consensus.paxos.Paxos.Unknown;
 import dev.troupe.consensus.paxos.Paxos.VoterMessage;
 import dev.troupe.consensus.paxos.Paxos.Wakeup;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.retention.PersistentActor;

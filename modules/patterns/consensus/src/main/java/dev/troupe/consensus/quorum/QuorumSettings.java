@@ -140,11 +140,7 @@ public final class QuorumSettings {
   }
 
   private <T> T valid(String part, Supplier<T> rule) {
-    try {
-      return rule.get();
-    } catch (IllegalArgumentException e) {
-      throw keys.refuse(path + part, e.getMessage());
-    }
+    return keys.validated(path + part, rule);
   }
 
   private List<NodeId> voters() {

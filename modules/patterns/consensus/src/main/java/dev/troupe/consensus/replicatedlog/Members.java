@@ -77,13 +77,9 @@ public record Members(
     if (identities != null) { // absent in older stored data, as are the rules
       listed.putAll(identities);
     }
-    listed.keySet().removeIf(node -> !contains(node, voters, outgoing));
+    listed.keySet().removeIf(node -> !voters.contains(node) && !outgoing.contains(node));
     listed.values().removeIf(identity -> identity == 0);
     return Collections.unmodifiableSortedMap(listed);
-  }
-
-  private static boolean contains(NodeId node, List<NodeId> some, List<NodeId> others) {
-    return some.contains(node) || others.contains(node);
   }
 
   private static List<NodeId> sorted(String what, Collection<NodeId> nodes) {
@@ -114,7 +110,7 @@ public record Members(
 
   /** Returns whether the node is an old or a new voter. */
   public boolean isVoter(NodeId node) {
-    return contains(node, voters, outgoing);
+    return voters.contains(node) || outgoing.contains(node);
   }
 
   /** Whether the node is a voter and has the journal that this configuration records. */

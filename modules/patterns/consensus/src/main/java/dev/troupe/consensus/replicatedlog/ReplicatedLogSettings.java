@@ -266,11 +266,8 @@ public record ReplicatedLogSettings(
 
   private static Members founders(Keys keys) {
     String key = PATH + ".voters";
-    try {
-      return Members.of(keys.texts(key).stream().map(NodeId::new).toList());
-    } catch (IllegalArgumentException e) {
-      throw keys.refuse(key, e.getMessage());
-    }
+    return keys.validated(
+        key, () -> Members.of(keys.texts(key).stream().map(NodeId::new).toList()));
   }
 
   /** A voter that is misspelt or omitted here would count as far from every node. */

@@ -36,21 +36,6 @@ public final class StoredLog {
       witnessed = witnessed == null ? Optional.empty() : witnessed;
     }
 
-    public Image(
-        long term,
-        Optional<NodeId> votedFor,
-        Optional<Snapshot> snapshot,
-        List<Entry> entries,
-        long identity,
-        Optional<Members> founders) {
-      this(term, votedFor, snapshot, entries, identity, founders, Optional.empty());
-    }
-
-    public Image(
-        long term, Optional<NodeId> votedFor, Optional<Snapshot> snapshot, List<Entry> entries) {
-      this(term, votedFor, snapshot, entries, 0, Optional.empty());
-    }
-
     @JsonIgnore
     public boolean isBlank() {
       return snapshot.isEmpty() && entries.isEmpty();
@@ -69,7 +54,7 @@ public final class StoredLog {
   private Optional<Snapshot> kept = Optional.empty();
 
   /** The state of a member that has never voted or acknowledged anything. */
-  public static final Image BLANK = new Image(0, Optional.empty(), Optional.empty(), List.of());
+  public static final Image BLANK = new StoredLog().image();
 
   public static StoredLog of(Image image) {
     var log = new StoredLog();

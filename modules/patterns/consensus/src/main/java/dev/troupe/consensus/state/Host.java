@@ -6,6 +6,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.Replicator;
 import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.state.StateGroup.Hosting;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
@@ -86,8 +87,6 @@ public record Host<S extends ReplicatedState<S>>(
   /** If a child stops, the client stops and passes the cause on, so Pekko need not log it too. */
   private <M> ActorRef<M> spawn(Behavior<M> part, String name) {
     var silent = SupervisorStrategy.stop().withLoggingEnabled(false);
-    ActorRef<M> actor = context.spawn(Behaviors.supervise(part).onFailure(silent), name);
-    context.watch(actor);
-    return actor;
+    return Actors.spawnWatched(context, Behaviors.supervise(part).onFailure(silent), name);
   }
 }

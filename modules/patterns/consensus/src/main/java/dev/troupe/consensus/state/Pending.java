@@ -1,5 +1,9 @@
 package dev.troupe.consensus.state;
 
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.consensus.replicatedlog.GroupErrors;
+import dev.troupe.consensus.state.Outcome.NotDone;
+import dev.troupe.consensus.state.Outcome.Unknown;
 import dev.troupe.core.Bytes;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -7,18 +11,19 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** A request of a {@link StateClient} that has no outcome yet. */
 final class Pending {
 
+  private final Host<?> host;
   final StateClient.Call<?> call;
   final Bytes bytes;
 
   /** The deadline, on the monotonic clock. */
-  final long until;
+  private final long until;
 
   /** The session in which a change was sent; 0 until it is sent. */
   long session;
 
   boolean wasSubmitted;
 
-  BooleanSupplier isWithdrawn = () -> false;
+  final BooleanSupplier isWithdrawn;
 
   /** Whether the latest attempt went straight to this node's member. */
   boolean skippedForwarder;
@@ -34,9 +39,46 @@ final class Pending {
 
   String lastFailure = "no leader of the group has answered";
 
-  Pending(StateClient.Call<?> call, Bytes bytes, long now) {
+  Pending(Host<?> host, StateClient.Call<?> call, Bytes bytes, BooleanSupplier isWithdrawn) {
+    this.host = host;
     this.call = call;
     this.bytes = bytes;
-    this.until = now + call.timeout().toNanos();
+    this.isWithdrawn = isWithdrawn;
+    this.until = host.node().monotonic().nanos() + call.timeout().toNanos();
+  }
+
+  /** Returns the nanoseconds until the deadline. */
+  long left() {
+    return until - host.node().monotonic().nanos();
+  }
+
+  /** A deposed leader that lacks a feature level rejects what its successor may have applied. */
+  boolean isInDoubt() {
+    return mayBeApplied
+        && call.ask() instanceof Ask.Change<?> change
+        && change.requiredFeatureLevel() > FeatureLevel.INITIAL;
+  }
+
+  /** Whether another attempt could outlast the deadline, which would leave the outcome unknown. */
+  boolean isLastTry() {
+    return left() < host.settings().waiting().patience().toNanos();
+  }
+
+  /** Measures the request, and replies. If the group has no quorum, the reason names the voters. */
+  void finish(Outcome<?> outcome) {
+    double took = (call.timeout().toNanos() - left()) / 1e9;
+    String name = host.group().name();
+    String type = call.ask().getClass().getSimpleName();
+    String end = outcome.getClass().getSimpleName();
+    host.node()
+        .trace()
+        .measure("group-request", "group", name, "request", type, "outcome", end, "seconds", took);
+    var errors = GroupErrors.get(host.context().getSystem());
+    call.complete(
+        switch (outcome) {
+          case NotDone<?>(String reason) -> new NotDone<>(errors.explain(name, reason));
+          case Unknown<?>(String reason) -> new Unknown<>(errors.explain(name, reason));
+          default -> outcome;
+        });
   }
 }

@@ -1,6 +1,5 @@
 package dev.troupe.consensus.state;
 
-import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.FrameLimit;
 import dev.troupe.consensus.replicatedlog.GroupErrors;
 import dev.troupe.consensus.replicatedlog.ReadPolicy;
@@ -26,7 +25,6 @@ import dev.troupe.consensus.state.StateKeeper.Arrived;
 import dev.troupe.consensus.state.StateKeeper.Await;
 import dev.troupe.consensus.state.StateKeeper.NotYet;
 import dev.troupe.core.Bytes;
-import dev.troupe.core.node.NodeContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +83,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     }
 
     @SuppressWarnings("unchecked") // the state replies with the request's reply type
-    private void complete(Outcome<?> outcome) {
+    void complete(Outcome<?> outcome) {
       callback.accept((Outcome<R>) outcome);
     }
   }
@@ -113,8 +111,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   /** A member may have left the group. Its state would never answer the queries that it holds. */
   record ContactLost() implements Message {}
 
-  private final NodeContext node;
-  private final String name;
+  private final Host<?> host;
   private final StateForm<?> form;
   private final FrameLimit frame;
   private final TimerScheduler<Message> timers;
@@ -159,8 +156,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       Supplier<Optional<ActorRef<StateKeeper.Message>>> waiters) {
     super(host.context());
     var context = host.context();
-    this.node = host.node();
-    this.name = host.group().name();
+    this.host = host;
     this.form = host.group().form();
     this.frame = FrameLimit.of(context.getSystem().settings().config());
     this.timers = timers;
@@ -197,7 +193,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       case WaiterReplied(StateKeeper.Refused(long id, String why)) -> end(id, new Refused<>(why));
       case Retry(long id) -> again(id);
       case TimedOut(long id) when backlog.contains(id) ->
-          finish(backlog.remove(id), new NotDone<>(NOT_SENT));
+          backlog.remove(id).finish(new NotDone<>(NOT_SENT));
       case TimedOut(long id) -> late(id);
       case WaiterStopped(var waiter) -> repeatQueriesOf(waiter);
       case ContactLost lost -> List.copyOf(questions.keySet()).forEach(this::again);
@@ -226,8 +222,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       call.complete(new Refused<>(tooLarge.get()));
       return;
     }
-    var pending = new Pending(call, bytes, node.monotonic().nanos());
-    pending.isWithdrawn = isWithdrawn;
+    var pending = new Pending(host, call, bytes, isWithdrawn);
     if (!(call.ask() instanceof Change<?> change)) {
       lastOther += 2;
       questions.put(lastOther, pending);
@@ -241,7 +236,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       timers.startSingleTimer(new TimedOut(lastOther), call.timeout());
     } else {
       String reason = Backlog.CAPACITY + " changes are already pending on this node: retry later";
-      finish(pending, new NotDone<>(reason));
+      pending.finish(new NotDone<>(reason));
     }
   }
 
@@ -263,11 +258,11 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       long id = backlog.nextId();
       timers.cancel(new TimedOut(id));
       Pending next = backlog.remove(id);
-      long left = next.until - node.monotonic().nanos();
+      long left = next.left();
       if (left > 0) {
         admit(next, Duration.ofNanos(left));
       } else {
-        finish(next, new NotDone<>(NOT_SENT));
+        next.finish(new NotDone<>(NOT_SENT));
       }
     }
     if (session == 0 && !unsent.isEmpty() && opening == 0) {
@@ -324,7 +319,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       getContext().watchWith(waiter, new WaiterStopped(waiter));
     }
     question.lastFailure = "there is no answer yet";
-    long left = question.until - node.monotonic().nanos() - 2 * StateKeeper.SWEEP.toNanos();
+    long left = question.left() - 2 * StateKeeper.SWEEP.toNanos();
     waiter.tell(new Await(id, question.bytes, TimeUnit.NANOSECONDS.toMillis(left), answers));
     // A local waiter replies before that. Another node may have crashed, so ask the next one too.
     question.isRemote = !isChild;
@@ -347,8 +342,8 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   /** Until its last hold, only the timer repeats a remote query, or its copies would multiply. */
   private void notYet(long id) {
     Pending question = questions.get(id);
-    long lastHold = node.monotonic().nanos() + StateKeeper.HOLD.toNanos();
-    if (question != null && (!question.isRemote || question.until <= lastHold)) {
+
+    if (question != null && (!question.isRemote || question.left() <= StateKeeper.HOLD.toNanos())) {
       again(id);
     }
   }
@@ -383,8 +378,12 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       }
       case NotLeader redirect when pending != null && pending.skippedForwarder -> again(id);
       case ReplicatedLog.Refused refused when refused.lasting() ->
-          end(id, isInDoubt(pending) ? new Unknown<>(refused.why()) : new Refused<>(refused.why()));
-      case NotLeader none when pending != null && !pending.mayBeApplied && isLastTry(pending) ->
+          end(
+              id,
+              pending != null && pending.isInDoubt()
+                  ? new Unknown<>(refused.why())
+                  : new Refused<>(refused.why()));
+      case NotLeader none when pending != null && !pending.mayBeApplied && pending.isLastTry() ->
           end(id, new NotDone<>(GroupErrors.reason(reply)));
       default -> {
         if (pending != null) {
@@ -396,19 +395,6 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
         later(id, PAUSE);
       }
     }
-  }
-
-  /** A deposed leader that lacks a feature level rejects what its successor may have applied. */
-  private static boolean isInDoubt(Pending pending) {
-    return pending != null
-        && pending.mayBeApplied
-        && pending.call.ask() instanceof Change<?> change
-        && change.requiredFeatureLevel() > FeatureLevel.INITIAL;
-  }
-
-  /** Whether another attempt could outlast the deadline, which would leave the outcome unknown. */
-  private boolean isLastTry(Pending pending) {
-    return pending.until - node.monotonic().nanos() < attemptTimeout.toNanos();
   }
 
   private void answered(long id, Bytes result) {
@@ -430,25 +416,8 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       unsent.remove(id);
       timers.cancel(new TimedOut(id));
       timers.cancel(new Retry(id));
-      finish(ended, outcome);
+      ended.finish(outcome);
       send();
     }
-  }
-
-  /** Measures the request, and replies. If the group has no quorum, the reason names the voters. */
-  private void finish(Pending request, Outcome<?> outcome) {
-    long start = request.until - request.call.timeout().toNanos();
-    double took = (node.monotonic().nanos() - start) / 1e9;
-    String type = request.call.ask().getClass().getSimpleName();
-    String end = outcome.getClass().getSimpleName();
-    node.trace()
-        .measure("group-request", "group", name, "request", type, "outcome", end, "seconds", took);
-    var errors = GroupErrors.get(getContext().getSystem());
-    request.call.complete(
-        switch (outcome) {
-          case NotDone<?>(String reason) -> new NotDone<>(errors.explain(name, reason));
-          case Unknown<?>(String reason) -> new Unknown<>(errors.explain(name, reason));
-          default -> outcome;
-        });
   }
 }

@@ -1,8 +1,6 @@
 package dev.troupe.coordination.config;
 
 import dev.troupe.consensus.state.Ask;
-import dev.troupe.consensus.state.Ask.Change;
-import dev.troupe.consensus.state.ReplicatedState;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.coordination.Attached;
 import dev.troupe.coordination.ReplyBudget;
@@ -45,8 +43,7 @@ public record KeySpace(
     int kept,
     long revision,
     long bytes,
-    long historyBytes)
-    implements ReplicatedState<KeySpace> {
+    long historyBytes) {
 
   /** The heap that a key or an event uses, apart from its characters. */
   private static final int ENTRY_BYTES = 200;
@@ -129,9 +126,7 @@ public record KeySpace(
     return values.size();
   }
 
-  @Override
-  public Step<KeySpace> apply(Change<?> change, long time) {
-    var write = (Write) change;
+  public Step<KeySpace> apply(Write write) {
     var budget = new ReplyBudget();
     List<Entry> different =
         write.when().stream()
@@ -202,7 +197,6 @@ public record KeySpace(
     return Step.of(written, new Written(next)).touching(List.copyOf(touched));
   }
 
-  @Override
   public Optional<?> answer(Ask<?> question) {
     return switch (question) {
       case Get(String key) -> Optional.of(entry(key));
@@ -264,7 +258,7 @@ public record KeySpace(
   }
 
   /** Releases everything that is attached to a lease that has ended. */
-  public Step<KeySpace> leaseEnded(long lease, long time) {
+  public Step<KeySpace> leaseEnded(long lease) {
     List<Operation> gone = leases.names(lease).stream().map(Operation::delete).toList();
     return gone.isEmpty() ? Step.of(this, null) : write(gone, 0);
   }

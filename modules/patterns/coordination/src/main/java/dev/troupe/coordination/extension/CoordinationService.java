@@ -11,7 +11,7 @@ import dev.troupe.coordination.jobs.WorkerSettings;
 import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.coordination.lock.Exclusive;
 import dev.troupe.coordination.ratelimit.RateLimiter;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues;

@@ -3,7 +3,7 @@ package dev.troupe.coordination.extension;
 import dev.troupe.consensus.extension.Stages;
 import dev.troupe.coordination.lock.Exclusive;
 import dev.troupe.coordination.lock.Lock;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;

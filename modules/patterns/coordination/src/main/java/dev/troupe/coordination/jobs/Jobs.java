@@ -1,8 +1,6 @@
 package dev.troupe.coordination.jobs;
 
 import dev.troupe.consensus.state.Ask;
-import dev.troupe.consensus.state.Ask.Change;
-import dev.troupe.consensus.state.ReplicatedState;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.coordination.Attached;
 import dev.troupe.coordination.ReplyBudget;
@@ -56,8 +54,7 @@ public record Jobs(
     Timetable due,
     long last,
     long bytes,
-    Optional<Usages> usages)
-    implements ReplicatedState<Jobs> {
+    Optional<Usages> usages) {
 
   private static final long MAX_MILLIS = 365L * 24 * 3600 * 1000;
 
@@ -102,12 +99,8 @@ public record Jobs(
     return items.size();
   }
 
-  @Override
-  public Step<Jobs> apply(Change<?> change, long time) {
-    if (change instanceof Claims.Command<?> command) {
-      return applyClaim(command, time);
-    }
-    return switch ((Command<?>) change) {
+  public Step<Jobs> apply(Command<?> command, long time) {
+    return switch (command) {
       case Enqueue wanted -> enqueue(wanted, time);
       case Take take ->
           next(take.queue(), List.of(Lane.values()))
@@ -131,7 +124,7 @@ public record Jobs(
     };
   }
 
-  private Step<Jobs> applyClaim(Claims.Command<?> command, long time) {
+  public Step<Jobs> apply(Claims.Command<?> command, long time) {
     return switch (command) {
       case Claims.Claim claim ->
           next(claim.take().queue(), claim.lanes())
@@ -233,7 +226,6 @@ public record Jobs(
     return left.isEmpty() ? ready.minus(item.queue()) : ready.plus(item.queue(), left);
   }
 
-  @Override
   public Optional<?> answer(Ask<?> question) {
     return switch (question) {
       case AwaitWork(String queue) ->
@@ -266,7 +258,6 @@ public record Jobs(
     return changeAll(leases.names(lease).stream().toList(), item -> item.workerLost(time));
   }
 
-  @Override
   public Step<Jobs> pass(long time) {
     return changeAll(
         due.dueAt(time),
@@ -292,7 +283,6 @@ public record Jobs(
     return steps.endingIn(left);
   }
 
-  @Override
   public long nextDue() {
     return due.next();
   }

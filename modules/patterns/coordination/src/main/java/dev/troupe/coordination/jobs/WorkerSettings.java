@@ -2,7 +2,7 @@ package dev.troupe.coordination.jobs;
 
 import com.typesafe.config.Config;
 import dev.troupe.coordination.CoordinationSettings;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.settings.Keys;
 import java.time.Duration;

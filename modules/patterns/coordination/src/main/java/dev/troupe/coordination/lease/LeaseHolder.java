@@ -11,7 +11,7 @@ import dev.troupe.coordination.lease.Lease.Granted;
 import dev.troupe.coordination.lease.Lease.Renew;
 import dev.troupe.coordination.lease.Lease.Renewed;
 import dev.troupe.coordination.lease.Lease.Revoke;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.text.Texts;
 import java.time.Duration;

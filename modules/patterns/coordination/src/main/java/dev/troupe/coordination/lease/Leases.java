@@ -1,8 +1,5 @@
 package dev.troupe.coordination.lease;
 
-import dev.troupe.consensus.state.Ask;
-import dev.troupe.consensus.state.Ask.Change;
-import dev.troupe.consensus.state.ReplicatedState;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.coordination.ReplyBudget;
 import dev.troupe.coordination.Sizes;
@@ -32,8 +29,7 @@ import org.pcollections.TreePMap;
  * @param bytes the estimated heap use
  */
 @API(status = API.Status.INTERNAL)
-public record Leases(PSortedMap<Long, Held> held, Timetable ends, long last, long now, long bytes)
-    implements ReplicatedState<Leases> {
+public record Leases(PSortedMap<Long, Held> held, Timetable ends, long last, long now, long bytes) {
 
   /**
    * One lease.
@@ -66,9 +62,8 @@ public record Leases(PSortedMap<Long, Held> held, Timetable ends, long last, lon
     return held.containsKey(lease);
   }
 
-  @Override
-  public Step<Leases> apply(Change<?> change, long time) {
-    return switch ((Command<?>) change) {
+  public Step<Leases> apply(Command<?> command, long time) {
+    return switch (command) {
       case Grant(String owner, long millis) when millis < MIN_TTL || millis > MAX_TTL ->
           Step.refused(
               this, "invalid lease TTL of %d ms: use %d ms to one year".formatted(millis, MIN_TTL));
@@ -117,9 +112,7 @@ public record Leases(PSortedMap<Long, Held> held, Timetable ends, long last, lon
     return Step.of(renewed, new Renewed(ended));
   }
 
-  @Override
-  public Optional<?> answer(Ask<?> question) {
-    var browse = (Browse) question;
+  public Optional<?> answer(Browse browse) {
     var page = new ArrayList<Details>();
     var budget = new ReplyBudget();
     for (var one : held.tailMap(browse.after(), false).entrySet()) {
@@ -142,7 +135,6 @@ public record Leases(PSortedMap<Long, Held> held, Timetable ends, long last, lon
     return ends.dueAt(time).stream().map(Long::valueOf).toList();
   }
 
-  @Override
   public Step<Leases> pass(long time) {
     Leases left = new Leases(held, ends, last, time, bytes);
     for (long lease : over(time)) {
@@ -151,7 +143,6 @@ public record Leases(PSortedMap<Long, Held> held, Timetable ends, long last, lon
     return Step.of(left, null);
   }
 
-  @Override
   public long nextDue() {
     return ends.next();
   }

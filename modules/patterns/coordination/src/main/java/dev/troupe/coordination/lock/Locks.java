@@ -1,8 +1,6 @@
 package dev.troupe.coordination.lock;
 
 import dev.troupe.consensus.state.Ask;
-import dev.troupe.consensus.state.Ask.Change;
-import dev.troupe.consensus.state.ReplicatedState;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.coordination.Attached;
 import dev.troupe.coordination.ReplyBudget;
@@ -50,8 +48,7 @@ public record Locks(
     Attached leases,
     Timetable delayed,
     long last,
-    long bytes)
-    implements ReplicatedState<Locks> {
+    long bytes) {
 
   private static final int MAX_ACQUISITIONS = 1_000;
   private static final long MAX_DELAY = 24L * 3600 * 1000;
@@ -84,9 +81,8 @@ public record Locks(
     return entries.size() + leases.to().size();
   }
 
-  @Override
-  public Step<Locks> apply(Change<?> change, long time) {
-    return switch ((Command<?>) change) {
+  public Step<Locks> apply(Command<?> command) {
+    return switch (command) {
       case Acquire acquire -> acquire(acquire, true);
       case Release(String name, long lease) -> release(name, lease);
     };
@@ -239,7 +235,6 @@ public record Locks(
 
   // Queries
 
-  @Override
   public Optional<?> answer(Ask<?> question) {
     return switch (question) {
       case Look(String name) -> Optional.of(view(name));
@@ -315,7 +310,6 @@ public record Locks(
   }
 
   /** Ends the lock delays that are due. */
-  @Override
   public Step<Locks> pass(long time) {
     var steps = new Steps();
     Locks left = this;
@@ -333,7 +327,6 @@ public record Locks(
     return steps.endingIn(left);
   }
 
-  @Override
   public long nextDue() {
     return delayed.next();
   }

@@ -15,7 +15,7 @@ import dev.troupe.coordination.lock.Lock;
 import dev.troupe.coordination.lock.Lock.Acquire;
 import dev.troupe.coordination.lock.Lock.Acquired;
 import dev.troupe.coordination.lock.Lock.Busy;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

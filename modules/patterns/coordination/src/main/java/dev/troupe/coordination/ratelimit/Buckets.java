@@ -2,8 +2,8 @@ package dev.troupe.coordination.ratelimit;
 
 import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.lease.HeldLease;
-import dev.troupe.core.Actors;
-import dev.troupe.core.PerSystem;
+import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.node.MonotonicClock;
 import java.util.LinkedHashMap;
 import java.util.List;

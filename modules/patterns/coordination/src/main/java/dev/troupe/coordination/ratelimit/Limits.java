@@ -1,8 +1,5 @@
 package dev.troupe.coordination.ratelimit;
 
-import dev.troupe.consensus.state.Ask;
-import dev.troupe.consensus.state.Ask.Change;
-import dev.troupe.consensus.state.ReplicatedState;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.coordination.Attached;
 import dev.troupe.coordination.ReplyBudget;
@@ -20,8 +17,7 @@ import org.pcollections.TreePMap;
 
 /** The shares of all rate limits. */
 @API(status = API.Status.INTERNAL)
-public record Limits(PSortedMap<String, Entry> entries, Attached leases, long bytes)
-    implements ReplicatedState<Limits> {
+public record Limits(PSortedMap<String, Entry> entries, Attached leases, long bytes) {
 
   /**
    * One rate limit.
@@ -69,11 +65,6 @@ public record Limits(PSortedMap<String, Entry> entries, Attached leases, long by
   /** Returns the number of entries that count towards {@code max-entries}. */
   public int size() {
     return leases.to().size();
-  }
-
-  @Override
-  public Step<Limits> apply(Change<?> change, long time) {
-    return claim((Claim) change, false);
   }
 
   /** Replaces a share. From feature level 3 it includes a part of the limit that no node wants. */
@@ -150,9 +141,8 @@ public record Limits(PSortedMap<String, Entry> entries, Attached leases, long by
         bytesWithout(name, lease));
   }
 
-  @Override
-  public Optional<?> answer(Ask<?> question) {
-    Entry entry = entries.getOrDefault(((Look) question).name(), new Entry(0, TreePMap.empty()));
+  public Optional<View> answer(Look query) {
+    Entry entry = entries.getOrDefault(query.name(), new Entry(0, TreePMap.empty()));
     var budget = new ReplyBudget();
     var shares = new ArrayList<Limit.Part>();
     for (var one : entry.shares().entrySet()) {
@@ -166,7 +156,7 @@ public record Limits(PSortedMap<String, Entry> entries, Attached leases, long by
   }
 
   /** Releases everything that is attached to a lease that has ended. */
-  public Step<Limits> leaseEnded(long lease, long time) {
+  public Step<Limits> leaseEnded(long lease) {
     Limits left = this;
     for (String name : leases.names(lease)) {
       left = left.without(name, lease);

@@ -11,7 +11,7 @@ import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.coordination.lease.LeaseHolder.News;
 import dev.troupe.coordination.ratelimit.Limit.Claim;
 import dev.troupe.coordination.ratelimit.Limit.Share;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.LinkedHashSet;

@@ -27,7 +27,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -201,9 +200,7 @@ public final class HintsKeeper {
               then.accept(answers.values().stream().toList());
               return Behaviors.stopped();
             });
-    ActorRef<A> answer =
-        context.spawnAnonymous(
-            Behaviors.supervise(gathering).onFailure(SupervisorStrategy.resume()));
+    ActorRef<A> answer = context.spawnAnonymous(Actors.resuming(gathering));
     targets.forEach((target, child) -> child.tell(request.apply(target, answer)));
   }
 }

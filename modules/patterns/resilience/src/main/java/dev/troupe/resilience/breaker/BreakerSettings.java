@@ -1,6 +1,7 @@
 package dev.troupe.resilience.breaker;
 
 import com.typesafe.config.Config;
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.core.settings.RenamedSettings;
 import java.time.Duration;
@@ -49,28 +50,26 @@ public record BreakerSettings(
     var keys =
         new Keys(RenamedSettings.apply(config, path, "troupe.resilience.default.circuit-breaker"));
     Duration wait = keys.duration(path + ".wait-duration-in-open-state", Duration.ofMillis(1));
+    Duration maxWait =
+        keys.duration(path + ".exponential-max-wait-duration-in-open-state", Duration.ofMillis(1));
+    String windowType =
+        keys.choice(
+            path + ".sliding-window-type",
+            "count-based",
+            "time-based",
+            "COUNT_BASED",
+            "TIME_BASED");
     return new BreakerSettings(
         keys.number(path + ".failure-rate-threshold", 0.001, 100),
         keys.number(path + ".slow-call-rate-threshold", 0.001, 100),
         keys.duration(path + ".slow-call-duration-threshold", Duration.ofMillis(1)),
-        List.of("time-based", "TIME_BASED")
-            .contains(
-                keys.choice(
-                    path + ".sliding-window-type",
-                    "count-based",
-                    "time-based",
-                    "COUNT_BASED",
-                    "TIME_BASED")),
+        windowType.matches("time-based|TIME_BASED"),
         keys.integer(path + ".sliding-window-size", 1, MAX),
         keys.integer(path + ".minimum-number-of-calls", 1, MAX),
         keys.integer(path + ".permitted-number-of-calls-in-half-open-state", 1, MAX),
         wait,
         keys.number(path + ".exponential-backoff-multiplier", 1, 100),
-        Collections.max(
-            List.of(
-                wait,
-                keys.duration(
-                    path + ".exponential-max-wait-duration-in-open-state", Duration.ofMillis(1)))),
+        Collections.max(List.of(wait, maxWait)),
         keys.duration(path + ".max-wait-duration-in-half-open-state", Duration.ZERO),
         keys.duration(path + ".min-call-timeout", Duration.ZERO));
   }
@@ -86,9 +85,8 @@ public record BreakerSettings(
    * @param times how often in a row it has opened, from 1
    */
   Duration wait(int times) {
-    double nanos =
-        waitDurationInOpenState.toNanos() * StrictMath.pow(exponentialBackoffMultiplier, times - 1);
-    return Duration.ofNanos(
-        (long) Math.min(nanos, exponentialMaxWaitDurationInOpenState.toNanos()));
+    Duration max = exponentialMaxWaitDurationInOpenState;
+    return RetryPolicy.backoff(
+        waitDurationInOpenState, exponentialBackoffMultiplier, max, 0, times, 0);
   }
 }

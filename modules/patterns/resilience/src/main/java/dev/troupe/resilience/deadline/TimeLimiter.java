@@ -1,6 +1,6 @@
 package dev.troupe.resilience.deadline;
 
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.resilience.CallNotPermittedException;
 import dev.troupe.resilience.CallNotPermittedException.By;
 import dev.troupe.resilience.Guard;

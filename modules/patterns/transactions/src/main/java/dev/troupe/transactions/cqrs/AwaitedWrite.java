@@ -1,5 +1,6 @@
 package dev.troupe.transactions.cqrs;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.transactions.offsets.Cursor;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -51,9 +52,7 @@ record AwaitedWrite(
           if (isOver) {
             applied.complete(Done.done());
           } else {
-            system
-                .scheduler()
-                .scheduleOnce(Duration.ofMillis(delayMillis), again, system.executionContext());
+            Actors.schedule(system, Duration.ofMillis(delayMillis), again);
           }
         });
   }

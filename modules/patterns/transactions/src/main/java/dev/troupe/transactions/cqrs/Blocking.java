@@ -1,5 +1,6 @@
 package dev.troupe.transactions.cqrs;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.TroupeException;
@@ -64,7 +65,7 @@ record Blocking(
           }
         });
     try {
-      var timer = system.scheduler().scheduleOnce(queryTimeout, timeOut, system.executionContext());
+      var timer = Actors.schedule(system, queryTimeout, timeOut);
       result.whenComplete((value, failure) -> timer.cancel());
     } catch (IllegalStateException terminated) {
       result.completeExceptionally(onOutage.apply("The actor system has terminated"));

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.cqrs;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.transactions.jdbc.Sql;
 import java.sql.Connection;
@@ -52,7 +53,7 @@ final class Watchdog implements AutoCloseable {
   }
 
   private synchronized void schedule(Duration delay) {
-    timer = system.scheduler().scheduleOnce(delay, this::escalate, system.executionContext());
+    timer = Actors.schedule(system, delay, this::escalate);
   }
 
   private synchronized void escalate() {

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.outbox;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.transactions.placement.Workers;
@@ -60,7 +61,7 @@ final class GuardedSink implements Sink {
   }
 
   private CompletionStage<Receipt> call(Message message, Deadline deadline, Runnable next) {
-    var timer = system.scheduler().scheduleOnce(BLOCKED_AFTER, next, system.executionContext());
+    var timer = Actors.schedule(system, BLOCKED_AFTER, next);
     CompletionStage<Receipt> receipt =
         deadline.hasPassed()
             ? CompletableFuture.failedStage(

@@ -2,6 +2,7 @@ package dev.troupe.transactions.placement;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.pekko.PluginAccess;
@@ -252,7 +253,7 @@ public final class Placement {
   }
 
   public static Behavior<Object> resuming(Behavior<Object> behavior) {
-    return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume());
+    return Actors.resuming(behavior);
   }
 
   /** For a child whose parent reports its failure. */

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.placement;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.ask.Asks;
 import java.time.Duration;
 import java.util.List;
@@ -100,10 +101,7 @@ public final class Workers {
         .whenComplete(
             (reply, failure) -> {
               if (failure != null && ejected.add(target)) {
-                system
-                    .scheduler()
-                    .scheduleOnce(
-                        EJECTION_TIME, () -> ejected.remove(target), system.executionContext());
+                Actors.schedule(system, EJECTION_TIME, () -> ejected.remove(target));
               }
             })
         .thenApply(reply -> reply instanceof Declined ? Optional.empty() : Optional.of(reply));

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues.UnreadableException;
@@ -24,7 +25,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
@@ -65,10 +65,9 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
 
   static Behavior<Object> create(SpreadParticipant participant, int partition) {
     var settings = SagaSettings.from(participant.placement().system().settings().config());
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new ParticipantActor(context, timers, participant, partition, settings)));
+    return Actors.withTimers(
+        (context, timers) ->
+            new ParticipantActor(context, timers, participant, partition, settings));
   }
 
   private ParticipantActor(

@@ -1,5 +1,6 @@
 package dev.troupe.node.orders.service;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
@@ -27,7 +28,6 @@ import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
@@ -58,17 +58,14 @@ public final class ServiceActor extends PersistentActor<Command, Event, ServiceS
    */
   public static Behavior<Command> create(
       NodeContext node, ServiceSettings settings, Supplier<Business> business) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  String name = business.get().name();
-                  node.discovery().announce(Service.key(name), context.getSelf());
-                  node.discovery()
-                      .announce(
-                          Participant.key(name), context.messageAdapter(Perform.class, Asked::new));
-                  return new ServiceActor(name, node, settings, business, context, timers);
-                }));
+    return Actors.withTimers(
+        (context, timers) -> {
+          String name = business.get().name();
+          node.discovery().announce(Service.key(name), context.getSelf());
+          node.discovery()
+              .announce(Participant.key(name), context.messageAdapter(Perform.class, Asked::new));
+          return new ServiceActor(name, node, settings, business, context, timers);
+        });
   }
 
   private ServiceActor(

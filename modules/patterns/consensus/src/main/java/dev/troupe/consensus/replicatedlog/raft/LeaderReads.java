@@ -10,6 +10,7 @@ import dev.troupe.core.node.NodeId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /**
  * Holds reads until a quorum has confirmed, after they arrived, that this member is still the
@@ -44,7 +45,7 @@ final class LeaderReads {
    */
   void add(Reader reader, long cameAt, Optional<Long> index, long now) {
     if (waiting.size() >= server.settings.waiting().entries()) {
-      reject(reader, new Overloaded(idOf(reader), waiting.size(), 0));
+      reject(reader, id -> new Overloaded(id, waiting.size(), 0));
       return;
     }
     long deadline = now + server.settings.waiting().patience().toNanos();
@@ -99,27 +100,20 @@ final class LeaderReads {
   void giveUp(long now) {
     while (deadline() <= now) {
       Reader late = waiting.removeFirst().reader();
-      reject(late, new Refused(idOf(late), "no quorum confirmed the leader in time: retry"));
+      reject(late, id -> new Refused(id, "no quorum confirmed the leader in time: retry"));
     }
   }
 
-  private static long idOf(Reader reader) {
-    return switch (reader) {
-      case Client(Read read) -> read.id();
-      case Member(NodeId node, long id) -> id;
-    };
-  }
-
-  private void reject(Reader reader, Reply why) {
+  private void reject(Reader reader, LongFunction<Reply> reply) {
     switch (reader) {
-      case Client(Read read) -> server.answer(read.replyTo(), why);
+      case Client(Read read) -> server.answer(read.replyTo(), reply.apply(read.id()));
       case Member(NodeId node, long id) -> server.send(node, new ReadIndex(id, ReadIndex.NONE));
     }
   }
 
   void leave() {
     for (Waiting left : waiting) {
-      reject(left.reader(), new NotLeader(idOf(left.reader()), Optional.empty()));
+      reject(left.reader(), id -> new NotLeader(id, Optional.empty()));
     }
     waiting.clear();
   }

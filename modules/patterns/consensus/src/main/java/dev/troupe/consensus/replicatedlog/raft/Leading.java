@@ -1,6 +1,5 @@
 package dev.troupe.consensus.replicatedlog.raft;
 
-import dev.troupe.consensus.quorum.QuorumHealth;
 import dev.troupe.consensus.replicatedlog.Entry;
 import dev.troupe.consensus.replicatedlog.Entry.Blank;
 import dev.troupe.consensus.replicatedlog.Entry.NewMembers;
@@ -15,7 +14,6 @@ import dev.troupe.consensus.replicatedlog.ReadPolicy.Level;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ChangeMembers;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ChangeRules;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.Follower;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Missing;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.NotLeader;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.OpenSession;
@@ -38,7 +36,7 @@ final class Leading implements Role {
 
   private final Server server;
   private final ReplicatedLogSettings.Timing timing;
-  private final Replication replication;
+  final Replication replication;
   private final Proposals proposals;
   private final LeaderReads reads;
   private final MembershipChange change;
@@ -372,13 +370,5 @@ final class Leading implements Role {
             replication.replaced().stream().map(Missing::otherJournal),
             replication.outdated().stream().map(node -> Missing.outdated(node, level)))
         .toList();
-  }
-
-  List<Follower> followerStatuses(long now) {
-    return replication.followerStatuses(now);
-  }
-
-  QuorumHealth health(long now) {
-    return replication.health(now);
   }
 }

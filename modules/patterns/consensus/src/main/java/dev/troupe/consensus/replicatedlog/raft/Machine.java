@@ -17,7 +17,6 @@ import dev.troupe.consensus.replicatedlog.Transcript;
 import dev.troupe.consensus.replicatedlog.raft.Sessions.Done;
 import dev.troupe.consensus.replicatedlog.raft.Sessions.Expired;
 import dev.troupe.consensus.replicatedlog.raft.Sessions.Taken;
-import dev.troupe.consensus.replicatedlog.raft.Sessions.Unseen;
 import dev.troupe.core.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -53,26 +52,12 @@ public final class Machine {
   private static final long MAX_LOST_TOKENS = 1L << 32;
 
   /** The result of applying an entry. */
-  sealed interface Outcome {}
+  sealed interface Outcome permits Noted, Opened, Done, Taken, Expired {}
 
   /** The entry was not for a client. */
   record Noted() implements Outcome {}
 
   record Opened(long session) implements Outcome {}
-
-  /**
-   * @param index the index at which the command was first applied
-   */
-  record Answered(long index, Bytes answer) implements Outcome {}
-
-  record Forgotten() implements Outcome {}
-
-  /**
-   * Another command of the session has the same sequence number.
-   *
-   * @param index the index at which that command was applied
-   */
-  record Conflicting(long index) implements Outcome {}
 
   public final StateMachine user;
   final Seed seed = new Seed();
@@ -139,16 +124,16 @@ public final class Machine {
         yield new Opened(entry.index());
       }
       case Command(long session, long sequence, Bytes bytes) when session == Propose.NO_SESSION ->
-          new Answered(entry.index(), new Bytes(user.apply(entry.index(), bytes.array())));
+          new Done(entry.index(), new Bytes(user.apply(entry.index(), bytes.array())));
       case Command it when it.equals(SKIP_TOKENS) && featureLevel >= FeatureLevel.LEVEL_3 -> {
         user.skipTokens(MAX_LOST_TOKENS);
-        yield new Answered(entry.index(), Bytes.NONE);
+        yield new Done(entry.index(), Bytes.NONE);
       }
       case Command part when part.session() == Seed.SESSION && entry.term() >= Seed.FIRST_TERM -> {
         if (!isSeeded) {
           seed.add(part).ifPresent(whole -> continueFrom(whole, entry.term()));
         }
-        yield new Answered(entry.index(), Bytes.NONE);
+        yield new Done(entry.index(), Bytes.NONE);
       }
       case Command command -> once(entry.index(), command);
     };
@@ -207,16 +192,12 @@ public final class Machine {
   }
 
   private Outcome once(long index, Command command) {
-    return switch (sessions.find(command)) {
-      case Done(long first, Bytes answer) -> new Answered(first, answer);
-      case Taken(long first) -> new Conflicting(first);
-      case Expired expired -> new Forgotten();
-      case Unseen unseen -> {
-        var done = new Done(index, new Bytes(user.apply(index, command.bytes().array())));
-        sessions.answered(command, done);
-        yield new Answered(index, done.answer());
-      }
-    };
+    if (sessions.find(command) instanceof Outcome known) {
+      return known;
+    }
+    var done = new Done(index, new Bytes(user.apply(index, command.bytes().array())));
+    sessions.answered(command, done);
+    return done;
   }
 
   /** Looks a command up in the sessions. An unseen command may be in the log, not yet applied. */

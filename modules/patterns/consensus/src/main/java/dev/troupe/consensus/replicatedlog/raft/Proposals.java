@@ -14,9 +14,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.SessionExpired;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.SessionOpened;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Unknown;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
-import dev.troupe.consensus.replicatedlog.raft.Machine.Answered;
-import dev.troupe.consensus.replicatedlog.raft.Machine.Conflicting;
-import dev.troupe.consensus.replicatedlog.raft.Machine.Forgotten;
 import dev.troupe.consensus.replicatedlog.raft.Machine.Noted;
 import dev.troupe.consensus.replicatedlog.raft.Machine.Opened;
 import dev.troupe.consensus.replicatedlog.raft.Sessions.Done;
@@ -118,11 +115,11 @@ final class Proposals {
   private static Reply reply(Request request, Machine.Outcome outcome) {
     return switch (outcome) {
       case Opened(long session) -> new SessionOpened(request.id(), session);
-      case Answered(long index, Bytes answer) -> new Applied(request.id(), index, answer);
-      case Forgotten forgotten ->
+      case Done(long index, Bytes answer) -> new Applied(request.id(), index, answer);
+      case Sessions.Expired expired ->
           new SessionExpired(
               request.id(), request instanceof Propose propose ? propose.session() : 0);
-      case Conflicting(long index) -> conflict(request, index);
+      case Taken(long index) -> conflict(request, index);
       case Noted noted ->
           throw new IllegalStateException("a client request cannot have the outcome " + noted);
     };

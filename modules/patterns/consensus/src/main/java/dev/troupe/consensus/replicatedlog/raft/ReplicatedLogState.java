@@ -104,7 +104,7 @@ public final class ReplicatedLogState {
   }
 
   public void snapshotFailed() {
-    server.snapshotFailed();
+    server.snapshots.failed();
   }
 
   /** Fails all pending requests, because the log store has stopped. */
@@ -394,8 +394,8 @@ public final class ReplicatedLogState {
         server.disk.lastIndex(),
         server.snapshot().map(Snapshot::index).orElse(0L),
         server.members().published(),
-        leading.map(leader -> leader.followerStatuses(now)).orElse(List.of()),
-        leading.map(leader -> leader.health(now)),
+        leading.map(leader -> leader.replication.followerStatuses(now)).orElse(List.of()),
+        leading.map(leader -> leader.replication.health(now)),
         server.log.lastTerm(),
         leading.map(Leading::missing).orElseGet(server::missing));
   }

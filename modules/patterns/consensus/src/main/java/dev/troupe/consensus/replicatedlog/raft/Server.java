@@ -53,7 +53,7 @@ public final class Server {
   public final JournalIdentity journal;
   public final Provenance provenance;
   final CarriedRequests carried = new CarriedRequests();
-  private final Snapshots snapshots;
+  final Snapshots snapshots;
   private final Bootstrap bootstrap;
 
   private Incarnation incarnation;
@@ -431,10 +431,6 @@ public final class Server {
     if (snapshots.saved(index)) {
       report("log-compacted", "index", index, "base", log.base());
     }
-  }
-
-  void snapshotFailed() {
-    snapshots.failed();
   }
 
   /** Replaces this member's state by the leader's snapshot. */

@@ -36,12 +36,13 @@ final class Sessions {
 
   record Unseen() implements Lookup {}
 
-  record Done(long index, Bytes answer) implements Lookup {}
+  /** The command was first applied at that index. */
+  record Done(long index, Bytes answer) implements Lookup, Machine.Outcome {}
 
   /** Another command with this sequence number was applied at that index. */
-  record Taken(long index) implements Lookup {}
+  record Taken(long index) implements Lookup, Machine.Outcome {}
 
-  record Expired() implements Lookup {}
+  record Expired() implements Lookup, Machine.Outcome {}
 
   /** A missing fingerprint: any command counts as a retry. */
   private static final long UNKNOWN = 0;

@@ -29,7 +29,13 @@ class BootstrapTest {
           "n1",
           "",
           new StoredLog.Image(
-              0, Optional.empty(), Optional.empty(), List.of(), OWN, Optional.empty()));
+              0,
+              Optional.empty(),
+              Optional.empty(),
+              List.of(),
+              OWN,
+              Optional.empty(),
+              Optional.empty()));
 
   private final Members founders = member.settings.founders().ruledBy(Rules.of(member.settings));
 

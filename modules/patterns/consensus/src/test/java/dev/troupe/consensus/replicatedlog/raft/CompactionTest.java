@@ -246,9 +246,9 @@ class CompactionTest {
     }
     var outcomes = entries.stream().map(machine::apply).toList();
     assertThat(words.words()).containsExactly("a", "b", "c");
-    assertThat(outcomes.get(4)).isEqualTo(new Machine.Forgotten());
-    assertThat(outcomes.get(7)).isEqualTo(new Machine.Forgotten());
-    assertThat(outcomes.get(8)).isEqualTo(new Machine.Answered(6, Bytes.of("2")));
+    assertThat(outcomes.get(4)).isEqualTo(new Sessions.Expired());
+    assertThat(outcomes.get(7)).isEqualTo(new Sessions.Expired());
+    assertThat(outcomes.get(8)).isEqualTo(new Sessions.Done(6, Bytes.of("2")));
     var other = new Machine(new Words(), new ReplicatedLogSettings.Clients(2, 2));
     other.restore(new Snapshot(9, 1, MEMBERS, machine.image().get()));
     assertThat(other.image().get()).isEqualTo(machine.image().get());

@@ -19,7 +19,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
 import dev.troupe.consensus.replicatedlog.Snapshot;
-import dev.troupe.consensus.replicatedlog.StoredLog;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeId;
 import java.time.Duration;
@@ -33,7 +32,7 @@ class FollowingTest {
 
   private static MemberFixture withLog(Entry... entries) {
     long term = entries[entries.length - 1].term();
-    var stored = new StoredLog.Image(term, Optional.empty(), Optional.empty(), List.of(entries));
+    var stored = MemberFixture.image(term, Optional.empty(), Optional.empty(), List.of(entries));
     return new MemberFixture("n1", "", stored);
   }
 

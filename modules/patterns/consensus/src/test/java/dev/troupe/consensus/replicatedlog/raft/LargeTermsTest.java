@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.replicatedlog.Letter.RequestVote;
 import dev.troupe.consensus.replicatedlog.Letter.Vote;
-import dev.troupe.consensus.replicatedlog.StoredLog;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -28,7 +27,7 @@ class LargeTermsTest {
   @Test
   void aLogThatEndsInATermBeyond32BitsIsNewerThanOneOfASmallTerm() {
     var stored =
-        new StoredLog.Image(LARGE, Optional.empty(), Optional.empty(), List.of(entry(1, LARGE)));
+        MemberFixture.image(LARGE, Optional.empty(), Optional.empty(), List.of(entry(1, LARGE)));
     var voter = new MemberFixture("n1", "", stored).at(1_300);
     voter.hear("n2", LARGE + 1, new RequestVote(50, 7, false)).store();
     assertThat(voter.sentTo("n2")).containsExactly(new Vote(false));

@@ -21,7 +21,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Role;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.TransferLeadership;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
-import dev.troupe.consensus.replicatedlog.StoredLog;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
@@ -68,7 +67,7 @@ class LeaderReadsTest {
   /** Before, it cannot know how far its predecessors had committed (thesis §6.4). */
   @Test
   void noReadIsAnsweredBeforeAnEntryOfTheLeadersOwnTermIsCommitted() {
-    var stored = new StoredLog.Image(1, Optional.empty(), Optional.empty(), List.of(entry(1, 1)));
+    var stored = MemberFixture.image(1, Optional.empty(), Optional.empty(), List.of(entry(1, 1)));
     var leader = new MemberFixture("n1", "", stored).lead();
     leader.request(read(ReadPolicy.LINEARIZABLE)).request(read(ReadPolicy.LEASE)).flush();
     leader.now += MS;

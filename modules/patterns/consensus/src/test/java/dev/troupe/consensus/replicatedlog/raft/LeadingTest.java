@@ -28,7 +28,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.SessionOpened;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.TransferLeadership;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Transferred;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Unknown;
-import dev.troupe.consensus.replicatedlog.StoredLog;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeId;
 import java.time.Duration;
@@ -70,7 +69,7 @@ class LeadingTest {
   @Test
   void anEntryOfAnOlderTermIsNotCommittedByCounting() {
     var stored =
-        new StoredLog.Image(
+        MemberFixture.image(
             1, Optional.empty(), Optional.empty(), List.of(entry(1, 1), entry(2, 1)));
     var leader = new MemberFixture("n1", "", stored).lead();
     leader.accept("n2", 2).accept("n3", 2);

@@ -79,7 +79,8 @@ public final class MemberFixture {
         stored.snapshot(),
         stored.entries(),
         0,
-        Optional.of(founders));
+        Optional.of(founders),
+        Optional.empty());
   }
 
   /** The voters and learners, without journal identities and rules. */
@@ -235,5 +236,12 @@ public final class MemberFixture {
             voters.stream().map(NodeId::new).toList(),
             learners.stream().map(NodeId::new).toList(),
             null));
+  }
+
+  /** Returns the stored state of a journal that predates identities. */
+  static StoredLog.Image image(
+      long term, Optional<NodeId> vote, Optional<Snapshot> snapshot, List<Entry> entries) {
+    return new StoredLog.Image(
+        term, vote, snapshot, entries, 0, Optional.empty(), Optional.empty());
   }
 }

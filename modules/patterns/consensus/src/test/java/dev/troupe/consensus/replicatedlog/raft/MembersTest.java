@@ -12,7 +12,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.MembersChanged;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Role;
-import dev.troupe.consensus.replicatedlog.StoredLog;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
@@ -205,7 +204,7 @@ class MembersTest {
   void aSuccessorFinishesAChangeThatItFindsHalfWay() {
     var joint = new Members(ids("n1", "n2"), ids("n1", "n2", "n3"), List.of());
     var entry = new Entry(1, 1, new NewMembers(joint));
-    var stored = new StoredLog.Image(1, Optional.empty(), Optional.empty(), List.of(entry));
+    var stored = MemberFixture.image(1, Optional.empty(), Optional.empty(), List.of(entry));
     var leader = new MemberFixture("n1", "", stored).lead().accept("n2", 2);
     assertThat(leader.members()).isEqualTo(Members.of(ids("n1", "n2")));
   }

@@ -14,7 +14,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.Rules;
 import dev.troupe.consensus.replicatedlog.Settings;
 import dev.troupe.consensus.replicatedlog.Snapshot;
-import dev.troupe.consensus.replicatedlog.StoredLog;
 import dev.troupe.consensus.replicatedlog.Words;
 import dev.troupe.core.Bytes;
 import java.util.List;
@@ -146,7 +145,7 @@ class RulesTest {
   void settingThatDiffersFromTheLogIsIgnoredWithAWarning() {
     var written = Settings.small(FIVE).founders().ruledBy(rules(QuorumRule.flexible(2), 77));
     var stored =
-        new StoredLog.Image(
+        MemberFixture.image(
             1,
             Optional.empty(),
             Optional.empty(),

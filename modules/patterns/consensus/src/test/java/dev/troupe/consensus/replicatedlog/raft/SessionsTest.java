@@ -84,12 +84,12 @@ class SessionsTest {
     restored.restore(
         new Snapshot(machine.applied(), 1, members(FeatureLevel.LEVEL_1, 20_000), image));
     for (Machine member : List.of(machine, restored)) {
-      assertThat(apply(member, 5, 4_000)).isEqualTo(new Machine.Forgotten());
+      assertThat(apply(member, 5, 4_000)).isEqualTo(new Sessions.Expired());
       assertThat(apply(member, 6, 4_000))
-          .isEqualTo(new Machine.Answered(7, new Bytes(new byte[4_000])));
+          .isEqualTo(new Sessions.Done(7, new Bytes(new byte[4_000])));
       assertThat(apply(member, 1, 4_000))
           .as("a late command, whose fate must not depend on the size of other replies")
-          .isInstanceOf(Machine.Answered.class);
+          .isInstanceOf(Sessions.Done.class);
     }
     assertThat(restored.image().get()).isEqualTo(machine.image().get());
   }
@@ -101,10 +101,10 @@ class SessionsTest {
       for (int sequence = 1; sequence <= 3; sequence++) {
         apply(machine, sequence, 1);
       }
-      assertThat(apply(machine, 2, 1)).isInstanceOf(Machine.Answered.class);
+      assertThat(apply(machine, 2, 1)).isInstanceOf(Sessions.Done.class);
       assertThat(apply(machine, 1, 1))
           .isInstanceOf(
-              level == FeatureLevel.INITIAL ? Machine.Answered.class : Machine.Forgotten.class);
+              level == FeatureLevel.INITIAL ? Sessions.Done.class : Sessions.Expired.class);
     }
   }
 

@@ -60,7 +60,7 @@ class StoredLogFormatTest {
             new Event.Compacted(7, 2),
             new Event.Installed(snapshot),
             StoredLog.BLANK,
-            new StoredLog.Image(4, Optional.of(N2), Optional.of(snapshot), entries));
+            MemberFixture.image(4, Optional.of(N2), Optional.of(snapshot), entries));
     String file = "version-" + version + ".txt";
     assertThat(StoredForms.read(getClass(), file, expected)).isEqualTo(expected);
   }
@@ -90,14 +90,22 @@ class StoredLogFormatTest {
             new Event.Adopted(Members.of(List.of(N1, N2))),
             new Event.Appended(entries),
             new Event.Installed(new Snapshot(7, 2, members, Bytes.of("image"))),
-            new StoredLog.Image(1, Optional.of(N1), Optional.empty(), entries, 5, Optional.empty()),
+            new StoredLog.Image(
+                1,
+                Optional.of(N1),
+                Optional.empty(),
+                entries,
+                5,
+                Optional.empty(),
+                Optional.empty()),
             new StoredLog.Image(
                 1,
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
                 0,
-                Optional.of(Members.of(List.of(N1)))));
+                Optional.of(Members.of(List.of(N1))),
+                Optional.empty()));
     assertThat(StoredForms.read(getClass(), "version-3.txt", expected)).isEqualTo(expected);
   }
 

@@ -33,7 +33,7 @@ class VotingTest {
 
   private static MemberFixture withLog(Entry... entries) {
     long term = entries[entries.length - 1].term();
-    var stored = new StoredLog.Image(term, Optional.empty(), Optional.empty(), List.of(entries));
+    var stored = MemberFixture.image(term, Optional.empty(), Optional.empty(), List.of(entries));
     return new MemberFixture("n1", "", stored).at(1_300);
   }
 
@@ -147,7 +147,7 @@ class VotingTest {
   /** Else one with a newer term and a pre-vote from an older one never meet. */
   @Test
   void aPreVoteGrantedInAnOlderTermCounts() {
-    var stored = new StoredLog.Image(7, Optional.empty(), Optional.empty(), List.of());
+    var stored = MemberFixture.image(7, Optional.empty(), Optional.empty(), List.of());
     var asking = new MemberFixture("n1", "", stored).at(1_500).wakeup();
     asking.hear("n2", 3, new PreVoteAnswer(8, true));
     assertThat(asking.role()).isEqualTo(Role.CANDIDATE);

@@ -1,4 +1,4 @@
-package dev.troupe.core;
+package dev.troupe.core.actor;
 
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
