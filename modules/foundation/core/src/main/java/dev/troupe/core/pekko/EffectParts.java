@@ -64,7 +64,7 @@ public record EffectParts<S>(EffectImpl<Object, S> base, List<SideEffect<S>> sid
   }
 
   /** Returns the first {@code thenReply} that is addressed to this very reference. */
-  Optional<Callback<S>> replyTo(ActorRef<?> recipient) {
+  public Optional<Callback<S>> replyTo(ActorRef<?> recipient) {
     for (SideEffect<S> sideEffect : sideEffects) {
       if (sideEffect instanceof Callback<S> callback && isReply(callback, recipient)) {
         return Optional.of(callback);
