@@ -1,8 +1,8 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.core.Actors;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.Wire;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;

@@ -15,7 +15,7 @@ import dev.troupe.clusterjournal.protocol.Admin.Plan;
 import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.runtime.JournalRestore;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
-import dev.troupe.core.PerSystem;
+import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.TroupeException;

@@ -3,7 +3,7 @@ package dev.troupe.clusterjournal.backup;
 import dev.troupe.clusterjournal.replica.NodeInfo.Backups;
 import dev.troupe.clusterjournal.replica.NodeInfo.StoredBackup;
 import dev.troupe.clusterjournal.replica.NodeInfo.Task;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.MonotonicClock;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.troupe.clusterjournal.client;
 
 import dev.troupe.clusterjournal.protocol.Journal.Claimed;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.troupe.clusterjournal.failover;
 
 import dev.troupe.clusterjournal.protocol.GroupRequests;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;

@@ -6,7 +6,7 @@ import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.Journal.AdvancePosition;
 import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

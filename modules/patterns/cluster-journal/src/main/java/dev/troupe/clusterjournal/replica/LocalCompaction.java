@@ -6,7 +6,7 @@ import dev.troupe.clusterjournal.protocol.Journal.AdvancePosition;
 import dev.troupe.clusterjournal.protocol.Journal.Highest;
 import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.state.GroupFiles;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.journal.tools.JournalMaintenance;
 import java.time.Duration;
 import java.util.LinkedHashMap;

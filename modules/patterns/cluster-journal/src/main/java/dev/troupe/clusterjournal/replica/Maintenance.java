@@ -1,7 +1,7 @@
 package dev.troupe.clusterjournal.replica;
 
 import dev.troupe.clusterjournal.state.GroupFiles;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.log.lsm.LsmTree;
 import dev.troupe.log.storage.CorruptFileException;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Role;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -16,7 +16,7 @@ import dev.troupe.clusterjournal.replica.NodeInfo;
 import dev.troupe.clusterjournal.replica.NodeInfo.Backups;
 import dev.troupe.clusterjournal.replica.NodeInfo.StoredBackup;
 import dev.troupe.clusterjournal.replica.NodeInfo.Task;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

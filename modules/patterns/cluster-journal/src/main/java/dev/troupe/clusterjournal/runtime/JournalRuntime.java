@@ -45,7 +45,7 @@ import dev.troupe.clusterjournal.replica.Registrar;
 import dev.troupe.clusterjournal.state.EntityKeys;
 import dev.troupe.clusterjournal.watch.Wakeups;
 import dev.troupe.consensus.extension.MovableGroups;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.monitoring.Monitoring;

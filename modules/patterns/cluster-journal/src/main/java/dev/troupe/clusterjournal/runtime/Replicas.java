@@ -11,7 +11,7 @@ import dev.troupe.clusterjournal.replica.LocalNode;
 import dev.troupe.clusterjournal.replica.NodeAgent;
 import dev.troupe.clusterjournal.replica.Placement;
 import dev.troupe.clusterjournal.replica.Splitter;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -17,7 +17,7 @@ import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.replica.LocalNode;
 import dev.troupe.clusterjournal.replica.NodeInfo.Restore;
-import dev.troupe.core.Actors;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Troupe;
 import java.io.IOException;
 import java.nio.file.Files;
