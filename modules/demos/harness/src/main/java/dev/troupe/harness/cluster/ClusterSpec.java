@@ -2,8 +2,10 @@ package dev.troupe.harness.cluster;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -92,6 +94,22 @@ public record ClusterSpec(
   public ClusterSpec withJvmFlags(List<String> flags) {
     return new ClusterSpec(
         nodes, runFolder, mainClass, extra, flags, httpPort, startLimit, archiveCache);
+  }
+
+  /** Adds the flags with which nodes use the logging configuration of this process. */
+  public ClusterSpec withLauncherLogging() {
+    var flags = new ArrayList<>(jvmFlags);
+    String logback = System.getProperty("logback.configurationFile");
+    if (logback != null) {
+      // Nodes have working directories of their own.
+      Path file = Path.of(logback).toAbsolutePath();
+      flags.add("-Dlogback.configurationFile=" + (Files.exists(file) ? file : logback));
+    }
+    if (Runtime.version().feature() >= 24) {
+      flags.add(
+          "--sun-misc-unsafe-memory-access=allow"); // Pekko's use of it, warned of at each start
+    }
+    return withJvmFlags(flags);
   }
 
   public ClusterSpec withHttpPort(int port) {

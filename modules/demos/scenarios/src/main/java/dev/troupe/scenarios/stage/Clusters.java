@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.harness.cluster.ClusterSpec;
 import dev.troupe.harness.cluster.NodeSpec;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,26 +31,12 @@ public final class Clusters {
   }
 
   static ClusterSpec spec(Path folder, NodeProgram cast, List<NodeSpec> nodes, Config settings) {
+    var flags = new ArrayList<>(ClusterSpec.DEFAULT_JVM_FLAGS);
+    flags.addAll(cast.flags());
     return ClusterSpec.of(folder, cast.main().getName(), nodes)
         .withStartLimit(START_LIMIT)
         .withExtra(settings)
-        .withJvmFlags(flags(cast));
-  }
-
-  /** Nodes use the logging configuration of this process. */
-  private static List<String> flags(NodeProgram cast) {
-    var flags = new ArrayList<>(ClusterSpec.DEFAULT_JVM_FLAGS);
-    flags.addAll(cast.flags());
-    String logback = System.getProperty("logback.configurationFile");
-    if (logback != null) {
-      // Nodes have working directories of their own.
-      Path file = Path.of(logback).toAbsolutePath();
-      flags.add("-Dlogback.configurationFile=" + (Files.exists(file) ? file : logback));
-    }
-    if (Runtime.version().feature() >= 24) {
-      flags.add(
-          "--sun-misc-unsafe-memory-access=allow"); // Pekko's use of it, warned of at each start
-    }
-    return flags;
+        .withJvmFlags(flags)
+        .withLauncherLogging();
   }
 }

@@ -36,15 +36,11 @@ import org.jgroups.raft.StateMachine;
 /** jgroups-raft with its file-based log, which fsyncs every write. */
 public final class JGroups implements Contestant {
 
-  /** Loaded by {@link java.util.ServiceLoader}. */
-  public static final class Factory extends Contestant.Factory {
-    public Factory() {
-      super(
+  static final Factory FACTORY =
+      new Factory(
           "jgroups-raft 1.1.4",
           "its own stack (`raft.xml`) over TCP instead of UDP; `FileBasedLog`, `log_use_fsync=true`; `RaftHandle.setAsync`",
           JGroups::new);
-    }
-  }
 
   private static final List<String> IDS = List.of("A", "B", "C");
 

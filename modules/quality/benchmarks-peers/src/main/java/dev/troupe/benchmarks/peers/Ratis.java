@@ -27,15 +27,11 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 /** Apache Ratis with its segmented log, which is flushed before an entry is acknowledged. */
 public final class Ratis implements Contestant {
 
-  /** Loaded by {@link java.util.ServiceLoader}. */
-  public static final class Factory extends Contestant.Factory {
-    public Factory() {
-      super(
+  static final Factory FACTORY =
+      new Factory(
           "Ratis 3.2.2",
           "gRPC; its segmented log, neither `unsafe-flush` nor `async-flush`; `RaftServer.submitClientRequestAsync` at the leader",
           Ratis::new);
-    }
-  }
 
   private final List<RaftServer> servers = new ArrayList<>();
   private final RaftGroup group;

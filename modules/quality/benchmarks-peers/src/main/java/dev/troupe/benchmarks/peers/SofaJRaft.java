@@ -25,15 +25,11 @@ import org.rocksdb.TickerType;
 /** SOFAJRaft with its log in RocksDB, whose write-ahead log is synced at each write. */
 public final class SofaJRaft implements Contestant {
 
-  /** Loaded by {@link java.util.ServiceLoader}. */
-  public static final class Factory extends Contestant.Factory {
-    public Factory() {
-      super(
+  static final Factory FACTORY =
+      new Factory(
           "SOFAJRaft 1.3.15",
           "Bolt over TCP; `RocksDBLogStorage`, `sync=true`; `Node.apply`",
           SofaJRaft::new);
-    }
-  }
 
   private static final String GROUP = "benchmark";
 

@@ -15,13 +15,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PeersSmokeTest {
 
   static Stream<Contestant.Factory> all() {
-    return Stream.of(new JGroups.Factory(), new SofaJRaft.Factory(), new Ratis.Factory());
+    return new RaftLibraries().factories().stream();
   }
 
   @ParameterizedTest
   @MethodSource("all")
   void aCommandIsCommitted(Contestant.Factory factory, @TempDir Path folder) throws Exception {
-    try (var contestant = factory.start(folder)) {
+    try (var contestant = factory.starter().start(folder)) {
       var answer = new CompletableFuture<Boolean>();
       contestant.propose(new byte[256], answer::complete);
       assertThat(answer.get(30, TimeUnit.SECONDS)).isTrue();

@@ -12,36 +12,40 @@ import java.util.concurrent.LinkedBlockingQueue;
  * The simplest group commit: one thread appends all pending records, commits once, and notifies
  * their writers.
  */
-final class CommitThread implements Contestant.Log {
+final class CommitThread {
 
   private record Waiting(ByteBuffer record, CompletableFuture<Void> durable) {}
 
-  private final Appender log;
   private final BlockingQueue<Waiting> queue = new LinkedBlockingQueue<>();
-  private final Thread thread = new Thread(this::run, "commit");
 
-  CommitThread(Appender log) {
-    this.log = log;
-    thread.start();
+  /**
+   * Starts the thread. Close the log after all writers have finished, which also closes the file.
+   */
+  static Contestant.Log start(Contestant.Write<List<ByteBuffer>> commit, AutoCloseable file) {
+    var committer = new CommitThread();
+    Thread thread = Thread.ofPlatform().name("commit").start(() -> committer.run(commit));
+    return new Contestant.Log(
+        committer::write,
+        () -> {
+          thread.interrupt();
+          thread.join();
+          file.close();
+        });
   }
 
-  @Override
-  public void write(ByteBuffer record) {
+  private void write(ByteBuffer record) {
     var waiting = new Waiting(record, new CompletableFuture<>());
     queue.add(waiting);
     waiting.durable().join();
   }
 
-  private void run() {
+  private void run(Contestant.Write<List<ByteBuffer>> commit) {
     List<Waiting> batch = new ArrayList<>();
     try {
       while (true) {
         batch.add(queue.take());
         queue.drainTo(batch);
-        for (Waiting waiting : batch) {
-          log.append(waiting.record());
-        }
-        log.commit();
+        commit.write(batch.stream().map(Waiting::record).toList());
         batch.forEach(waiting -> waiting.durable().complete(null));
         batch.clear();
       }
@@ -50,13 +54,5 @@ final class CommitThread implements Contestant.Log {
     } catch (IOException failure) {
       batch.forEach(waiting -> waiting.durable().completeExceptionally(failure));
     }
-  }
-
-  /** Call this after all writers have finished. */
-  @Override
-  public void close() throws IOException, InterruptedException {
-    thread.interrupt();
-    thread.join();
-    log.close();
   }
 }

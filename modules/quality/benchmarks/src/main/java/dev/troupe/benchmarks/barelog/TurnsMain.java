@@ -3,7 +3,7 @@ package dev.troupe.benchmarks.barelog;
 import dev.troupe.benchmarks.load.ClosedLoop;
 import dev.troupe.benchmarks.load.ClosedLoop.Client;
 import dev.troupe.benchmarks.load.Forks;
-import dev.troupe.benchmarks.load.Measured;
+import dev.troupe.benchmarks.results.Usage;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,20 +55,12 @@ public final class TurnsMain {
   static Turn turn(Contestant contestant, Contestant.Log log, int writers) {
     Client client =
         () -> {
-          log.write(ByteBuffer.allocate(RECORD_BYTES));
+          log.writer().write(ByteBuffer.allocate(RECORD_BYTES));
           return true;
         };
-    Duration before = cpu();
-    Measured measured = ClosedLoop.run(Collections.nCopies(writers, client), TURN);
-    if (measured.failed() > 0) {
-      throw new IllegalStateException(measured.failed() + " records were not written");
-    }
-    double micros = cpu().minus(before).toNanos() / 1e3;
-    return new Turn(contestant, writers, measured.perSecond(), micros / measured.count());
-  }
-
-  /** Returns the CPU time of all threads, including JIT compilers and garbage collectors. */
-  private static Duration cpu() {
-    return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
+    Duration before = Usage.cpu();
+    var measured = ClosedLoop.run(Collections.nCopies(writers, client), TURN).requireNoFailures();
+    double cpuMicros = measured.microsEach(Usage.cpu().minus(before));
+    return new Turn(contestant, writers, measured.perSecond(), cpuMicros);
   }
 }

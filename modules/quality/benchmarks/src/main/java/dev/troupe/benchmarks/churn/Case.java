@@ -1,18 +1,14 @@
 package dev.troupe.benchmarks.churn;
 
-import com.typesafe.config.ConfigFactory;
+import dev.troupe.benchmarks.load.GossipCluster;
+import dev.troupe.benchmarks.results.Results;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.membership.gossip.Entry;
 import dev.troupe.membership.gossip.GossipSettings;
-import dev.troupe.membership.gossip.Profile;
-import dev.troupe.membership.gossip.Status;
 import dev.troupe.membership.gossip.View;
 import dev.troupe.simulation.kernel.Loop;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -54,18 +50,9 @@ record Case(Way way, int nodes, int batch, int batches, End end, double loss) {
 
   /** Returns the default settings, with contacts from different batches. */
   GossipSettings settings() {
-    String contacts =
-        IntStream.range(0, 5)
-            .mapToObj(i -> node(1 + i * nodes / 5).name())
-            .collect(Collectors.joining(", "));
-    return GossipSettings.from(
-        ConfigFactory.parseString(
-                "troupe.gossip { contacts = [%s], %s }".formatted(contacts, way.overrides))
-            .withFallback(ConfigFactory.load()));
-  }
-
-  static NodeId node(int number) {
-    return new NodeId("n" + number);
+    var contacts =
+        IntStream.range(0, 5).mapToObj(i -> GossipCluster.node(1 + i * nodes / 5).name()).toList();
+    return GossipCluster.settings("contacts = %s, %s".formatted(contacts, way.overrides));
   }
 
   /**
@@ -73,7 +60,7 @@ record Case(Way way, int nodes, int batch, int batches, End end, double loss) {
    */
   List<NodeId> batch(int number) {
     return IntStream.range(number * batch, (number + 1) * batch)
-        .mapToObj(i -> node(1 + i % nodes))
+        .mapToObj(i -> GossipCluster.node(1 + i % nodes))
         .toList();
   }
 
@@ -82,23 +69,13 @@ record Case(Way way, int nodes, int batch, int batches, End end, double loss) {
    * incarnation.
    */
   View known() {
-    List<Entry> entries = new ArrayList<>(nodes);
-    for (int i = 1; i <= nodes; i++) {
-      entries.add(new Entry(node(i), Loop.EPOCH_MILLIS, 1, Status.UP, i, Profile.BLANK, List.of()));
-    }
-    return View.of(entries);
+    return GossipCluster.view(nodes, Loop.EPOCH_MILLIS);
   }
 
   @Override
   public String toString() {
-    return String.format(
-        Locale.ROOT,
+    return Results.format(
         "%s, %s, %.0f %%, %d batches of %d of %d",
-        way.title,
-        end.name().toLowerCase(Locale.ROOT),
-        100 * loss,
-        batches,
-        batch,
-        nodes);
+        way.title, end.name().toLowerCase(Locale.ROOT), 100 * loss, batches, batch, nodes);
   }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.benchmarks.churn;
 
 import dev.troupe.benchmarks.churn.Case.End;
+import dev.troupe.benchmarks.load.GossipCluster;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.trace.TraceEvent;
@@ -8,11 +9,8 @@ import dev.troupe.membership.gossip.Entry;
 import dev.troupe.membership.gossip.Range;
 import dev.troupe.membership.gossip.Status;
 import dev.troupe.membership.gossip.View;
-import dev.troupe.simulation.Check;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
-import dev.troupe.simulation.network.LinkSettings;
-import dev.troupe.simulation.network.Messages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +27,6 @@ final class ChurnRun implements AutoCloseable {
   private static final Duration LOOK = Duration.ofMillis(500);
   private static final Duration QUIET = Duration.ofSeconds(12);
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
-  private static final Duration OVERLOADED = Duration.ofMinutes(10);
 
   private final Case run;
   private final Consumer<String> progress;
@@ -38,10 +35,10 @@ final class ChurnRun implements AutoCloseable {
   private final Map<NodeId, Member> lives = new LinkedHashMap<>();
   private final List<MembershipRecorder> witnesses = new ArrayList<>();
   private final TreeSet<NodeId> falselyFailed = new TreeSet<>();
-  private final List<Duration> agreed = new ArrayList<>();
   private final Simulation simulation;
   private Optional<NodeId> leader = Optional.empty();
   private int leaders;
+  private int agreedBatches;
   private long withheld;
 
   ChurnRun(Case run, long seed, Consumer<String> progress) {
@@ -49,13 +46,9 @@ final class ChurnRun implements AutoCloseable {
     this.progress = progress;
     this.known = run.known();
     this.simulation =
-        Simulation.seeded(seed)
-            .withoutCheck(Check.CHILDREN_WATCHED) // any exception fails the run
+        GossipCluster.simulation(seed, run.loss())
             .nodes(run.nodes(), this::guardian)
-            .messages(Messages.COPIED)
-            .links(LinkSettings.LOCAL_NETWORK.withLoss(run.loss()))
             .onEvent(this::report)
-            .blockedAfter(OVERLOADED)
             .start();
   }
 
@@ -92,7 +85,7 @@ final class ChurnRun implements AutoCloseable {
       nodes.forEach(SimulatedNode::restart);
       boolean last = batch == run.batches() - 1;
       Optional<Duration> time = untilAllAgree(last);
-      time.ifPresent(agreed::add);
+      agreedBatches += time.isPresent() ? 1 : 0;
       progress.accept(
           "  batch %d of %d: %s"
               .formatted(
@@ -160,7 +153,7 @@ final class ChurnRun implements AutoCloseable {
       lives.get(node.id()).show(node);
     }
     simulation.runFor(Duration.ofNanos(1));
-    View first = lives.get(Case.node(1)).view();
+    View first = lives.get(GossipCluster.node(1)).view();
     Range range = first.range();
     return first.size() == run.nodes()
         && lives.values().stream().allMatch(member -> member.view().range().equals(range))
@@ -190,7 +183,7 @@ final class ChurnRun implements AutoCloseable {
         messages / run.nodes() / simulation.time().toSeconds(),
         withheld / (withheld + messages),
         time,
-        agreed.size(),
+        agreedBatches,
         falselyFailed.size(),
         simulation.timesReached("refuted"),
         witnesses.stream().mapToInt(MembershipRecorder::cameBack).sum(),

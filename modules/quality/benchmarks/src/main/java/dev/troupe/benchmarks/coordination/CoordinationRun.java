@@ -3,7 +3,7 @@ package dev.troupe.benchmarks.coordination;
 import dev.troupe.benchmarks.load.ClosedLoop;
 import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.benchmarks.load.Nodes;
-import dev.troupe.benchmarks.simulation.Heap;
+import dev.troupe.benchmarks.results.Usage;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Outcome.Answered;
 import dev.troupe.coordination.Coordination;
@@ -109,13 +109,13 @@ final class CoordinationRun implements AutoCloseable {
 
   /** Returns the heap bytes per watch, with each client watching its own key. */
   double bytesOfAWatch(int watches) throws InterruptedException {
-    long before = Heap.usedBytes();
+    long before = Usage.heapBytes();
     var waiting =
         IntStream.range(0, watches)
             .mapToObj(i -> any(i).ask(new Watch("watched/" + i, Long.MAX_VALUE / 2, 10), DAY))
             .toList();
     TimeUnit.SECONDS.sleep(10); // until all watches are registered
-    long after = Heap.usedBytes();
+    long after = Usage.heapBytes();
     if (waiting.stream().anyMatch(one -> one.toCompletableFuture().isDone())) {
       throw new IllegalStateException("a watch completed before it was measured");
     }

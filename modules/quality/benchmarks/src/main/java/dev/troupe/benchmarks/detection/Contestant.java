@@ -21,11 +21,8 @@ record Contestant(Family family, String threshold, boolean shipped, Maker maker)
   Counts replay(History history, Profile profile) {
     var tally = new Counts(history.watched());
     for (Incarnation incarnation : history.incarnations()) {
-      Replay.run(
-          history.schedule(),
-          incarnation,
-          maker,
-          new VerdictChecker(history.schedule(), incarnation, profile.promise(), tally));
+      var checker = new VerdictChecker(history.schedule(), incarnation, profile.promise(), tally);
+      Replay.run(history.schedule(), incarnation, maker, checker);
     }
     return tally;
   }

@@ -49,23 +49,17 @@ final class Contestants {
 
   private List<Contestant> all() {
     for (double share : FAIL_AFTERS) {
-      Duration failAfter = times(shipped.failAfter(), share);
-      ours(Family.FAIL_AFTER, text(failAfter), phi, failAfter);
+      ours(Family.FAIL_AFTER, text(times(shipped.failAfter(), share)), phi, share);
     }
     for (double share : OUR_PAUSES) {
       Duration pause = times(phi.acceptablePause(), share);
-      ours(Family.ACCEPTABLE_PAUSE, text(pause), with(phi.threshold(), pause), shipped.failAfter());
+      ours(Family.ACCEPTABLE_PAUSE, text(pause), with(phi.threshold(), pause), 1);
     }
     for (double threshold : PHIS) {
-      ours(
-          Family.SUSPECT_PHI,
-          text(threshold),
-          with(threshold, phi.acceptablePause()),
-          shipped.failAfter());
+      ours(Family.SUSPECT_PHI, text(threshold), with(threshold, phi.acceptablePause()), 1);
     }
     for (double share : UNGUARDED_FAIL_AFTERS) {
-      Duration failAfter = times(shipped.failAfter(), share);
-      ours(Family.UNGUARDED, text(failAfter), phi, failAfter);
+      ours(Family.UNGUARDED, text(times(shipped.failAfter(), share)), phi, share);
     }
     for (int millis : TIMEOUTS) {
       Duration silence = atThisInterval(millis);
@@ -85,13 +79,13 @@ final class Contestants {
     return all;
   }
 
-  private void ours(Family family, String threshold, PhiSettings phi, Duration failAfter) {
+  private void ours(Family family, String threshold, PhiSettings phi, double failAfterFactor) {
     var settings =
         new HealthSettings(
             phi,
             shipped.interval(),
             shipped.recovery(),
-            failAfter,
+            times(shipped.failAfter(), failAfterFactor),
             shipped.firstContact(),
             shipped.checkInterval(),
             family == Family.UNGUARDED ? NEVER : shipped.ownPause(),
@@ -100,20 +94,13 @@ final class Contestants {
             shipped.failureWindow());
     Contestant.Maker maker =
         (incarnation, listener) ->
-            new HealthMonitor(
-                settings, profile.ids(), incarnation.node(), incarnation.span().from(), listener);
+            new HealthMonitor(settings, profile.ids(), incarnation, listener);
     all.add(new Contestant(family, threshold, settings.equals(shipped), maker));
   }
 
   private void plain(Family family, String threshold, Supplier<Detector> detectors) {
     Contestant.Maker maker =
-        (incarnation, listener) ->
-            new DetectorMonitor(
-                detectors,
-                shipped.checkInterval(),
-                profile.ids().size(),
-                incarnation.span().from(),
-                listener);
+        (incarnation, listener) -> new DetectorMonitor(detectors, profile, incarnation, listener);
     all.add(new Contestant(family, threshold, false, maker));
   }
 

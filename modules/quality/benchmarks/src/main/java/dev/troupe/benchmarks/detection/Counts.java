@@ -12,8 +12,8 @@ final class Counts {
   static final long MISSED = Long.MAX_VALUE;
 
   private long nodeNanos;
-  private int wrongSuspicions;
-  private int wrongFailures;
+  int wrongSuspicions;
+  int wrongFailures;
   private final List<Long> suspecting = new ArrayList<>();
   private final List<Long> failing = new ArrayList<>();
 
@@ -24,14 +24,6 @@ final class Counts {
    */
   Counts(long nodeNanos) {
     this.nodeNanos = nodeNanos;
-  }
-
-  void suspected(boolean wrong) {
-    wrongSuspicions += wrong ? 1 : 0;
-  }
-
-  void failed(boolean wrong) {
-    wrongFailures += wrong ? 1 : 0;
   }
 
   /** Records a crash, with the nanoseconds until it was permanently suspected and failed. */

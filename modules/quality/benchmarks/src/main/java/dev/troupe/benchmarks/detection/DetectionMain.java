@@ -1,10 +1,10 @@
 package dev.troupe.benchmarks.detection;
 
-import dev.troupe.benchmarks.detection.Comparison.Row;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Compares detectors, and writes the results to the given file and the plots next to it. */
 public final class DetectionMain {
@@ -21,12 +21,20 @@ public final class DetectionMain {
       for (Profile profile : Profile.values()) {
         List<Contestant> contestants =
             Contestants.of(profile).stream().filter(scenario::tells).toList();
-        var progress = new Progress(scenario + ", " + profile, SEEDS);
-        List<Row> rows =
-            Comparison.run(scenario, profile, contestants, LENGTH, SEEDS, progress::one);
-        table.add(scenario, profile, rows);
+        var done = new AtomicInteger();
+        Runnable progress = () -> report(scenario + ", " + profile, done.incrementAndGet());
+        table.add(
+            scenario,
+            profile,
+            Comparison.run(scenario, profile, contestants, LENGTH, SEEDS, progress));
       }
     }
     table.write(file);
+  }
+
+  private static void report(String run, int seeds) {
+    if (seeds % (SEEDS / 10) == 0) {
+      System.err.printf("%s: %d of %d seeds%n", run, seeds, SEEDS);
+    }
   }
 }

@@ -1,10 +1,10 @@
 package dev.troupe.benchmarks.detection;
 
+import dev.troupe.benchmarks.detection.History.Incarnation;
 import dev.troupe.benchmarks.detection.Input.Heard;
 import dev.troupe.benchmarks.detection.Input.Round;
 import dev.troupe.membership.health.Level;
 import dev.troupe.membership.quality.Detector;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.Supplier;
 
@@ -16,22 +16,20 @@ final class DetectorMonitor implements Monitor {
 
   private final Supplier<Detector> detectors;
   private final long every;
-  private final Detector[] watching;
-  private final long[] incarnations;
-  private final Level[] levels;
+  private final Detector[] watching = new Detector[Profile.NODES];
+  private final long[] incarnations = new long[Profile.NODES];
+  private final Level[] levels = new Level[Profile.NODES];
   private final Listener listener;
   private long lookAt;
 
   DetectorMonitor(
-      Supplier<Detector> detectors, Duration every, int nodes, long now, Listener listener) {
+      Supplier<Detector> detectors, Profile profile, Incarnation self, Listener listener) {
     this.detectors = detectors;
-    this.every = every.toNanos();
-    this.watching = new Detector[nodes];
-    this.incarnations = new long[nodes];
-    this.levels = new Level[nodes];
+    this.every = profile.health().checkInterval().toNanos();
+
     Arrays.fill(levels, Level.UNKNOWN);
     this.listener = listener;
-    this.lookAt = now + this.every;
+    this.lookAt = self.span().from() + every;
   }
 
   @Override

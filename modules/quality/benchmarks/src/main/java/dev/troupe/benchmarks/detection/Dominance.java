@@ -6,7 +6,6 @@ import dev.troupe.benchmarks.detection.Comparison.Row;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -24,12 +23,15 @@ final class Dominance {
       return rows.stream().anyMatch(own -> order.dominates(own.outcome(), row.outcome()));
     }
 
-    Optional<Row> soonest(Predicate<Outcome> fit) {
+    /** Describes the fastest configuration with at most this many false failures. */
+    String fastest(int maxFalse) {
       return rows.stream()
-          .filter(row -> fit.test(row.outcome()))
+          .filter(row -> row.outcome().wrongFailures() <= maxFalse)
           .min(
               Comparator.comparingDouble((Row row) -> row.outcome().failed().median())
-                  .thenComparingDouble(row -> row.outcome().failed().p99()));
+                  .thenComparingDouble(row -> row.outcome().failed().p99()))
+          .map(Dominance::named)
+          .orElse("none");
     }
   }
 
@@ -56,8 +58,10 @@ final class Dominance {
   }
 
   String told() {
+    String faultless =
+        "Fastest Troupe configuration with no false failures: " + ours.fastest(0) + ".";
     var text = new StringBuilder();
-    text.append(shipped()).append(' ').append(faultless()).append('\n');
+    text.append(shipped()).append(' ').append(faultless).append('\n');
     for (Side rival : rivals) {
       text.append("\n- ").append(against(rival));
     }
@@ -75,20 +79,9 @@ final class Dominance {
       text.append(
           format(
               " Fastest configuration of %s with no more false failures: %s.",
-              rival.name(),
-              rival
-                  .soonest(other -> other.wrongFailures() <= here.wrongFailures())
-                  .map(Dominance::named)
-                  .orElse("none")));
+              rival.name(), rival.fastest(here.wrongFailures())));
     }
     return text.toString();
-  }
-
-  private String faultless() {
-    Predicate<Outcome> none = outcome -> outcome.wrongFailures() == 0;
-    return format(
-        "Fastest Troupe configuration with no false failures: %s.",
-        ours.soonest(none).map(Dominance::named).orElse("none"));
   }
 
   private String against(Side rival) {

@@ -2,24 +2,22 @@ package dev.troupe.benchmarks.detection;
 
 /** Detectors that differ in one threshold, and form one curve. */
 enum Family {
-  FAIL_AFTER("Troupe, fail-after", true),
-  ACCEPTABLE_PAUSE("Troupe, acceptable-pause", true),
-  SUSPECT_PHI("Troupe, suspect-phi", true),
-  UNGUARDED("Troupe without own-pause guard, fail-after", false),
-  TIMEOUT("fixed timeout", false),
-  PEKKO("Pekko's, acceptable pause", false),
-  PEKKO_PHI("Pekko's, phi", false);
+  FAIL_AFTER("Troupe, fail-after"),
+  ACCEPTABLE_PAUSE("Troupe, acceptable-pause"),
+  SUSPECT_PHI("Troupe, suspect-phi"),
+  UNGUARDED("Troupe without own-pause guard, fail-after"),
+  TIMEOUT("fixed timeout"),
+  PEKKO("Pekko's, acceptable pause"),
+  PEKKO_PHI("Pekko's, phi");
 
   private final String title;
-  private final boolean ours;
 
-  Family(String title, boolean ours) {
+  Family(String title) {
     this.title = title;
-    this.ours = ours;
   }
 
   boolean isOurs() {
-    return ours;
+    return this == FAIL_AFTER || this == ACCEPTABLE_PAUSE || this == SUSPECT_PHI;
   }
 
   @Override

@@ -1,9 +1,9 @@
 package dev.troupe.benchmarks.detection;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +26,12 @@ record FaultSchedule(
 
   /** Returns when a node can run a step that is due at this time. */
   long awake(int node, long at) {
-    return Span.after(pauses.get(node), at);
+    for (Span pause : pauses.get(node)) {
+      if (pause.contains(at)) {
+        return pause.until();
+      }
+    }
+    return at;
   }
 
   /**
@@ -43,14 +48,13 @@ record FaultSchedule(
 
   /** Returns the incarnations of a node, which are the intervals between its crashes. */
   List<Span> incarnations(int node) {
-    List<Span> down = crashes.get(node);
-    return IntStream.rangeClosed(0, down.size())
-        .mapToObj(
-            i ->
-                new Span(
-                    i == 0 ? 0 : down.get(i - 1).until(),
-                    i == down.size() ? end : Math.min(end, down.get(i).from())))
-        .filter(incarnation -> incarnation.length() > 0)
-        .toList();
+    var spans = new ArrayList<Span>();
+    long start = 0;
+    for (Span crash : crashes.get(node)) {
+      spans.add(new Span(start, Math.min(end, crash.from())));
+      start = crash.until();
+    }
+    spans.add(new Span(start, end));
+    return spans.stream().filter(span -> span.length() > 0).toList();
   }
 }

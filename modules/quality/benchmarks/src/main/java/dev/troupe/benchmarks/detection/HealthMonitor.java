@@ -1,5 +1,6 @@
 package dev.troupe.benchmarks.detection;
 
+import dev.troupe.benchmarks.detection.History.Incarnation;
 import dev.troupe.benchmarks.detection.Input.Heard;
 import dev.troupe.benchmarks.detection.Input.Round;
 import dev.troupe.core.node.NodeId;
@@ -7,8 +8,8 @@ import dev.troupe.membership.health.HealthSettings;
 import dev.troupe.membership.health.HealthState;
 import dev.troupe.membership.health.Verdict;
 import dev.troupe.membership.health.Verdict.Changed;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Troupe's detector: a {@link HealthState} with the inputs that the heartbeat protocol would give
@@ -22,24 +23,21 @@ final class HealthMonitor implements Monitor {
   private static final int WITNESSES = 3;
 
   private final List<NodeId> ids;
-  private final List<Integer> peers = new ArrayList<>();
+  private final List<Integer> peers;
   private final long[] incarnations;
   private final long[] echoed;
   private final HealthState health;
   private final Listener listener;
   private long sequence;
 
-  HealthMonitor(HealthSettings settings, List<NodeId> ids, int self, long now, Listener listener) {
+  HealthMonitor(HealthSettings settings, List<NodeId> ids, Incarnation self, Listener listener) {
     this.ids = ids;
     this.listener = listener;
     this.incarnations = new long[ids.size()];
     this.echoed = new long[ids.size()];
-    for (int i = 0; i < ids.size(); i++) {
-      if (i != self) {
-        peers.add(i);
-      }
-    }
-    this.health = new HealthState(settings, peers.stream().map(ids::get).toList(), now);
+    this.peers = IntStream.range(0, ids.size()).filter(i -> i != self.node()).boxed().toList();
+    this.health =
+        new HealthState(settings, peers.stream().map(ids::get).toList(), self.span().from());
   }
 
   @Override

@@ -26,17 +26,20 @@ final class HistoryLoop {
     long incarnation;
     long sequence;
     List<Input> met;
-    final Beat[] newest;
+    final BeatId[] newest;
 
     Node(int number, int nodes, SplittableRandom random) {
       this.number = number;
       this.random = random;
-      this.newest = new Beat[nodes];
+      this.newest = new BeatId[nodes];
     }
   }
 
+  /** Identifies one of a node's heartbeats. Incarnations count from 1. */
+  private record BeatId(long incarnation, long sequence) {}
+
   /** A heartbeat as its receiver sees it, with the echo of the receiver's own last heartbeat. */
-  private record Beat(int from, long incarnation, long sequence, long sentAt, Beat echo) {}
+  private record Beat(int from, BeatId id, long sentAt, BeatId echo) {}
 
   private final FaultSchedule schedule;
   private final long interval;
@@ -73,14 +76,11 @@ final class HistoryLoop {
    * @param profile gives the heartbeat interval and jitter
    */
   static History play(FaultSchedule schedule, Profile profile, long seed) {
-    return new HistoryLoop(schedule, profile, seed).play();
-  }
-
-  private History play() {
-    while (!events.isEmpty() && events.peek().at() < schedule.end()) {
-      events.poll().step().run();
+    var loop = new HistoryLoop(schedule, profile, seed);
+    while (!loop.events.isEmpty() && loop.events.peek().at() < schedule.end()) {
+      loop.events.poll().step().run();
     }
-    return new History(schedule, incarnations);
+    return new History(schedule, loop.incarnations);
   }
 
   private void at(long at, boolean mail, Runnable step) {
@@ -91,7 +91,7 @@ final class HistoryLoop {
     node.incarnation++;
     node.sequence = 0;
     node.met = new ArrayList<>();
-    Arrays.fill(node.newest, null);
+    Arrays.fill(node.newest, new BeatId(0, 0));
     incarnations.add(new Incarnation(node.number, incarnation, node.met));
     round(node, node.incarnation, incarnation.from());
   }
@@ -107,27 +107,14 @@ final class HistoryLoop {
     }
     node.sequence++;
     node.met.add(new Round(now, node.sequence));
+    var id = new BeatId(incarnation, node.sequence);
     for (Node peer : nodes) {
       if (peer != node) {
-        send(
-            new Beat(
-                node.number,
-                incarnation,
-                node.sequence,
-                now,
-                withoutEcho(node.newest[peer.number])),
-            peer);
+        send(new Beat(node.number, id, now, node.newest[peer.number]), peer);
       }
     }
     long next = now + (long) (interval * (1 + jitter * (2 * node.random.nextDouble() - 1)));
     at(next, false, () -> round(node, incarnation, next));
-  }
-
-  /** An echo refers to one heartbeat, without that heartbeat's own echo. */
-  private static Beat withoutEcho(Beat beat) {
-    return beat == null
-        ? null
-        : new Beat(beat.from(), beat.incarnation(), beat.sequence(), beat.sentAt(), null);
   }
 
   private void send(Beat beat, Node to) {
@@ -151,14 +138,8 @@ final class HistoryLoop {
       at(awake, true, () -> arrive(beat, to, awake));
       return;
     }
-    to.newest[beat.from()] = beat;
-    boolean mine = beat.echo() != null && beat.echo().incarnation() == to.incarnation;
-    to.met.add(
-        new Heard(
-            now,
-            beat.from(),
-            beat.sentAt(),
-            beat.incarnation(),
-            mine ? beat.echo().sequence() : 0));
+    to.newest[beat.from()] = beat.id();
+    long echoed = beat.echo().incarnation() == to.incarnation ? beat.echo().sequence() : 0;
+    to.met.add(new Heard(now, beat.from(), beat.sentAt(), beat.id().incarnation(), echoed));
   }
 }

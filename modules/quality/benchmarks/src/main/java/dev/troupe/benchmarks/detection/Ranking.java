@@ -22,11 +22,8 @@ enum Ranking {
     boolean median = one.failed().median() <= other.failed().median();
     boolean p99 = one.failed().p99() <= other.failed().p99();
     return one.wrongFailures() <= other.wrongFailures()
-        && switch (this) {
-          case BY_BOTH -> median && p99;
-          case BY_MEDIAN -> median;
-          case BY_P99 -> p99;
-        };
+        && (median || this == BY_P99)
+        && (p99 || this == BY_MEDIAN);
   }
 
   @Override

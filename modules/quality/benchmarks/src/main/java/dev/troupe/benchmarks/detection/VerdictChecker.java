@@ -80,7 +80,7 @@ final class VerdictChecker implements Replay.Observer {
         suspect(peer, at);
         if (failedSince[peer] == NOT) {
           failedSince[peer] = at;
-          tally.failed(isWrong(peer, at));
+          tally.wrongFailures += isWrong(peer, at) ? 1 : 0;
         }
       }
     }
@@ -89,7 +89,7 @@ final class VerdictChecker implements Replay.Observer {
   private void suspect(int peer, long at) {
     if (suspectSince[peer] == NOT) {
       suspectSince[peer] = at;
-      tally.suspected(isWrong(peer, at));
+      tally.wrongSuspicions += isWrong(peer, at) ? 1 : 0;
     }
   }
 

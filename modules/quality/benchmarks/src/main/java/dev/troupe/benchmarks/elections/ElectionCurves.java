@@ -1,11 +1,11 @@
 package dev.troupe.benchmarks.elections;
 
+import dev.troupe.benchmarks.results.Results;
 import dev.troupe.reports.plot.Plot;
 import dev.troupe.reports.plot.Plot.Curve;
 import dev.troupe.reports.plot.Plot.Point;
 import dev.troupe.reports.plot.Plot.Scale;
 import java.util.List;
-import java.util.Locale;
 
 /** One half of figure 16: the cumulative distribution of election times. */
 final class ElectionCurves {
@@ -38,7 +38,6 @@ final class ElectionCurves {
   }
 
   private static Point point(double millis, double share) {
-    return new Point(
-        millis, 100 * share, String.format(Locale.ROOT, "%.1f %%, %.0f ms", 100 * share, millis));
+    return new Point(millis, 100 * share, Results.format("%.1f %%, %.0f ms", 100 * share, millis));
   }
 }

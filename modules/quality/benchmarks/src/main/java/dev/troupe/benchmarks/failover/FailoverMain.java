@@ -91,7 +91,7 @@ public final class FailoverMain implements AutoCloseable {
       Thread.sleep(IDLE); // a rebalance also gives the restarted node shards meanwhile
       awaitService();
       long start = System.nanoTime();
-      nodes.get(victim).kill();
+      nodes.get(victim).close();
       survivor.ask("write-all");
       seconds.add(Math.round((System.nanoTime() - start) / 1e8) / 10.0);
       nodes.set(victim, start(victim));

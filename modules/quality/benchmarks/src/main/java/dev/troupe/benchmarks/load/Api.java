@@ -11,15 +11,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 
 /**
- * A client for a node's HTTP API, with persistent connections.
+ * A client for a node's HTTP API, with persistent connections. A request without a response throws
+ * {@link IllegalStateException}.
  *
  * @param node the base URL
  */
 public record Api(URI node, HttpClient client) {
-
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   public Api(URI node) {
@@ -27,48 +26,45 @@ public record Api(URI node, HttpClient client) {
   }
 
   /** A node's response. */
-  public record Said(int status, JsonNode body) {}
-
-  public Said get(String path) throws IOException, InterruptedException {
-    return send(HttpRequest.newBuilder(node.resolve(path)).GET());
+  public record Response(int status, String text) {
+    public JsonNode body() {
+      try {
+        return JSON.readTree(text);
+      } catch (IOException e) {
+        throw new IllegalStateException("the response is not JSON: " + text, e);
+      }
+    }
   }
 
-  public Said put(String path, JsonNode body) throws IOException, InterruptedException {
-    return send(
-        HttpRequest.newBuilder(node.resolve(path)).PUT(BodyPublishers.ofString(body.toString())));
+  public Response get(String path) {
+    return send(request(path));
   }
 
-  public Said post(String path, JsonNode body) throws IOException, InterruptedException {
-    return send(
-        HttpRequest.newBuilder(node.resolve(path)).POST(BodyPublishers.ofString(body.toString())));
+  public Response send(String method, String path, JsonNode body) {
+    return send(request(path).method(method, BodyPublishers.ofString(body.toString())));
   }
 
-  private Said send(HttpRequest.Builder request) throws IOException, InterruptedException {
-    var response = client.send(request.timeout(TIMEOUT).build(), BodyHandlers.ofString());
-    return new Said(response.statusCode(), JSON.readTree(response.body()));
+  /** Starts to build a request, with a timeout. */
+  public HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(node.resolve(path)).timeout(TIMEOUT);
+  }
+
+  private Response send(HttpRequest.Builder request) {
+    try {
+      var response = client.send(request.build(), BodyHandlers.ofString());
+      return new Response(response.statusCode(), response.body());
+    } catch (IOException | InterruptedException e) {
+      throw new IllegalStateException("a request to %s failed".formatted(node), e);
+    }
   }
 
   /**
    * Returns a metric from {@code /metrics}, summed over its labels.
    *
-   * @param line the prefix of its lines: the name, and optionally labels
+   * @param prefix the name, and optionally labels
    */
-  public double figure(String line) throws IOException, InterruptedException {
-    var request = HttpRequest.newBuilder(node.resolve("/metrics")).timeout(TIMEOUT).build();
-    String figures = client.send(request, BodyHandlers.ofString()).body();
-    return figures
-        .lines()
-        .filter(text -> text.startsWith(line))
-        .mapToDouble(text -> Double.parseDouble(text.substring(text.lastIndexOf(' ') + 1)))
-        .sum();
-  }
-
-  /** Returns the result of a request that the benchmark cannot do without. */
-  public static <T> T require(Callable<T> request) {
-    try {
-      return request.call();
-    } catch (Exception e) {
-      throw new IllegalStateException("a request to a node failed", e);
-    }
+  public double metric(String prefix) {
+    var lines = get("/metrics").text().lines().filter(line -> line.startsWith(prefix));
+    return lines.mapToDouble(it -> Double.parseDouble(it.substring(it.lastIndexOf(' ') + 1))).sum();
   }
 }

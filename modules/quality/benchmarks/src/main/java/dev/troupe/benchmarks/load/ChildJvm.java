@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** A child JVM that reads one command per line and replies to each with a number. */
 public final class ChildJvm implements AutoCloseable {
@@ -49,12 +52,23 @@ public final class ChildJvm implements AutoCloseable {
     return answer();
   }
 
-  public void kill() {
-    process.destroyForcibly().onExit().join();
+  /**
+   * Sends each JVM the command for its index, so that they work in parallel, and returns the
+   * replies.
+   */
+  public static DoubleSummaryStatistics askAll(List<ChildJvm> jvms, IntFunction<String> command)
+      throws IOException {
+    IntStream.range(0, jvms.size()).forEach(i -> jvms.get(i).tell(command.apply(i)));
+    var replies = new DoubleSummaryStatistics();
+    for (ChildJvm jvm : jvms) {
+      replies.accept(jvm.answer());
+    }
+    return replies;
   }
 
+  /** Kills the JVM with SIGKILL, and waits for its exit. */
   @Override
   public void close() {
-    kill();
+    process.destroyForcibly().onExit().join();
   }
 }

@@ -55,7 +55,7 @@ public final class ClosedLoop {
         nanos.build().toArray(), failed, Duration.ofNanos(System.nanoTime() - begin));
   }
 
-  static boolean isAnswered(Client client) {
+  private static boolean isAnswered(Client client) {
     try {
       return client.ask();
     } catch (Exception noAnswer) {

@@ -1,20 +1,21 @@
 package dev.troupe.benchmarks.load;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.benchmarks.results.Usage;
+import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.cluster.ClusterSpec;
 import dev.troupe.harness.cluster.ClusterWorld;
 import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.harness.support.Tooling;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -45,10 +46,12 @@ public final class Jvms implements AutoCloseable {
 
   private final ClusterWorld world;
   private final Path folder;
+  private final Map<List<String>, TraceEvent> firstEvents = new ConcurrentHashMap<>();
 
   private Jvms(ClusterWorld world, Path folder) {
     this.world = world;
     this.folder = folder;
+    world.onTrace(event -> firstEvents.putIfAbsent(List.of(event.node(), event.what()), event));
   }
 
   /**
@@ -65,37 +68,32 @@ public final class Jvms implements AutoCloseable {
       List<NodeSpec> nodes,
       Map<String, Object> settings,
       List<String> flags) {
+    var extra =
+        ConfigFactory.parseMap(settings).withFallback(ConfigFactory.parseMap(NOBODY_IS_DOWNED));
     var spec =
         ClusterSpec.of(folder, main.getName(), nodes)
             .withStartLimit(START_LIMIT)
-            .withExtra(
-                ConfigFactory.parseMap(settings)
-                    .withFallback(ConfigFactory.parseMap(NOBODY_IS_DOWNED)))
-            .withJvmFlags(flags(flags));
+            .withExtra(extra)
+            .withJvmFlags(flags)
+            .withLauncherLogging();
     var world = ClusterWorld.open(spec, System.out::println, new SplittableRandom());
+    var jvms = new Jvms(world, folder);
     try {
       world.start();
     } catch (RuntimeException e) {
       world.close();
       throw e;
     }
-    return new Jvms(world, folder);
-  }
-
-  private static List<String> flags(List<String> given) {
-    var flags = new ArrayList<>(given);
-    String logback = System.getProperty("logback.configurationFile");
-    if (logback != null) {
-      flags.add("-Dlogback.configurationFile=" + logback);
-    }
-    if (Runtime.version().feature() >= 24) {
-      flags.add("--sun-misc-unsafe-memory-access=allow");
-    }
-    return flags;
+    return jvms;
   }
 
   public ClusterWorld world() {
     return world;
+  }
+
+  /** Returns the node's first trace event of this name, once the world's loop has received it. */
+  public Optional<TraceEvent> first(String node, String what) {
+    return Optional.ofNullable(firstEvents.get(List.of(node, what)));
   }
 
   /** Returns a new client for the node. */
@@ -142,37 +140,17 @@ public final class Jvms implements AutoCloseable {
 
   /** Returns the CPU time of the live child processes; it falls when a node exits. */
   public Duration cpu() {
-    return ProcessHandle.current()
-        .descendants()
-        .flatMap(node -> node.info().totalCpuDuration().stream())
-        .reduce(Duration.ZERO, Duration::plus);
+    return Usage.cpu(ProcessHandle.current().descendants());
   }
 
   /** Returns the size of a node's files. */
   public long bytesOnDisk(String node) {
-    try (Stream<Path> files = Files.walk(folder.resolve(node).resolve("data"))) {
-      return files.mapToLong(Jvms::size).sum();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** A file may be deleted while it is being counted. */
-  private static long size(Path file) {
-    try {
-      return Files.isRegularFile(file) ? Files.size(file) : 0;
-    } catch (IOException gone) {
-      return 0;
-    }
+    return Usage.diskBytes(folder.resolve(node).resolve("data").toFile());
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
     world.close();
-    try {
-      Tooling.deleteFolder(folder);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Tooling.deleteFolder(folder);
   }
 }

@@ -42,6 +42,19 @@ public record Measured(long[] nanos, long failed, Duration took) {
     return nanos[Math.clamp(place, 0, nanos.length - 1)] / 1e6;
   }
 
+  /** Divides a CPU time among the successful requests. */
+  public double microsEach(Duration total) {
+    return total.toNanos() / 1e3 / count();
+  }
+
+  /** Returns this round, and throws {@link IllegalStateException} if a request has failed. */
+  public Measured requireNoFailures() {
+    if (failed > 0) {
+      throw new IllegalStateException(failed + " requests failed");
+    }
+    return this;
+  }
+
   /** Returns the median over the rounds. */
   public static <R> double median(List<R> rounds, ToDoubleFunction<R> of) {
     return Samples.of(rounds, of).median();

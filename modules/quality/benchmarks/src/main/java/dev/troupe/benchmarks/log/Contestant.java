@@ -2,7 +2,7 @@ package dev.troupe.benchmarks.log;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 
@@ -11,33 +11,24 @@ public interface Contestant extends AutoCloseable {
 
   Duration WARM_UP = Duration.ofSeconds(20);
 
-  /** Creates a contestant. Loaded by {@link java.util.ServiceLoader}. */
-  abstract class Factory {
-    public final String name;
-    final String setting;
-    private final Starter starter;
-
-    /**
-     * @param name the name and version
-     * @param setting the transport and storage configuration, for the results page
-     */
-    protected Factory(String name, String setting, Starter starter) {
-      this.name = name;
-      this.setting = setting;
-      this.starter = starter;
-    }
-
-    public final Contestant start(Path folder) throws Exception {
-      return starter.start(folder);
-    }
-
+  /**
+   * Creates a contestant.
+   *
+   * @param name the name and version
+   * @param setting the transport and storage configuration, for the results page
+   */
+  record Factory(String name, String setting, Starter starter) {
     /** Returns all factories, Troupe's first. */
     static List<Factory> all() {
-      return ServiceLoader.load(Factory.class).stream()
-          .map(ServiceLoader.Provider::get)
-          .sorted(Comparator.comparing(factory -> !factory.name.equals(Troupe.NAME)))
-          .toList();
+      var all = new ArrayList<>(List.of(Troupe.FACTORY, TroupeByHttp.FACTORY));
+      ServiceLoader.load(Libraries.class).forEach(it -> all.addAll(1, it.factories()));
+      return all;
     }
+  }
+
+  /** The contestants of another module. Loaded by {@link ServiceLoader}. */
+  interface Libraries {
+    List<Factory> factories();
   }
 
   /** Starts three members with their data under the folder, and returns when one is the leader. */

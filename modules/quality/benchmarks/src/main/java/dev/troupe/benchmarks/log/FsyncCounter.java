@@ -12,16 +12,11 @@ final class FsyncCounter implements AutoCloseable {
   private final AtomicLong count = new AtomicLong();
   private final RecordingStream stream = new RecordingStream();
 
-  private FsyncCounter() {
+  /** Starts counting. */
+  FsyncCounter() {
     stream.enable(FORCE).withThreshold(Duration.ZERO).withoutStackTrace();
     stream.onEvent(FORCE, event -> count.incrementAndGet());
-  }
-
-  /** Starts counting. */
-  static FsyncCounter begin() {
-    var forces = new FsyncCounter();
-    forces.stream.startAsync();
-    return forces;
+    stream.startAsync();
   }
 
   /** Stops counting, and returns the count. */

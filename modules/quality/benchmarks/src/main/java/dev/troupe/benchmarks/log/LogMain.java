@@ -28,11 +28,12 @@ public final class LogMain {
     var table = new LogTable(RawFsync.medianMicros(folder), rounds, seconds);
     for (int round = 1; round <= rounds; round++) {
       for (Contestant.Factory contestant : Contestant.Factory.all()) {
-        System.err.printf("round %d of %d: %s%n", round, rounds, contestant.name);
-        Path data = folder.resolve(round + "-" + contestant.name.replaceAll("[^A-Za-z]", ""));
+        System.err.printf("round %d of %d: %s%n", round, rounds, contestant.name());
+        Path data = folder.resolve(round + "-" + contestant.name().replaceAll("[^A-Za-z]", ""));
         Files.createDirectories(data);
         table.add(
-            contestant, Forks.results(Round.class, OneMain.class, contestant.name, data, seconds));
+            contestant,
+            Forks.results(Round.class, OneMain.class, contestant.name(), data, seconds));
       }
     }
     table.compare();

@@ -35,8 +35,7 @@ final class LogTable extends Results {
         and CPU time are nearly independent of other load on the machine.
       """;
 
-  private final Map<String, List<Round>> rounds = new LinkedHashMap<>();
-  private final Map<String, String> settings = new LinkedHashMap<>();
+  private final Map<Contestant.Factory, List<Round>> rounds = new LinkedHashMap<>();
 
   LogTable(double rawMicros, int times, double seconds) {
     super(
@@ -50,10 +49,10 @@ final class LogTable extends Results {
   }
 
   void add(Contestant.Factory contestant, List<Round> measured) {
-    settings.put(contestant.name, contestant.setting);
-    rounds.computeIfAbsent(contestant.name, name -> new ArrayList<>()).addAll(measured);
+
+    rounds.computeIfAbsent(contestant, first -> new ArrayList<>()).addAll(measured);
     measured.forEach(
-        round -> System.err.println("  " + row(contestant.name, List.of(round), List.of(round))));
+        round -> System.err.println("  " + row(contestant.name(), List.of(round), List.of(round))));
   }
 
   /** Writes the tables. Call it after the last round, when the ratios can be computed. */
@@ -62,11 +61,11 @@ final class LogTable extends Results {
       line("%n## %d outstanding%n", depth);
       table(
           "| | commits/s | Troupe ÷ this | p50, ms | p99, ms | fsyncs per commit | CPU per commit | context switches per commit | failed |");
-      List<Round> ours = at(depth, rounds.get(Troupe.NAME));
-      rounds.forEach((name, all) -> line(row(name, at(depth, all), ours)));
+      List<Round> ours = at(depth, rounds.get(Troupe.FACTORY));
+      rounds.forEach((contestant, all) -> line(row(contestant.name(), at(depth, all), ours)));
     }
     line("\n## Configuration of each library\n");
-    settings.forEach((name, setting) -> line("- **%s**: %s.", name, setting));
+    rounds.keySet().forEach(it -> line("- **%s**: %s.", it.name(), it.setting()));
     line("\nSee what limits these rates (profile.md), and the flame graph (log-flame.html).");
   }
 

@@ -26,7 +26,7 @@ final class OneMain {
 
   private static void run(String[] arguments) throws Exception {
     Duration time = Duration.ofMillis((long) (1_000 * Double.parseDouble(arguments[2])));
-    try (var contestant = named(arguments[0]).start(Path.of(arguments[1]))) {
+    try (var contestant = named(arguments[0]).starter().start(Path.of(arguments[1]))) {
       // The warm-up is recorded too, because the first recording makes the JVM discard compiled
       // code.
       for (int outstanding : DEPTHS.reversed()) {
@@ -40,7 +40,7 @@ final class OneMain {
 
   static Round round(Contestant contestant, int outstanding, Duration time)
       throws InterruptedException {
-    try (var forces = FsyncCounter.begin()) {
+    try (var forces = new FsyncCounter()) {
       long unseen = contestant.forcesUnseen();
       var before = ResourceUsage.now();
       var measured = Driver.run(contestant, outstanding, time);
@@ -52,7 +52,7 @@ final class OneMain {
 
   static Contestant.Factory named(String name) {
     return Contestant.Factory.all().stream()
-        .filter(factory -> factory.name.equals(name))
+        .filter(factory -> factory.name().equals(name))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("no contestant is called " + name));
   }

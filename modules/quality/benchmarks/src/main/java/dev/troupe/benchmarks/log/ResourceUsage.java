@@ -1,10 +1,9 @@
 package dev.troupe.benchmarks.log;
 
+import dev.troupe.benchmarks.results.Usage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -21,14 +20,8 @@ record ResourceUsage(long cpuNanos, long switches) {
   static ResourceUsage now() {
     var self = ProcessHandle.current();
     var all = Stream.concat(Stream.of(self), self.descendants()).toList();
-    return new ResourceUsage(cpuNanos(all), all.stream().mapToLong(ResourceUsage::voluntary).sum());
-  }
-
-  private static long cpuNanos(List<ProcessHandle> processes) {
-    return processes.stream()
-        .flatMap(process -> process.info().totalCpuDuration().stream())
-        .mapToLong(Duration::toNanos)
-        .sum();
+    return new ResourceUsage(
+        Usage.cpu(all.stream()).toNanos(), all.stream().mapToLong(ResourceUsage::voluntary).sum());
   }
 
   ResourceUsage since(ResourceUsage earlier) {
@@ -38,17 +31,7 @@ record ResourceUsage(long cpuNanos, long switches) {
   private static long voluntary(ProcessHandle process) {
     Path threads = Path.of("/proc", Long.toString(process.pid()), "task");
     try (Stream<Path> all = Files.list(threads)) {
-      return all.mapToLong(ResourceUsage::voluntary).sum();
-    } catch (IOException ended) {
-      return 0;
-    }
-  }
-
-  private static long voluntary(Path thread) {
-    try (Stream<String> lines = Files.lines(thread.resolve("status"))) {
-      return lines
-          .filter(line -> line.startsWith(VOLUNTARY))
-          .mapToLong(line -> Long.parseLong(line.substring(VOLUNTARY.length()).strip()))
+      return all.mapToLong(it -> Usage.procNumber(it.resolve("status"), VOLUNTARY).orElse(0L))
           .sum();
     } catch (IOException ended) {
       return 0;

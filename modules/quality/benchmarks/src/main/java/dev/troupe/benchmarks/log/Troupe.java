@@ -36,18 +36,12 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** Troupe: three production nodes in one cluster, each with one role that hosts a group. */
 public final class Troupe implements Contestant {
 
-  static final String NAME = "Troupe";
-
-  /** Loaded by {@link java.util.ServiceLoader}. */
-  public static final class Factory extends Contestant.Factory {
-    public Factory() {
-      super(
-          NAME,
+  static final Factory FACTORY =
+      new Factory(
+          "Troupe",
           "three `Node`s of one cluster, Artery TCP and Jackson CBOR between them; `troupe.journal`, fsync `always`;"
               + " default settings; commands without a session",
           Troupe::new);
-    }
-  }
 
   private static final String GROUP = "benchmark";
   private static final List<String> IDS = List.of("n0", "n1", "n2");

@@ -5,12 +5,8 @@ import dev.troupe.benchmarks.load.Api;
 import dev.troupe.benchmarks.load.Jvms;
 import dev.troupe.benchmarks.load.Wait;
 import dev.troupe.harness.cluster.NodeSpec;
-import dev.troupe.harness.support.Tooling;
 import dev.troupe.node.NodeMain;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
@@ -23,47 +19,36 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Troupe as deployed: three JVMs, and a client that writes registers over HTTP. */
 public final class TroupeByHttp implements Contestant {
 
-  /** Loaded by {@link java.util.ServiceLoader}. */
-  public static final class Factory extends Contestant.Factory {
-    public Factory() {
-      super(
+  static final Factory FACTORY =
+      new Factory(
           "Troupe, three JVMs by HTTP",
           "`PUT /registers/KEY` on the leader's node, values of 256 characters; default settings; between the nodes the"
               + " launcher's proxy, as in `troupe up`",
           TroupeByHttp::new);
-    }
-  }
 
   /** Three JVMs and the client's JVM all need JIT compilation at the same time. */
   static final Duration LONGER_WARM_UP = Duration.ofSeconds(45);
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int KEYS = 100;
 
   private final Jvms jvms;
-  private final HttpClient client = Tooling.httpClient(TIMEOUT);
-  private final URI leader;
+  private final Api leader;
   private final AtomicLong asked = new AtomicLong();
 
   private TroupeByHttp(Path folder) throws Exception {
     var nodes = NodeSpec.several(3, "registers");
     var voters = nodes.stream().map(NodeSpec::id).toList();
-    jvms =
-        Jvms.start(
-            folder,
-            NodeMain.class,
-            nodes,
-            Map.of("troupe.replicated-log.groups.registers.voters", voters),
-            Jvms.FLAGS);
-    leader = jvms.world().http(Wait.forValue("there is a leader", () -> leader(voters.getFirst())));
+    Map<String, Object> settings = Map.of("troupe.replicated-log.groups.registers.voters", voters);
+    jvms = Jvms.start(folder, NodeMain.class, nodes, settings, Jvms.FLAGS);
+    leader = jvms.api(Wait.forValue("there is a leader", () -> leader(voters.getFirst())));
   }
 
-  private Optional<String> leader(String node) throws InterruptedException {
+  private Optional<String> leader(String node) {
     try {
       var status = jvms.api(node).get("/groups/registers").body();
       String name = status.path("leader").asText();
       return Optional.of(name).filter(known -> !known.isEmpty() && !known.equals("null"));
-    } catch (IOException notYet) {
+    } catch (IllegalStateException notYet) {
       return Optional.empty();
     }
   }
@@ -73,25 +58,17 @@ public final class TroupeByHttp implements Contestant {
     // As many characters as the other contestants' commands have bytes, none escaped in JSON.
     var value = new String(Base64.getEncoder().encode(command), 0, command.length);
     var body = JsonNodeFactory.instance.objectNode().put("value", value);
-    var request =
-        HttpRequest.newBuilder(leader.resolve("/registers/k" + asked.incrementAndGet() % KEYS))
-            .timeout(TIMEOUT)
-            .PUT(BodyPublishers.ofString(body.toString()))
-            .build();
-    client
-        .sendAsync(request, BodyHandlers.discarding())
-        .whenComplete(
-            (response, failure) ->
-                answer.committed(failure == null && response.statusCode() == 200));
+    var request = leader.request("/registers/k" + asked.incrementAndGet() % KEYS);
+    request.PUT(BodyPublishers.ofString(body.toString()));
+    var sent = leader.client().sendAsync(request.build(), BodyHandlers.discarding());
+    sent.whenComplete(
+        (response, failure) -> answer.committed(failure == null && response.statusCode() == 200));
   }
 
   @Override
   public long forcesUnseen() {
-    return jvms.world().nodes().stream().mapToLong(node -> forces(jvms.api(node))).sum();
-  }
-
-  private static long forces(Api node) {
-    return Api.require(() -> node.figure("troupe_disk_forces_total")).longValue();
+    var nodes = jvms.world().nodes().stream().map(jvms::api);
+    return (long) nodes.mapToDouble(node -> node.metric("troupe_disk_forces_total")).sum();
   }
 
   @Override
@@ -100,7 +77,7 @@ public final class TroupeByHttp implements Contestant {
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
     jvms.close();
   }
 }

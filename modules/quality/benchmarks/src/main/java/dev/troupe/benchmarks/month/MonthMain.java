@@ -49,7 +49,8 @@ public final class MonthMain {
     try (var pods = new Pods(Files.createDirectories(folder));
         var clients = new Clients(pods)) {
       var cli = new JournalCli(pods, folder);
-      var operator = new Operator(folder, profile, pods, cli, clients, random);
+      var settings = new Settings(profile, Files.createDirectories(folder.resolve("backups")));
+      var operator = new Operator(settings, pods, cli, clients, random);
       operator.install();
       int events = clients.audit();
       if (days.size() >= MIN_DAYS_FOR_ARCHIVE) {

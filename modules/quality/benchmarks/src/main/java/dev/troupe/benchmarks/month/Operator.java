@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.benchmarks.load.Wait;
 import dev.troupe.benchmarks.month.JournalCli.Status;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,19 +34,12 @@ final class Operator {
   private int names;
   private int backups;
 
-  Operator(
-      Path folder,
-      String profile,
-      Pods pods,
-      JournalCli cli,
-      Clients clients,
-      RandomGenerator random)
-      throws IOException {
+  Operator(Settings settings, Pods pods, JournalCli cli, Clients clients, RandomGenerator random) {
     this.pods = pods;
     this.cli = cli;
     this.clients = clients;
     this.random = random;
-    this.settings = new Settings(profile, Files.createDirectories(folder.resolve("backups")));
+    this.settings = settings;
   }
 
   void install() throws Exception {

@@ -69,12 +69,8 @@ public final class PublishingNode {
   private PublishingNode() {}
 
   public static void main(String[] arguments) {
-    NodeMain.run(arguments, roles());
-  }
-
-  static Roles roles() {
-    return Roles.standard()
-        .with("teller", (id, config) -> (node, spawner) -> spawner.spawn(teller(node), "teller"));
+    Roles.Starter teller = (node, spawner) -> spawner.spawn(teller(node), "teller");
+    NodeMain.run(arguments, Roles.standard().starting("teller", teller));
   }
 
   private static Behavior<Void> teller(NodeContext node) {

@@ -3,6 +3,7 @@ package dev.troupe.benchmarks.results;
 import dev.troupe.reports.plot.Plot;
 import dev.troupe.reports.plot.PlotImage;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -10,6 +11,7 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The results of a benchmark: printed in Markdown as they are added, and saved as a data file. */
@@ -23,8 +25,7 @@ public class Results {
    * @param values its arguments after the first two, which are the date and the machine
    */
   public Results(String head, Object... values) {
-    var all =
-        Stream.concat(Stream.of(LocalDate.now(ZoneOffset.UTC), Machine.here()), Stream.of(values));
+    var all = Stream.concat(Stream.of(LocalDate.now(ZoneOffset.UTC), machine()), Stream.of(values));
     text.append(format(head, all.toArray()));
   }
 
@@ -35,8 +36,11 @@ public class Results {
     System.out.println(line);
   }
 
-  /** Adds a table header. Add the rows with {@link #line}. */
+  /** Adds a table header, after an empty line. Add the rows with {@link #line}. */
   public final void table(String columns) {
+    if (!toString().endsWith("\n\n")) {
+      line("");
+    }
     line(columns);
     line(columns.replaceAll("[^|]+", "---"));
   }
@@ -57,9 +61,13 @@ public class Results {
     return String.format(Locale.ROOT, pattern, values);
   }
 
-  /** Adds the final load average, which shows whether other programs used the machine. */
-  public final void loadInTheEnd() {
-    line("\nLoad average at the end: %.1f.", Machine.here().load());
+  /**
+   * Adds the final load average, which shows whether other programs used the machine, and calls
+   * {@link #write}.
+   */
+  public final void writeWithLoad(Path file) throws IOException {
+    line("\nLoad average at the end: %.1f.", load());
+    write(file);
   }
 
   /** Replaces the file. Call it last, so that partial results never replace complete ones. */
@@ -86,5 +94,30 @@ public class Results {
   @Override
   public final String toString() {
     return text.toString();
+  }
+
+  /** Adds a table row of cells that are already formatted. */
+  public final void cells(String first, Stream<String> others) {
+    line("| %s | %s |", first, others.collect(Collectors.joining(" | ")));
+  }
+
+  private static String machine() {
+    var kibibytes = Usage.procNumber(Path.of("/proc/meminfo"), "MemTotal");
+    var processor = Usage.procField(Path.of("/proc/cpuinfo"), "model name");
+    return format(
+        "%s, %d cores, %s, %s; load average %.1f",
+        processor.orElse(System.getProperty("os.arch")),
+        Runtime.getRuntime().availableProcessors(),
+        kibibytes.map(it -> (it >> 20) + " GiB").orElse("memory unknown"),
+        System.getProperty("java.vm.name") + " " + Runtime.version(),
+        load());
+  }
+
+  /**
+   * Returns the one-minute load average. A value above the number of cores means that other
+   * programs slowed the benchmark, including its CPU time, because caches are shared.
+   */
+  private static double load() {
+    return ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
   }
 }

@@ -1,16 +1,12 @@
 package dev.troupe.benchmarks.rumour;
 
-import com.typesafe.config.ConfigFactory;
-import dev.troupe.core.node.NodeId;
+import dev.troupe.benchmarks.load.GossipCluster;
+import dev.troupe.benchmarks.results.Results;
 import dev.troupe.membership.gossip.Entry;
 import dev.troupe.membership.gossip.GossipSettings;
 import dev.troupe.membership.gossip.Profile;
-import dev.troupe.membership.gossip.Status;
 import dev.troupe.membership.gossip.View;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
 
 /**
  * One member changes its entry, and the change must reach all others.
@@ -27,23 +23,12 @@ record Case(int nodes, int fanOut, double loss) {
 
   /** Returns the default settings without probes, which carry no rumours. */
   GossipSettings settings() {
-    String overrides =
-        "troupe.gossip { fan-out = %d, period = 1s, probe-interval = 1h }".formatted(fanOut);
-    return GossipSettings.from(
-        ConfigFactory.parseString(overrides).withFallback(ConfigFactory.load()));
-  }
-
-  static NodeId node(int number) {
-    return new NodeId("n" + number);
+    return GossipCluster.settings("period = 1s, probe-interval = 1h, fan-out = " + fanOut);
   }
 
   /** Returns the initial, converged view. */
   View known(long incarnation) {
-    List<Entry> entries = new ArrayList<>(nodes);
-    for (int i = 1; i <= nodes; i++) {
-      entries.add(new Entry(node(i), incarnation, 1, Status.UP, i, Profile.BLANK, List.of()));
-    }
-    return View.of(entries);
+    return GossipCluster.view(nodes, incarnation);
   }
 
   static Profile news() {
@@ -51,12 +36,11 @@ record Case(int nodes, int fanOut, double loss) {
   }
 
   static boolean isNews(Entry entry) {
-    return entry.origin().equals(node(1)) && entry.profile().load() == 50;
+    return entry.origin().equals(GossipCluster.node(1)) && entry.profile().load() == 50;
   }
 
   @Override
   public String toString() {
-    return String.format(
-        Locale.ROOT, "%,d nodes, fan-out %d, loss %.0f %%", nodes, fanOut, 100 * loss);
+    return Results.format("%,d nodes, fan-out %d, loss %.0f %%", nodes, fanOut, 100 * loss);
   }
 }

@@ -1,6 +1,6 @@
 package dev.troupe.benchmarks.rumour;
 
-import com.typesafe.config.ConfigFactory;
+import dev.troupe.benchmarks.load.GossipCluster;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.membership.gossip.Effect;
 import dev.troupe.membership.gossip.Effect.Send;
@@ -29,8 +29,8 @@ final class Digests {
    */
   record Cost(double messages, double bytes, double exchanges) {}
 
-  private static final NodeId ONE = Case.node(1);
-  private static final NodeId OTHER = Case.node(2);
+  private static final NodeId ONE = GossipCluster.node(1);
+  private static final NodeId OTHER = GossipCluster.node(2);
   private static final int MAX_EXCHANGES = 50;
 
   private final int size;
@@ -69,10 +69,8 @@ final class Digests {
    */
   Cost ranges() {
     GossipSettings settings =
-        GossipSettings.from(
-            ConfigFactory.parseString(
-                    "troupe.gossip { retransmit-multiplier = 0, max-message-bytes = 200000, bytes-per-second = 1000000000 }")
-                .withFallback(ConfigFactory.load()));
+        GossipCluster.settings(
+            "retransmit-multiplier = 0, max-message-bytes = 200000, bytes-per-second = 1000000000");
     var first =
         new GossipState(ONE, settings, Signer.NONE, 1, Profile.BLANK, View.of(one), 0, random);
     var second =

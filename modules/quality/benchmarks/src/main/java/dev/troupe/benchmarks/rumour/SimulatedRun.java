@@ -1,15 +1,13 @@
 package dev.troupe.benchmarks.rumour;
 
+import dev.troupe.benchmarks.load.GossipCluster;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.membership.gossip.Gossip;
 import dev.troupe.membership.gossip.GossipKeeper;
 import dev.troupe.membership.gossip.Profile;
 import dev.troupe.membership.gossip.View;
-import dev.troupe.simulation.Check;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.kernel.Loop;
-import dev.troupe.simulation.network.LinkSettings;
-import dev.troupe.simulation.network.Messages;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -19,7 +17,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class SimulatedRun implements AutoCloseable {
 
   private static final Duration LOOK = Duration.ofMillis(20);
-  private static final Duration OVERLOADED = Duration.ofMinutes(10);
 
   private final Case run;
   private final View known;
@@ -32,13 +29,7 @@ final class SimulatedRun implements AutoCloseable {
     // All start in the first millisecond, which is their incarnation, so the view is converged.
     this.known = run.known(Loop.EPOCH_MILLIS);
     this.simulation =
-        Simulation.seeded(seed)
-            .withoutCheck(Check.CHILDREN_WATCHED) // any exception fails the run
-            .nodes(run.nodes(), this::guardian)
-            .messages(Messages.COPIED)
-            .links(LinkSettings.LOCAL_NETWORK.withLoss(run.loss()))
-            .blockedAfter(OVERLOADED)
-            .start();
+        GossipCluster.simulation(seed, run.loss()).nodes(run.nodes(), this::guardian).start();
   }
 
   private Behavior<?> guardian(NodeContext node) {
@@ -47,7 +38,7 @@ final class SimulatedRun implements AutoCloseable {
           var gossip =
               context.spawn(
                   GossipKeeper.create(node, run.settings(), Profile.BLANK, known), "gossip");
-          first = node.id().equals(Case.node(1)) ? gossip : first;
+          first = node.id().equals(GossipCluster.node(1)) ? gossip : first;
           gossip.tell(
               new Gossip.Subscribe(
                   context.spawn(Behaviors.receiveMessage(this::hear), "listener")));

@@ -1,5 +1,6 @@
 package dev.troupe.benchmarks.rumour;
 
+import dev.troupe.benchmarks.load.GossipCluster;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.membership.gossip.Effect;
 import dev.troupe.membership.gossip.Effect.Send;
@@ -37,10 +38,10 @@ final class StateLoop {
     this.random = new SplittableRandom(seed);
     var settings = run.settings();
     for (int i = 1; i <= run.nodes(); i++) {
+      NodeId id = GossipCluster.node(i);
       var state =
-          new GossipState(
-              Case.node(i), settings, Signer.NONE, 1, Profile.BLANK, known, 0, random.split());
-      states.put(Case.node(i), state);
+          new GossipState(id, settings, Signer.NONE, 1, Profile.BLANK, known, 0, random.split());
+      states.put(id, state);
       wakings.add(new Waking(state, state.wakeAt(), i));
     }
   }
@@ -61,7 +62,7 @@ final class StateLoop {
     }
     messages = 0;
     bytes = 0;
-    enact(states.get(Case.node(1)).describe(Case.news(), start), start);
+    enact(states.get(GossipCluster.node(1)).describe(Case.news(), start), start);
     long now = start;
     while (knowing < run.nodes()) {
       now = wake();

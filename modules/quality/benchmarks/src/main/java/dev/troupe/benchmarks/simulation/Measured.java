@@ -23,11 +23,12 @@ record Measured(Map<String, List<Double>> figures) {
     figures.computeIfAbsent(name, key -> new ArrayList<>()).add(value);
   }
 
-  boolean has(String name) {
-    return figures.containsKey(name);
-  }
-
   Samples samples(String name) {
     return new Samples(figures.getOrDefault(name, List.of()));
+  }
+
+  /** Returns a cell of the table, which is empty without samples. */
+  String format(String name, String pattern) {
+    return figures.containsKey(name) ? samples(name).format(pattern) : "";
   }
 }

@@ -10,22 +10,17 @@ import dev.troupe.benchmarks.load.Api;
  */
 record HintCounters(long waiting, long bytes, long stored, long replayed, long expired) {
 
-  static final HintCounters NONE = new HintCounters(0, 0, 0, 0, 0);
-
   static HintCounters at(Api api) {
-    HintCounters all = NONE;
-    for (JsonNode target : Api.require(() -> api.get("/hints")).body().path("targets")) {
-      all = all.and(target);
-    }
-    return all;
+    JsonNode targets = api.get("/hints").body().path("targets");
+    return new HintCounters(
+        sum(targets, "waiting"),
+        sum(targets, "bytes"),
+        sum(targets, "stored"),
+        sum(targets, "replayed"),
+        sum(targets, "expired"));
   }
 
-  private HintCounters and(JsonNode target) {
-    return new HintCounters(
-        waiting + target.path("waiting").asLong(),
-        bytes + target.path("bytes").asLong(),
-        stored + target.path("stored").asLong(),
-        replayed + target.path("replayed").asLong(),
-        expired + target.path("expired").asLong());
+  private static long sum(JsonNode targets, String field) {
+    return targets.valueStream().mapToLong(target -> target.path(field).asLong()).sum();
   }
 }

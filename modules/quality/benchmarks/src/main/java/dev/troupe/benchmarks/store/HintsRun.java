@@ -3,8 +3,8 @@ package dev.troupe.benchmarks.store;
 import dev.troupe.benchmarks.load.Api;
 import dev.troupe.benchmarks.load.Jvms;
 import dev.troupe.benchmarks.results.Samples;
-import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.cluster.NodeSpec;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
@@ -51,22 +50,11 @@ final class HintsRun {
 
   private final Jvms jvms;
   private final Api api;
-  private final AtomicReference<TraceEvent> begun = new AtomicReference<>();
-  private final AtomicReference<TraceEvent> done = new AtomicReference<>();
   private double heap;
 
   private HintsRun(Jvms jvms) {
     this.jvms = jvms;
     this.api = jvms.api(KEEPER);
-    jvms.world()
-        .onTrace(
-            event -> {
-              switch (event.what()) {
-                case WritingNode.BEGUN -> begun.compareAndSet(null, event);
-                case WritingNode.DONE -> done.compareAndSet(null, event);
-                default -> {}
-              }
-            });
   }
 
   /**
@@ -74,7 +62,8 @@ final class HintsRun {
    * @param jvmFlags the nodes' JVM flags
    */
   static Outcome run(
-      Path folder, int writes, Optional<Integer> bytesPerSecond, List<String> jvmFlags) {
+      Path folder, int writes, Optional<Integer> bytesPerSecond, List<String> jvmFlags)
+      throws IOException {
     var nodes =
         List.of(
             new NodeSpec(KEEPER, List.of("store", "writer")),
@@ -95,8 +84,9 @@ final class HintsRun {
   private Outcome measure() {
     double before = forces();
     jvms.world().crash(TARGET);
-    jvms.until("the writes begin", LIMIT, () -> begun.get() != null);
-    Samples storing = rates(HintCounters::stored, now -> done.get() != null);
+    jvms.until("the writes begin", LIMIT, () -> jvms.first(KEEPER, WritingNode.BEGUN).isPresent());
+    Samples storing =
+        rates(HintCounters::stored, now -> jvms.first(KEEPER, WritingNode.DONE).isPresent());
     double written = forces();
     HintCounters kept = hints();
     long disk = jvms.bytesOnDisk(KEEPER);
@@ -104,7 +94,7 @@ final class HintsRun {
     jvms.until("the replay begins", LIMIT, () -> HintCounters.at(api).replayed() > 0);
     Samples replaying = rates(HintCounters::replayed, now -> now.waiting() == 0);
     return new Outcome(
-        done.get().number("writes"),
+        jvms.first(KEEPER, WritingNode.DONE).orElseThrow().number("writes"),
         kept.stored(),
         kept.bytes(),
         storing,
@@ -126,16 +116,12 @@ final class HintsRun {
       if (System.nanoTime() > end) {
         throw new IllegalStateException("not finished after an hour: " + now);
       }
-      look();
+      jvms.pass(LOOK);
+      heap = Math.max(heap, metric("jvm_memory_used_bytes{area=\"heap\"}"));
       now = hints();
       progress.add(System.nanoTime(), counter.applyAsLong(now));
     } while (!isOver.test(now));
     return progress.rates();
-  }
-
-  private void look() {
-    jvms.pass(LOOK);
-    heap = Math.max(heap, figure("jvm_memory_used_bytes{area=\"heap\"}"));
   }
 
   private HintCounters hints() {
@@ -143,10 +129,10 @@ final class HintsRun {
   }
 
   private double forces() {
-    return figure("troupe_disk_forces_total{folder=\"journal\"}");
+    return metric("troupe_disk_forces_total{folder=\"journal\"}");
   }
 
-  private double figure(String line) {
-    return jvms.during(() -> Api.require(() -> api.figure(line)));
+  private double metric(String line) {
+    return jvms.during(() -> api.metric(line));
   }
 }

@@ -5,7 +5,6 @@ import static dev.troupe.harness.support.Tooling.JSON;
 import dev.troupe.benchmarks.load.Api;
 import dev.troupe.management.endpoints.StoreContext;
 import dev.troupe.time.version.VersionVector;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -31,39 +30,37 @@ final class StoreClient {
   }
 
   /** Directs further requests to this node. */
-  StoreClient at(Api node) {
+  void at(Api node) {
     api = node;
-    return this;
   }
 
-  boolean write() throws IOException, InterruptedException {
+  boolean write() {
     return write(turn());
   }
 
-  private boolean write(int key) throws IOException, InterruptedException {
+  private boolean write(int key) {
     var body =
         JSON.createObjectNode()
             .put("value", value)
             .put("context", StoreContext.text(name(key), seen[key]));
-    var said = api.put(path(key), body);
-    if (said.status() != 200) {
+    var response = api.send("PUT", path(key), body);
+    if (response.status() != 200) {
       lookAgain(key); // the write may have succeeded anyway
       return false;
     }
-    seen[key] = seen[key].join(VersionVector.parse(said.body().path("write").asText()));
+    seen[key] = seen[key].join(VersionVector.parse(response.body().path("write").asText()));
     return true;
   }
 
-  boolean read() throws IOException, InterruptedException {
-    int key = turn();
-    var said = api.get(path(key));
-    return said.status() == 200 && said.body().path("values").size() == 1;
+  boolean read() {
+    var response = api.get(path(turn()));
+    return response.status() == 200 && response.body().path("values").size() == 1;
   }
 
-  private void lookAgain(int key) throws IOException, InterruptedException {
-    var said = api.get(path(key));
-    if (said.status() == 200) {
-      String context = said.body().path("context").asText();
+  private void lookAgain(int key) {
+    var response = api.get(path(key));
+    if (response.status() == 200) {
+      String context = response.body().path("context").asText();
       seen[key] = seen[key].join(StoreContext.parse(name(key), context).seen());
     }
   }
@@ -87,7 +84,7 @@ final class StoreClient {
   }
 
   private void fill(int key) {
-    if (IntStream.range(0, MAX_TRIES).noneMatch(attempt -> Api.require(() -> write(key)))) {
+    if (IntStream.range(0, MAX_TRIES).noneMatch(attempt -> write(key))) {
       throw new IllegalStateException(
           "%s could not be written in %d attempts".formatted(path(key), MAX_TRIES));
     }

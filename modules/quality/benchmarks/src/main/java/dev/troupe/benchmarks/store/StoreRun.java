@@ -2,6 +2,7 @@ package dev.troupe.benchmarks.store;
 
 import dev.troupe.benchmarks.load.Api;
 import dev.troupe.benchmarks.load.ClosedLoop;
+import dev.troupe.benchmarks.load.ClosedLoop.Client;
 import dev.troupe.benchmarks.load.Jvms;
 import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.harness.cluster.NodeSpec;
@@ -16,7 +17,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /** A store on three JVMs with a replication factor of 3. One node is paused, and later killed. */
-final class StoreRun implements AutoCloseable {
+record StoreRun(Jvms jvms, List<StoreClient> storeClients) implements AutoCloseable {
 
   /**
    * The results for one load.
@@ -33,15 +34,6 @@ final class StoreRun implements AutoCloseable {
   private static final Duration NOTICED = Duration.ofSeconds(8);
 
   private static final Duration RETURN = Duration.ofSeconds(60);
-
-  private final Jvms jvms;
-  private final List<StoreClient> storeClients;
-  private List<String> asked = NODES;
-
-  private StoreRun(Jvms jvms, List<StoreClient> storeClients) {
-    this.jvms = jvms;
-    this.storeClients = storeClients;
-  }
 
   /**
    * @param clients the largest number of clients that will be measured
@@ -61,7 +53,7 @@ final class StoreRun implements AutoCloseable {
             .mapToObj(i -> new StoreClient("c" + i, keys, valueBytes))
             .toList();
     var run = new StoreRun(jvms, storeClients);
-    run.settle();
+    run.directClientsTo(NODES);
     jvms.during(
         () -> {
           storeClients.parallelStream().forEach(StoreClient::fill);
@@ -71,19 +63,16 @@ final class StoreRun implements AutoCloseable {
   }
 
   Row writes(int clients, Duration warm, int rounds, Duration round) {
-    return rounds(clients(clients, it -> it::write), warm, rounds, round);
+    return rounds(clients, it -> it::write, warm, rounds, round);
   }
 
   Row reads(int clients, Duration warm, int rounds, Duration round) {
-    return rounds(clients(clients, it -> it::read), warm, rounds, round);
+    return rounds(clients, it -> it::read, warm, rounds, round);
   }
 
-  private List<ClosedLoop.Client> clients(
-      int count, Function<StoreClient, ClosedLoop.Client> work) {
-    return storeClients.stream().limit(count).map(work).toList();
-  }
-
-  private Row rounds(List<ClosedLoop.Client> clients, Duration warm, int rounds, Duration round) {
+  private Row rounds(
+      int count, Function<StoreClient, Client> work, Duration warm, int rounds, Duration round) {
+    var clients = storeClients.stream().limit(count).map(work).toList();
     jvms.during(() -> ClosedLoop.run(clients, warm));
     Duration before = jvms.cpu();
     return new Row(jvms.rounds(clients, rounds, round), jvms.cpu().minus(before));
@@ -91,8 +80,7 @@ final class StoreRun implements AutoCloseable {
 
   /** Pauses one replica, and directs the clients to the other two. */
   void pause() {
-    asked = NODES.subList(0, 2);
-    settle();
+    directClientsTo(NODES.subList(0, 2));
     jvms.world().pause(VICTIM);
   }
 
@@ -104,35 +92,30 @@ final class StoreRun implements AutoCloseable {
   /** Resumes the replica, and waits until it has received its hints. */
   void resume() {
     jvms.world().resume(VICTIM);
-    comeBack();
-  }
 
-  void kill() {
-    asked = NODES.subList(0, 2);
-    settle();
-    jvms.world().crash(VICTIM);
-  }
-
-  private void comeBack() {
     jvms.pass(NOTICED);
     jvms.until(VICTIM + " answers", RETURN, () -> answers(jvms.api(VICTIM)));
     jvms.until("hints are replayed", REPLAYED, () -> hints(HintCounters::waiting) == 0);
-    asked = NODES;
-    settle();
+    directClientsTo(NODES);
+  }
+
+  void kill() {
+    directClientsTo(NODES.subList(0, 2));
+    jvms.world().crash(VICTIM);
   }
 
   private static boolean answers(Api api) {
     try {
       return api.get("/ready").status() == 200;
-    } catch (IOException | InterruptedException e) {
+    } catch (IllegalStateException noResponse) {
       return false;
     }
   }
 
   /** Assigns the clients to the available nodes round-robin. */
-  private void settle() {
+  private void directClientsTo(List<String> nodes) {
     for (int i = 0; i < storeClients.size(); i++) {
-      storeClients.get(i).at(jvms.api(asked.get(i % asked.size())));
+      storeClients.get(i).at(jvms.api(nodes.get(i % nodes.size())));
     }
   }
 
@@ -142,7 +125,7 @@ final class StoreRun implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
     jvms.close();
   }
 }

@@ -28,84 +28,70 @@ public final class WritingNode {
   static final int IN_FLIGHT = 500;
   static final int VALUE_BYTES = 32;
 
-  private WritingNode() {}
+  private final NodeContext node;
+  private final int writes = Integer.getInteger(WRITES);
+  private final Peers<Store.Command> stores;
+  private final Bytes value = Bytes.of("x".repeat(VALUE_BYTES));
+  private final VersionVector[] seen = new VersionVector[KEYS];
+  private final ActorRef<Object> self;
+  private int sent;
+  private int answered;
+  private int lost;
 
   public static void main(String[] arguments) {
-    NodeMain.run(arguments, roles());
+    Roles.Starter writer = (node, spawner) -> spawner.spawn(create(node), "writer");
+    NodeMain.run(arguments, Roles.standard().starting("writer", writer));
   }
 
-  static Roles roles() {
-    return Roles.standard()
-        .with(
-            "writer",
-            (id, config) ->
-                (node, spawner) ->
-                    spawner.spawn(Writer.create(node, Integer.getInteger(WRITES)), "writer"));
+  private static Behavior<Object> create(NodeContext node) {
+    return Behaviors.setup(
+        context -> {
+          var writer = new WritingNode(node, context.getSelf());
+          context.spawn(
+              HealthFeed.create(node, away -> context.getSelf().tell(away), back -> {}), "health");
+          return Behaviors.receiveMessage(writer::receive);
+        });
   }
 
-  /** Cycles through the keys, so that a key's write completes before its next one is sent. */
-  private static final class Writer {
+  private WritingNode(NodeContext node, ActorRef<Object> self) {
+    this.node = node;
 
-    private final NodeContext node;
-    private final int writes;
-    private final Peers<Store.Command> stores;
-    private final Bytes value = Bytes.of("x".repeat(VALUE_BYTES));
-    private final VersionVector[] seen = new VersionVector[KEYS];
-    private final ActorRef<Object> self;
-    private int sent;
-    private int answered;
-    private int lost;
+    this.self = self;
+    this.stores = node.discovery().peers(Store.KEY);
+    stores.find(node.id()); // start discovery now
+    Arrays.fill(seen, VersionVector.EMPTY);
+  }
 
-    static Behavior<Object> create(NodeContext node, int writes) {
-      return Behaviors.setup(
-          context -> {
-            var writer = new Writer(node, writes, context.getSelf());
-            context.spawn(
-                HealthFeed.create(node, away -> context.getSelf().tell(away), back -> {}),
-                "health");
-            return Behaviors.receiveMessage(writer::receive);
-          });
-    }
-
-    private Writer(NodeContext node, int writes, ActorRef<Object> self) {
-      this.node = node;
-      this.writes = writes;
-      this.self = self;
-      this.stores = node.discovery().peers(Store.KEY);
-      stores.find(node.id()); // start discovery now
-      Arrays.fill(seen, VersionVector.EMPTY);
-    }
-
-    private Behavior<Object> receive(Object message) {
-      if (!(message instanceof Store.PutReply reply)) {
-        if (sent == 0) {
-          node.trace().emit(BEGUN, "away", message.toString());
-          while (sent < Math.min(IN_FLIGHT, writes)) {
-            write();
-          }
+  private Behavior<Object> receive(Object message) {
+    if (!(message instanceof Store.PutReply reply)) {
+      if (sent == 0) {
+        node.trace().emit(BEGUN, "away", message.toString());
+        while (sent < Math.min(IN_FLIGHT, writes)) {
+          write();
         }
-        return Behaviors.same();
-      }
-      if (reply instanceof Store.Written written) {
-        int key = Integer.parseInt(written.key());
-        seen[key] = seen[key].with(written.dot());
-        answered++;
-      } else { // sent to the replica just before its failure was detected
-        lost++;
-      }
-      if (answered == writes) {
-        node.trace().emit(DONE, "writes", writes, "lost", lost);
-      } else if (sent - lost < writes) {
-        write();
       }
       return Behaviors.same();
     }
-
-    private void write() {
-      int key = sent++ % KEYS;
-      stores.tell(
-          node.id(),
-          new Store.Put(Integer.toString(key), value, seen[key], Level.ONE, self.narrow()));
+    if (reply instanceof Store.Written written) {
+      int key = Integer.parseInt(written.key());
+      seen[key] = seen[key].with(written.dot());
+      answered++;
+    } else { // sent to the replica just before its failure was detected
+      lost++;
     }
+    if (answered == writes) {
+      node.trace().emit(DONE, "writes", writes, "lost", lost);
+    } else if (sent - lost < writes) {
+      write();
+    }
+    return Behaviors.same();
+  }
+
+  /** Cycles through the keys, so that a key's write completes before its next one is sent. */
+  private void write() {
+    int key = sent++ % KEYS;
+    stores.tell(
+        node.id(),
+        new Store.Put(Integer.toString(key), value, seen[key], Level.ONE, self.narrow()));
   }
 }

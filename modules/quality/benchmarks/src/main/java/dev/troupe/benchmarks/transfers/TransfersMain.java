@@ -58,7 +58,7 @@ public final class TransfersMain {
       settings.put("troupe.accounts.owners." + account(i, false), NODES.get((i + 1) % 3));
     }
     settings.put("troupe.replicated-log.groups.transactions.voters", NODES);
-    var nodes = NODES.stream().map(id -> new NodeSpec(id, List.of("accounts"))).toList();
+    var nodes = NodeSpec.several(NODES.size(), "accounts");
     var table = new Results(HEAD, ROUNDS, ROUND.toSeconds());
     try (var jvms =
         Jvms.start(Path.of(arguments[1]), NodeMain.class, nodes, settings, Jvms.FLAGS)) {
@@ -72,8 +72,7 @@ public final class TransfersMain {
         table.line("| %d | %s | %d |", clients, Measured.cells(rounds), Measured.failures(rounds));
       }
     }
-    table.loadInTheEnd();
-    table.write(Path.of(arguments[0]));
+    table.writeWithLoad(Path.of(arguments[0]));
   }
 
   /** Returns a client that moves cents between its own two accounts. */
@@ -88,7 +87,7 @@ public final class TransfersMain {
               .put("from", account(number, sequence % 2 == 0))
               .put("to", account(number, sequence % 2 != 0))
               .put("cents", 1);
-      return api.post("/transfers", transfer).status() == 200;
+      return api.send("POST", "/transfers", transfer).status() == 200;
     };
   }
 }

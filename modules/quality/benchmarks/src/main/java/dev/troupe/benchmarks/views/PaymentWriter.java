@@ -11,6 +11,11 @@ import dev.troupe.transactions.saga.Facts;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
@@ -21,22 +26,33 @@ final class PaymentWriter extends CountingEntity<PaymentWriter.Pay, Event> {
   static final int CUSTOMERS = 10_000;
   static final int AT_ONCE = 1_000;
 
-  /** Persists a batch of payments, numbered from {@code from}. */
-  record Pay(int from, CompletableFuture<Integer> done) {}
+  /** Persists the next batch, or completes {@code done} once there are {@code total} payments. */
+  record Pay(int total, CompletableFuture<Integer> done) {}
 
-  PaymentWriter(NodeId owner) {
+  private final ActorRef<Pay> self;
+
+  private PaymentWriter(NodeId owner, ActorRef<Pay> self) {
     super(PersistenceId.of("payments", owner.name()));
+    this.self = self;
+  }
+
+  /** Persists this many payments, rounded up to whole batches. */
+  static CompletableFuture<Integer> write(ActorSystem<?> system, NodeId owner, int total) {
+    Behavior<Pay> writer = Behaviors.setup(context -> new PaymentWriter(owner, context.getSelf()));
+    var pay = new Pay(total, new CompletableFuture<>());
+    system.systemActorOf(writer, "till", Props.empty()).tell(pay);
+    return pay.done();
   }
 
   @Override
   public CommandHandler<Pay, Event, Integer> commandHandler() {
-    return (paid, pay) ->
-        Effect()
-            .persist(
-                IntStream.range(pay.from(), pay.from() + AT_ONCE)
-                    .mapToObj(PaymentWriter::paid)
-                    .toList())
-            .thenRun(after -> pay.done().complete(after));
+    return (paid, pay) -> {
+      if (paid >= pay.total()) {
+        return Effect().none().thenRun(() -> pay.done().complete(paid));
+      }
+      var batch = IntStream.range(paid, paid + AT_ONCE).mapToObj(PaymentWriter::paid).toList();
+      return Effect().persist(batch).thenRun(() -> self.tell(pay));
+    };
   }
 
   private static Event paid(int number) {

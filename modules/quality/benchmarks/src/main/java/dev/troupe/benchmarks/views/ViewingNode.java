@@ -1,25 +1,19 @@
 package dev.troupe.benchmarks.views;
 
-import static dev.troupe.harness.support.Tooling.JSON;
-
 import dev.troupe.benchmarks.load.Jvms;
-import dev.troupe.benchmarks.views.PaymentWriter.Pay;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.node.NodeMain;
 import dev.troupe.node.Roles;
+import dev.troupe.node.Spawner;
 import dev.troupe.node.orders.report.PaymentsReport;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import javax.sql.DataSource;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.stream.LongStream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -37,69 +31,44 @@ public final class ViewingNode {
   private ViewingNode() {}
 
   public static void main(String[] arguments) {
-    NodeMain.run(
-        arguments,
-        Roles.standard()
-            .with(
-                "viewer",
-                (id, config) -> {
-                  var database = PaymentsReport.database(config).orElseThrow();
-                  return (node, spawner) -> spawner.spawn(viewer(node, database), "viewer");
-                }));
+    NodeMain.run(arguments, Roles.standard().starting("viewer", ViewingNode::start));
   }
 
-  private static Behavior<Integer> viewer(NodeContext node, DataSource database) {
-    return Behaviors.setup(
-        context -> {
-          ActorRef<Pay> till = context.spawn(new PaymentWriter(node.id()), "till");
-          context.getSelf().tell(0);
-          return Behaviors.receiveMessage(
-              paid -> {
-                if (paid < Integer.getInteger(PAYMENTS)) {
-                  var done = new CompletableFuture<Integer>();
-                  context.pipeToSelf(done, (all, failure) -> all);
-                  till.tell(new Pay(paid, done));
-                } else {
-                  node.trace().emit(BEGUN);
-                  context.spawn(PaymentsReport.create(node, Optional.of(database)), "view");
-                }
-                return Behaviors.same();
-              });
-        });
+  private static void start(NodeContext node, Spawner spawner) {
+    var database = PaymentsReport.database(spawner.system().settings().config());
+    Behavior<Integer> viewer =
+        Behaviors.receive(
+            (context, paid) -> {
+              node.trace().emit(BEGUN);
+              context.spawn(PaymentsReport.create(node, database), "view");
+              return Behaviors.same();
+            });
+    PaymentWriter.write(spawner.system(), node.id(), Integer.getInteger(PAYMENTS))
+        .thenAccept(spawner.spawn(viewer, "viewer")::tell);
   }
 
   /**
    * Returns the total events per second that three such nodes applied to their views, from the
    * first start to the last completion.
    */
-  static double perSecond(Path folder, int payments) {
+  static double perSecond(Path folder, int payments) throws IOException {
     var nodes = NodeSpec.several(3, "viewer");
     var flags = new ArrayList<>(Jvms.FLAGS);
     flags.add("-D" + PAYMENTS + "=" + payments);
     try (var jvms = Jvms.start(folder, ViewingNode.class, nodes, Map.of(), flags)) {
-      var traces =
-          nodes.stream().map(node -> folder.resolve(node.id()).resolve("trace.jsonl")).toList();
       jvms.until(
           "views of " + payments + " payments",
           LIMIT,
-          () -> traces.stream().allMatch(trace -> at(trace, BUILT) > 0));
-      long begun = traces.stream().mapToLong(trace -> at(trace, BEGUN)).min().orElseThrow();
-      long built = traces.stream().mapToLong(trace -> at(trace, BUILT)).max().orElseThrow();
+          () -> micros(jvms, BUILT).count() == nodes.size());
+      long begun = micros(jvms, BEGUN).min().orElseThrow();
+      long built = micros(jvms, BUILT).max().orElseThrow();
       return nodes.size() * payments * 1e6 / (built - begun);
     }
   }
 
-  /** Returns the time of this trace event in microseconds, or 0 if it has not occurred. */
-  private static long at(Path trace, String what) {
-    try {
-      for (String line : Files.readAllLines(trace)) {
-        if (line.contains('"' + what + '"')) {
-          return JSON.readTree(line).get("at").longValue();
-        }
-      }
-      return 0;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** Returns the time of this trace event on each node where it has occurred. */
+  private static LongStream micros(Jvms jvms, String what) {
+    var events = jvms.world().nodes().stream().flatMap(node -> jvms.first(node, what).stream());
+    return events.mapToLong(TraceEvent::atMicros);
   }
 }

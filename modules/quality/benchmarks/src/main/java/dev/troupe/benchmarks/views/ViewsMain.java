@@ -4,7 +4,6 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.benchmarks.results.Results;
 import dev.troupe.benchmarks.results.Samples;
-import dev.troupe.benchmarks.views.PaymentWriter.Pay;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.node.orders.report.PaymentsByDay;
@@ -17,9 +16,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.LongStream;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.h2.jdbcx.JdbcDataSource;
 
@@ -45,7 +44,7 @@ public final class ViewsMain {
 
   private final BlockingQueue<Long> built = new LinkedBlockingQueue<>();
   private final CompletableFuture<ReadModel> view = new CompletableFuture<>();
-  private final Results table = new Results(HEAD + "\n", EVENTS, PaymentWriter.CUSTOMERS, REBUILDS);
+  private final Results table = new Results(HEAD, EVENTS, PaymentWriter.CUSTOMERS, REBUILDS);
 
   private ViewsMain() {}
 
@@ -67,14 +66,10 @@ public final class ViewsMain {
                     .formatted(folder, folder))
             .withFallback(ConfigFactory.load());
     System.err.println("Persisting payments; this takes a moment");
-    ActorSystem<Pay> system = ActorSystem.create(node(folder), "views", config);
-    for (int from = 0; from < EVENTS; from += PaymentWriter.AT_ONCE) {
-      var done = new CompletableFuture<Integer>();
-      system.tell(new Pay(from, done));
-      done.join();
-    }
+    var system = ActorSystem.create(Behaviors.empty(), "views", config);
+    PaymentWriter.write(system, OWNER, EVENTS).join();
     long begin = System.nanoTime();
-    system.tell(new Pay(-1, null));
+    system.systemActorOf(viewer(folder), "viewer", Props.empty());
     table.line(
         "| built from the first event | %,.0f | | | |", EVENTS * 1e9 / (built.take() - begin));
     row(Samples.repeat(REBUILDS, this::rebuild));
@@ -86,8 +81,7 @@ public final class ViewsMain {
         Three new JVMs, run as under `troupe up` but with the C2 compiler, each build a view of %,d payments. Together
         they apply %s events per second, in %d runs.""",
         ON_EACH, new Samples(clusters).format("%,.0f"), CLUSTERS);
-    table.loadInTheEnd();
-    table.write(results);
+    table.writeWithLoad(results);
   }
 
   private void row(List<Measured> rebuilds) {
@@ -116,23 +110,14 @@ public final class ViewsMain {
     return new Measured(waits.build().toArray(), 0, Duration.ofNanos(System.nanoTime() - begin));
   }
 
-  private Behavior<Pay> node(Path folder) {
+  private Behavior<Void> viewer(Path folder) {
+    var database = new JdbcDataSource();
+    database.setURL("jdbc:h2:file:%s/views;WRITE_DELAY=0;DB_CLOSE_DELAY=-1".formatted(folder));
     return Behaviors.setup(
         context -> {
-          ActorRef<Pay> till = context.spawn(new PaymentWriter(OWNER), "till");
           var node = LiveNode.of(OWNER, context.getSystem(), this::happened);
-          return Behaviors.receiveMessage(
-              pay -> {
-                if (pay.from() >= 0) {
-                  till.tell(pay);
-                } else {
-                  var database = new JdbcDataSource();
-                  database.setURL(
-                      "jdbc:h2:file:%s/views;WRITE_DELAY=0;DB_CLOSE_DELAY=-1".formatted(folder));
-                  view.complete(ReadModel.start(context, node, database, new PaymentsByDay(OWNER)));
-                }
-                return Behaviors.same();
-              });
+          view.complete(ReadModel.start(context, node, database, new PaymentsByDay(OWNER)));
+          return Behaviors.empty();
         });
   }
 

@@ -24,8 +24,8 @@ class BareLogSmokeTest {
       try (var log = contestant.open(folder)) {
         Path own = folder.resolve(contestant.name());
         long before = bytes(own);
-        log.write(ByteBuffer.allocate(TurnsMain.RECORD_BYTES));
-        log.write(ByteBuffer.allocate(TurnsMain.RECORD_BYTES));
+        log.writer().write(ByteBuffer.allocate(TurnsMain.RECORD_BYTES));
+        log.writer().write(ByteBuffer.allocate(TurnsMain.RECORD_BYTES));
         assertThat(bytes(own) - before).as(contestant.title).isEqualTo(2 * (36 + 8 + 256));
       }
     }
@@ -50,7 +50,7 @@ class BareLogSmokeTest {
         }
       }
     }
-    var table = new BareLogMain.Table(1, 1);
+    var table = new BareLogMain(1, 1);
     table.rows(all);
     assertThat(table.toString().lines().filter(row -> row.startsWith("| 64 |"))).hasSize(3);
   }

@@ -2,7 +2,6 @@ package dev.troupe.benchmarks.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.benchmarks.load.Measured;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,9 +27,6 @@ class CoordinationSmokeTest {
       assertThat(List.of(handOvers, renewals))
           .allMatch(round -> round.count() > 0 && round.failed() == 0);
       assertThat(run.takeOver(SHORT)).isGreaterThanOrEqualTo(SHORT);
-      var table = new CoordinationTable();
-      table.handOvers(List.of(4), List.of(List.<Measured>of(handOvers)));
-      assertThat(table.toString()).contains("| 4 | ");
     }
   }
 }

@@ -54,7 +54,7 @@ class ElectionsSmokeTest {
   @Test
   void theTablesAndPlotsAreWritten(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("elections.tsv");
-    new ElectionsMain(file, 2, Duration.ofSeconds(1)).run();
+    new ElectionsMain(2, Duration.ofSeconds(1)).run(file);
     assertThat(Files.readString(file)).contains("\n12–24 ms\ton\t", "> 1 s");
     try (var written = Files.list(folder)) {
       assertThat(written.filter(path -> path.toString().endsWith(".svg"))).hasSize(4);

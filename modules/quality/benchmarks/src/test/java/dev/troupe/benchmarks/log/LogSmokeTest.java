@@ -19,7 +19,7 @@ class LogSmokeTest {
   @ValueSource(strings = {"Troupe", "Troupe, three JVMs by HTTP"})
   void commandsAreCommittedAndFsyncsAreCounted(String name, @TempDir Path folder) throws Exception {
     var factory = OneMain.named(name);
-    try (var troupe = factory.start(folder)) {
+    try (var troupe = factory.starter().start(folder)) {
       Driver.run(
           troupe,
           100,

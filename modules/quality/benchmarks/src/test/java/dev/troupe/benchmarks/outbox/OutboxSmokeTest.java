@@ -17,13 +17,9 @@ class OutboxSmokeTest {
   @TempDir Path folder;
 
   @Test
-  void eventsAreSent() {
-    try (var run = new OutboxRun(folder.resolve("nodes"), 16)) {
-      var rounds = run.perSecond(Duration.ofSeconds(2), Duration.ofSeconds(2), 1);
-      assertThat(rounds.getFirst()).isPositive();
-      var table = new OutboxTable(1, Duration.ofSeconds(2));
-      table.sent(16, rounds);
-      assertThat(table.toString()).contains("| 16 | ");
-    }
+  void eventsAreSent() throws Exception {
+    var time = Duration.ofSeconds(2);
+    assertThat(OutboxMain.perSecond(folder.resolve("nodes"), 16, time, time, 1).median())
+        .isPositive();
   }
 }

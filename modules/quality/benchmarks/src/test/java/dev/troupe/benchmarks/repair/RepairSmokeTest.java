@@ -25,7 +25,7 @@ class RepairSmokeTest {
       var repair = run.repair(1000, 2);
       assertThat(repair.keys()).isEqualTo(1000);
       assertThat(repair.bytes()).isBetween(full.bytes() / 10, 4 * full.bytes() / 10);
-      var table = new RepairTable(10_000, (int) (full.bytes() / full.keys()), 1);
+      var table = new RepairMain(10_000, (int) (full.bytes() / full.keys()), 1);
       table.repaired(1000, List.of(repair));
       assertThat(table.toString()).contains("| 1,000 | ");
     }

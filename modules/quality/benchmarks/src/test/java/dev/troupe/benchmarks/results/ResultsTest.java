@@ -17,6 +17,6 @@ class ResultsTest {
     Path file = folder.resolve("results.tsv");
     results.write(file);
     assertThat(file)
-        .hasContent("# Title\n\n# 1,000 keys.\nwork\tpeer\trate\nput, 256 clients\t\t1234567\n");
+        .hasContent("# Title\n\n# 1,000 keys.\n\nwork\tpeer\trate\nput, 256 clients\t\t1234567\n");
   }
 }

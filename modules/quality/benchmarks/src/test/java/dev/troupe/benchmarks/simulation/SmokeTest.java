@@ -19,7 +19,7 @@ class SmokeTest {
     assertThat(messages).isPositive();
     assertThat(measured.samples(Measured.CROSSING).median())
         .isBetween(0.7 * messages, 0.8 * messages);
-    Table table = new Table("-Xmx1g", 3);
+    var table = new SuiteMain("-Xmx1g", 3);
     table.add(row, measured);
     assertThat(table.toString()).contains("Flags: `-Xmx1g`", "\n| gossip, 20 nodes | copied | ");
   }

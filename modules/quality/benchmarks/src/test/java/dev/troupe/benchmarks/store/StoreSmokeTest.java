@@ -24,7 +24,7 @@ class StoreSmokeTest {
   @TempDir Path folder;
 
   @Test
-  void readsAndWritesSucceedWithOneReplicaDead() {
+  void readsAndWritesSucceedWithOneReplicaDead() throws Exception {
     try (var store =
         StoreRun.start(folder.resolve("run"), 4, 5, 1024, TIMEOUT, ClusterSpec.DEFAULT_JVM_FLAGS)) {
       answered(store.writes(4, Duration.ZERO, 1, SHORT));
@@ -33,7 +33,7 @@ class StoreSmokeTest {
       store.writes(4, Duration.ZERO, 1, SHORT); // some are in flight to the dead node
       answered(store.writes(4, Duration.ZERO, 1, SHORT));
       assertThat(store.hints(HintCounters::stored)).isPositive();
-      var table = new StoreTable(1024, 5, 1, SHORT);
+      var table = new StoreMain();
       table.row("one dead", "read", 4, store.reads(4, Duration.ZERO, 1, SHORT));
       assertThat(table.toString()).contains("| one dead | read | 4 | ");
     }
@@ -45,7 +45,7 @@ class StoreSmokeTest {
   }
 
   @Test
-  void hintsAreKeptAndReplayed() {
+  void hintsAreKeptAndReplayed() throws Exception {
     var outcome =
         HintsRun.run(folder.resolve("run"), 2_000, Optional.empty(), ClusterSpec.DEFAULT_JVM_FLAGS);
     assertThat(outcome.writes()).isEqualTo(2_000);
@@ -55,7 +55,7 @@ class StoreSmokeTest {
     assertThat(outcome.expired()).isZero();
     assertThat(outcome.forces()).isBetween(1.0, 2_000.0);
     assertThat(outcome.disk()).isGreaterThan(outcome.bytes() / 2);
-    var table = new HintsTable();
+    var table = new HintsMain();
     table.row("none", outcome);
     assertThat(table.toString()).contains("| none | " + outcome.hints() + " | ");
   }

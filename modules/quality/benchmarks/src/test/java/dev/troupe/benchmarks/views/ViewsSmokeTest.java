@@ -16,7 +16,7 @@ class ViewsSmokeTest {
   @TempDir Path folder;
 
   @Test
-  void threeNodesBuildTheirViews() {
+  void threeNodesBuildTheirViews() throws Exception {
     assertThat(ViewingNode.perSecond(folder.resolve("nodes"), 2_000)).isPositive();
   }
 }

@@ -72,9 +72,8 @@ public final class BreakerMain {
   }
 
   public static void main(String[] arguments) throws Exception {
-    var table = new Results(HEAD + "\n");
+    var table = new Results(HEAD);
     rows(table, run(1), run(2));
-    table.loadInTheEnd();
-    table.write(Path.of(arguments[0]));
+    table.writeWithLoad(Path.of(arguments[0]));
   }
 }

@@ -42,7 +42,7 @@ public final class LargeMain {
         minimum and maximum in parentheses. The heap is that of the largest node, after the step and a full GC.
         """;
 
-  private final Results table = new Results(HEAD + "\n", HEAP, LargeNode.BYTES, STEPS);
+  private final Results table = new Results(HEAD, HEAP, LargeNode.BYTES, STEPS);
   private final List<Integer> ports = Loopback.freePorts(4);
   private final List<ChildJvm> nodes = new ArrayList<>();
   private final Path folder;
@@ -62,7 +62,7 @@ public final class LargeMain {
       run.replace();
       run.recover();
     } finally {
-      run.nodes.forEach(ChildJvm::kill);
+      run.nodes.forEach(ChildJvm::close);
     }
     run.table.write(Path.of(arguments[0]));
   }
@@ -84,7 +84,7 @@ public final class LargeMain {
   }
 
   private void replace() throws Exception {
-    nodes.removeLast().kill();
+    nodes.removeLast().close();
     start(3, "n0,n1,n3");
     var replaced = new FutureTask<>(() -> nodes.getFirst().ask("replace n2 n3"));
     var copying = Thread.startVirtualThread(replaced);
@@ -100,7 +100,7 @@ public final class LargeMain {
   }
 
   private void recover() throws IOException {
-    nodes.remove(1).kill();
+    nodes.remove(1).close();
     visit(
         "a second node is killed, and one actor in %d recovers on the remaining two"
             .formatted(SAMPLE),
@@ -115,11 +115,10 @@ public final class LargeMain {
     for (long step = 0; step < STEPS; step++) {
       long first = entities * step / STEPS;
       long end = entities * (step + 1) / STEPS;
-      double took =
-          max(
-              node ->
-                  "%s %d %d %d"
-                      .formatted(command, first + node * every, end, nodes.size() * every));
+      int stride = nodes.size() * every;
+      IntFunction<String> share =
+          node -> "%s %d %d %d".formatted(command, first + node * every, end, stride);
+      double took = ChildJvm.askAll(nodes, share).getMax();
       seconds += took;
       rates.add((end - first) / took / every);
       System.err.printf("%s: at %,d after %.0f s%n", command, end, seconds);
@@ -127,19 +126,8 @@ public final class LargeMain {
     row(what, seconds, new Samples(rates).format("%,.0f"));
   }
 
-  /** Sends a command to all nodes in parallel, and returns the largest reply. */
-  private double max(IntFunction<String> command) throws IOException {
-    for (int node = 0; node < nodes.size(); node++) {
-      nodes.get(node).tell(command.apply(node));
-    }
-    double max = 0;
-    for (ChildJvm node : nodes) {
-      max = Math.max(max, node.answer());
-    }
-    return max;
-  }
-
   private void row(String what, double seconds, String rate) throws IOException {
-    table.line("| %s | %.0f | %s | %.0f MiB |", what, seconds, rate, max(node -> "memory"));
+    double heap = ChildJvm.askAll(nodes, node -> "memory").getMax();
+    table.line("| %s | %.0f | %s | %.0f MiB |", what, seconds, rate, heap);
   }
 }

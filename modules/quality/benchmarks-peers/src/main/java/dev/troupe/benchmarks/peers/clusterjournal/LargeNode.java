@@ -2,7 +2,7 @@ package dev.troupe.benchmarks.peers.clusterjournal;
 
 import dev.troupe.benchmarks.load.ChildJvm;
 import dev.troupe.benchmarks.peers.journal.Load;
-import dev.troupe.benchmarks.simulation.Heap;
+import dev.troupe.benchmarks.results.Usage;
 import dev.troupe.clusterjournal.JournalNodes;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +41,7 @@ public final class LargeNode {
                   JournalNodes.replace(system, words[1], words[2], Duration.ofMinutes(30))
                       .toCompletableFuture()
                       .get());
-      case "memory" -> Heap.usedBytes() >> 20;
+      case "memory" -> Usage.heapBytes() >> 20;
       default -> throw new IllegalArgumentException(words[0]);
     };
   }

@@ -51,10 +51,8 @@ public final class EtcdMain {
     }
     var all = new ArrayList<Series>();
     for (Work work : Work.values()) {
-      for (Service service : services) {
-        if (work.appliesTo(service)) {
-          all.add(new Series(service, work));
-        }
+      for (Service service : services.stream().filter(work::appliesTo).toList()) {
+        all.add(new Series(service, work));
       }
     }
     return all;

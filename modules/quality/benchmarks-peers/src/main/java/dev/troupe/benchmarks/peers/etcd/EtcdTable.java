@@ -54,7 +54,7 @@ final class EtcdTable extends Results {
       if (series.service == ours.service) {
         ours = series;
       } else {
-        ratio(series.work.title, ours, series, Turn::perSecond);
+        ratio(series.work.title, ours, series, it -> it.measured().perSecond());
       }
     }
     ratio("resident memory of the largest node", all.get(0), all.get(1), Turn::mebibytes);
@@ -81,13 +81,13 @@ final class EtcdTable extends Results {
           "| %s | %s | %,.0f | %.2f | %.1f | %,.0f | %,.0f | %,.0f | %d |",
           series.work.title,
           series.service.name,
-          Measured.median(turns, Turn::perSecond),
-          Measured.median(turns, Turn::p50),
-          Measured.median(turns, Turn::p99),
+          Measured.median(turns, it -> it.measured().perSecond()),
+          Measured.median(turns, it -> it.measured().millis(0.5)),
+          Measured.median(turns, it -> it.measured().millis(0.99)),
           Measured.median(turns, Turn::serverCpu),
           Measured.median(turns, Turn::clientCpu),
           Measured.median(turns, Turn::mebibytes),
-          turns.stream().mapToLong(Turn::failed).sum());
+          turns.stream().mapToLong(it -> it.measured().failed()).sum());
     }
   }
 }

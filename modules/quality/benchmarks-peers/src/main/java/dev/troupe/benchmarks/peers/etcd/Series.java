@@ -2,6 +2,7 @@ package dev.troupe.benchmarks.peers.etcd;
 
 import dev.troupe.benchmarks.load.ClosedLoop;
 import dev.troupe.benchmarks.load.Measured;
+import dev.troupe.benchmarks.results.Usage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,14 +16,7 @@ final class Series {
    * @param serverCpu of all three servers
    * @param mebibytes the resident memory of the largest server afterwards
    */
-  record Turn(
-      double perSecond,
-      double p50,
-      double p99,
-      double serverCpu,
-      double clientCpu,
-      long failed,
-      double mebibytes) {}
+  record Turn(Measured measured, double serverCpu, double clientCpu, double mebibytes) {}
 
   final Service service;
   final Work work;
@@ -39,34 +33,24 @@ final class Series {
   Turn run(Duration length) throws Exception {
     service.findLeader();
     Duration servers = service.servers.cpu();
-    Duration client = Servers.cpu(ProcessHandle.current());
+    Duration client = Usage.cpu();
     Measured measured = ClosedLoop.run(clients, length);
     if (measured.count() == 0) {
       throw new IllegalStateException(
           "%s: every request of \"%s\" failed".formatted(service.name, work.title));
     }
-    var turn =
-        new Turn(
-            measured.perSecond(),
-            measured.millis(0.5),
-            measured.millis(0.99),
-            microsEach(service.servers.cpu().minus(servers), measured),
-            microsEach(Servers.cpu(ProcessHandle.current()).minus(client), measured),
-            measured.failed(),
-            service.servers.residentMebibytes());
+    double serverCpu = measured.microsEach(service.servers.cpu().minus(servers));
+    double clientCpu = measured.microsEach(Usage.cpu().minus(client));
+    double mebibytes = service.servers.residentMebibytes();
     System.err.printf(
         "  %s, %s: %.0f/s, %.0f + %.0f us of CPU, %.0f MiB, %d failed%n",
         work.title,
         service.name,
-        turn.perSecond(),
-        turn.serverCpu(),
-        turn.clientCpu(),
-        turn.mebibytes(),
-        turn.failed());
-    return turn;
-  }
-
-  private static double microsEach(Duration total, Measured measured) {
-    return total.toNanos() / 1e3 / measured.count();
+        measured.perSecond(),
+        serverCpu,
+        clientCpu,
+        mebibytes,
+        measured.failed());
+    return new Turn(measured, serverCpu, clientCpu, mebibytes);
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.benchmarks.peers.etcd;
 
+import dev.troupe.benchmarks.results.Usage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,28 +32,18 @@ final class Servers implements AutoCloseable {
 
   /** Returns the CPU time that all processes have used so far. */
   Duration cpu() {
-    return processes.stream()
-        .map(process -> cpu(process.toHandle()))
-        .reduce(Duration.ZERO, Duration::plus);
-  }
-
-  static Duration cpu(ProcessHandle process) {
-    return process
-        .info()
-        .totalCpuDuration()
-        .orElseThrow(
-            () -> new IllegalStateException("process %d has exited".formatted(process.pid())));
+    return Usage.cpu(processes.stream().map(Process::toHandle));
   }
 
   /** Returns the resident memory of the largest process. It needs Linux. */
-  double residentMebibytes() throws IOException {
+  double residentMebibytes() {
     long kibibytes = 0;
     for (Process process : processes) {
-      for (String line : Files.readAllLines(Path.of("/proc/" + process.pid(), "status"))) {
-        if (line.startsWith("VmRSS:")) {
-          kibibytes = Math.max(kibibytes, Long.parseLong(line.replaceAll("\\D", "")));
-        }
+      var resident = Usage.procNumber(Path.of("/proc/" + process.pid(), "status"), "VmRSS:");
+      if (resident.isEmpty()) {
+        throw new IllegalStateException("process %d has exited".formatted(process.pid()));
       }
+      kibibytes = Math.max(kibibytes, resident.get());
     }
     return kibibytes / 1024.0;
   }

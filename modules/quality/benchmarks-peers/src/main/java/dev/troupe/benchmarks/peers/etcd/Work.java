@@ -1,11 +1,10 @@
 package dev.troupe.benchmarks.peers.etcd;
 
 import dev.troupe.benchmarks.load.ClosedLoop.Client;
+import dev.troupe.benchmarks.peers.journal.Load;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.IntStream;
 
 /** What the clients do in one row of the table. */
 enum Work {
@@ -28,15 +27,7 @@ enum Work {
 
   /** Writes every key, so that each read finds a value. */
   static void fill(Service.WithKeys service) throws Exception {
-    try (var threads = Executors.newFixedThreadPool(MAX_CLIENTS)) {
-      var puts =
-          IntStream.range(0, KEYS)
-              .mapToObj(i -> threads.submit(() -> put(service, "k" + i)))
-              .toList();
-      for (var put : puts) {
-        put.get();
-      }
-    }
+    Load.each(KEYS, i -> service.put("k" + i, VALUE));
   }
 
   boolean appliesTo(Service service) {
@@ -46,16 +37,14 @@ enum Work {
   List<Client> clientsOf(Service service) throws Exception {
     var all = new ArrayList<Client>();
     while (all.size() < clients) {
-      all.add(this == LOCK ? service.contender() : client((Service.WithKeys) service));
+      all.add(
+          switch (this) {
+            case LOCK -> service.contender();
+            case GET -> () -> ((Service.WithKeys) service).get(anyKey()).equals(VALUE);
+            case PUT_MANY, PUT_ALONE -> () -> put((Service.WithKeys) service, anyKey());
+          });
     }
     return all;
-  }
-
-  private Client client(Service.WithKeys service) {
-    if (this == GET) {
-      return () -> service.get(anyKey()).equals(VALUE);
-    }
-    return () -> put(service, anyKey());
   }
 
   private static boolean put(Service.WithKeys service, String key) throws Exception {

@@ -2,10 +2,7 @@ package dev.troupe.benchmarks.peers.journal;
 
 import dev.troupe.benchmarks.load.ClosedLoop;
 import dev.troupe.benchmarks.load.ClosedLoop.Client;
-import dev.troupe.benchmarks.load.Forks;
-import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.core.ask.Asks;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +26,6 @@ public final class Load {
   public static final int EVENTS = 12;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
-  private static final Duration WARM = Duration.ofSeconds(10);
-  private static final Duration ROUND = Duration.ofSeconds(4);
   private static final String EVENT = "x".repeat(256);
 
   private Load() {}
@@ -42,11 +37,7 @@ public final class Load {
         String name = "ready-%d-%d".formatted(systems.indexOf(system), i);
         var entity = system.systemActorOf(new Entity(name), name, Props.empty());
         try {
-          Asks.get(system)
-              .<Entity.Command, Integer>ask(
-                  entity, to -> new Entity.Command(EVENT, to), Duration.ofSeconds(15))
-              .toCompletableFuture()
-              .get();
+          ask(system, entity, EVENT, Duration.ofSeconds(15));
           break;
         } catch (ExecutionException notYet) {
           if (i == 9) {
@@ -57,22 +48,13 @@ public final class Load {
     }
   }
 
-  private static CompletionStage<Integer> ask(
-      ActorSystem<?> system, ActorRef<Entity.Command> entity, String text) {
-    return Asks.get(system).ask(entity, to -> new Entity.Command(text, to), TIMEOUT);
-  }
-
-  /**
-   * Measures a few entities that write continuously.
-   *
-   * @param systems the entities are spread over them round-robin
-   */
-  public static void few(List<? extends ActorSystem<?>> systems) throws IOException {
-    var clients = clients(systems);
-    ClosedLoop.run(clients, WARM);
-    for (int count : ACTORS) {
-      Forks.report(perSecond(clients.subList(0, count), ROUND));
-    }
+  /** Returns the entity's number of events. */
+  private static int ask(
+      ActorSystem<?> system, ActorRef<Entity.Command> entity, String text, Duration timeout)
+      throws ExecutionException, InterruptedException {
+    CompletionStage<Integer> count =
+        Asks.get(system).ask(entity, to -> new Entity.Command(text, to), timeout);
+    return count.toCompletableFuture().get();
   }
 
   /** Returns clients that each make one entity write, with the entities spread over the systems. */
@@ -82,25 +64,14 @@ public final class Load {
             i -> {
               var system = systems.get(i % systems.size());
               var entity = system.systemActorOf(new Entity("few-" + i), "few-" + i, Props.empty());
-              return () -> ask(system, entity, EVENT).toCompletableFuture().get() > 0;
+              return () -> ask(system, entity, EVENT, TIMEOUT) > 0;
             })
         .toList();
   }
 
   /** Returns the events per second that the clients write. */
   public static double perSecond(List<Client> clients, Duration time) {
-    Measured round = ClosedLoop.run(clients, time);
-    if (round.failed() > 0) {
-      throw new IllegalStateException(round.failed() + " events failed");
-    }
-    return round.perSecond();
-  }
-
-  /** Starts entities that each write their events in sequence and keep running. */
-  public static void all(List<? extends ActorSystem<?>> systems, int entities, int events)
-      throws Exception {
-    double seconds = each(entities, i -> use(systems.get(i % systems.size()), "many-" + i, events));
-    Forks.report(seconds);
+    return ClosedLoop.run(clients, time).requireNoFailures().perSecond();
   }
 
   /** One of many numbered tasks. */
@@ -135,7 +106,7 @@ public final class Load {
    */
   public static void once(ActorSystem<?> system, String id, String event) throws Exception {
     var entity = system.systemActorOf(new Entity(id), id, Props.empty());
-    int count = ask(system, entity, event).toCompletableFuture().get();
+    int count = ask(system, entity, event, TIMEOUT);
     stop(system, entity);
     if (count != 1) {
       throw new IllegalStateException("%s has %d events".formatted(id, count));
@@ -150,9 +121,9 @@ public final class Load {
   public static ActorRef<?> use(ActorSystem<?> system, String id, int events) throws Exception {
     var entity = system.systemActorOf(new Entity(id), id, Props.empty());
     for (int i = 0; i < events; i++) {
-      ask(system, entity, EVENT).toCompletableFuture().get();
+      ask(system, entity, EVENT, TIMEOUT);
     }
-    int count = ask(system, entity, "").toCompletableFuture().get();
+    int count = ask(system, entity, "", TIMEOUT);
     if (count != EVENTS) {
       throw new IllegalStateException("%s has %d events".formatted(id, count));
     }

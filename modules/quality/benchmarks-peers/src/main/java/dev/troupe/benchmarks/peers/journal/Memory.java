@@ -1,7 +1,7 @@
 package dev.troupe.benchmarks.peers.journal;
 
 import dev.troupe.benchmarks.load.Forks;
-import dev.troupe.benchmarks.simulation.Heap;
+import dev.troupe.benchmarks.results.Usage;
 import dev.troupe.journal.store.JournalRecord;
 import dev.troupe.journal.store.JournalStore;
 import dev.troupe.journal.store.StoreSettings;
@@ -51,7 +51,7 @@ public final class Memory {
           write(store, written, deletes);
         }
         store.commit();
-        Forks.report(Heap.usedBytes() >> 20);
+        Forks.report(Usage.heapBytes() >> 20);
       }
     }
   }

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.jdbc.testkit.javadsl.SchemaUtils;
 
 /** An embedded journal. */
@@ -55,7 +56,7 @@ enum Plugin {
     this.settings = settings;
   }
 
-  Config config(Path folder) {
+  private Config config(Path folder) {
     return ConfigFactory.parseString(settings.replace("%s", folder.toString()))
         .withFallback(
             ConfigFactory.parseString(
@@ -72,10 +73,12 @@ enum Plugin {
         .resolve();
   }
 
-  /** Creates the schema, if the journal needs one. */
-  void prepare(ActorSystem<?> system) throws Exception {
+  /** Starts an actor system, and creates the schema if the journal needs one. */
+  ActorSystem<?> start(Path folder) throws Exception {
+    var system = ActorSystem.create(Behaviors.empty(), "journal", config(folder));
     if (this == H2) {
       SchemaUtils.createIfNotExists(system).toCompletableFuture().get(1, TimeUnit.MINUTES);
     }
+    return system;
   }
 }

@@ -3,12 +3,13 @@ package dev.troupe.benchmarks.peers.sagas;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.benchmarks.load.ChildJvm;
 import dev.troupe.benchmarks.load.ClosedLoop;
+import dev.troupe.benchmarks.peers.journal.Load;
+import dev.troupe.benchmarks.results.Usage;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Signal;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,19 +60,10 @@ public final class SagaNode {
     return switch (words[0]) {
       case "once" -> order.ask() ? 1 : 0;
       case "run" -> {
-        var round =
-            ClosedLoop.run(
-                Collections.nCopies(Integer.parseInt(words[1]), order),
-                Duration.ofSeconds(Long.parseLong(words[2])));
-        if (round.failed() > 0) {
-          throw new IllegalStateException(round.failed() + " sagas failed");
-        }
-        yield round.perSecond();
+        var clients = Collections.nCopies(Integer.parseInt(words[1]), order);
+        yield Load.perSecond(clients, Duration.ofSeconds(Long.parseLong(words[2])));
       }
-      case "heap" -> {
-        System.gc();
-        yield ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1e6;
-      }
+      case "heap" -> Usage.heapBytes() / 1e6;
       default -> throw new IllegalArgumentException(words[0]);
     };
   }

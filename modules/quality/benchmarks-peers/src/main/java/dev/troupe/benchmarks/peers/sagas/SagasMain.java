@@ -6,15 +6,12 @@ import dev.troupe.benchmarks.log.Loopback;
 import dev.troupe.benchmarks.peers.clusterjournal.Postgres;
 import dev.troupe.benchmarks.results.Results;
 import dev.troupe.benchmarks.results.Samples;
-import java.io.File;
+import dev.troupe.benchmarks.results.Usage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Measures Troupe and DBOS in turn, or the heap of waiting sagas. */
 public final class SagasMain extends Results {
@@ -69,7 +66,7 @@ public final class SagasMain extends Results {
         nodes.add(new ChildJvm(List.of(), SagaNode.class, settings + (waits ? alone : "")));
       }
       long began = System.nanoTime();
-      sum(nodes, i -> "once");
+      ChildJvm.askAll(nodes, i -> "once");
       results.line("The first saga finishes after %.1f s.\n", (System.nanoTime() - began) / 1e9);
       if (waits) {
         results.measureHeap(nodes.getFirst(), size);
@@ -79,14 +76,15 @@ public final class SagasMain extends Results {
     } finally {
       nodes.forEach(ChildJvm::close);
     }
-    results.loadInTheEnd();
-    results.write(Path.of(arguments[0]));
+    results.writeWithLoad(Path.of(arguments[0]));
   }
 
   private void compare(List<ChildJvm> nodes, int warmUp, Path data) throws Exception {
     double first = rate(nodes, 64, 15);
     double sagas = 15 * first + warmUp * rate(nodes, 64, warmUp);
-    line("After %,.0f sagas a node has %.0f MB on disk.\n", sagas, bytes(data.toFile()) / 1e6);
+    line(
+        "After %,.0f sagas a node has %.0f MB on disk.\n",
+        sagas, Usage.diskBytes(data.toFile()) / 1e6);
     try (var postgres = new Postgres(true);
         var peer = new ChildJvm(List.of(), DbosNode.class, postgres.url())) {
       peer.ask("once");
@@ -107,12 +105,6 @@ public final class SagasMain extends Results {
         row(clients == 1 ? "1 client" : clients + " clients", ours, theirs);
       }
     }
-  }
-
-  /** Tolerates files that a merge deletes meanwhile. */
-  private static long bytes(File file) {
-    File[] children = file.listFiles();
-    return children == null ? file.length() : Stream.of(children).mapToLong(SagasMain::bytes).sum();
   }
 
   private void row(String name, List<Double> ours, List<Double> theirs) {
@@ -138,15 +130,7 @@ public final class SagasMain extends Results {
   }
 
   private static double rate(List<ChildJvm> jvms, int clients, int seconds) throws IOException {
-    return sum(jvms, i -> "run %d %d".formatted((clients + i) / jvms.size(), seconds));
-  }
-
-  private static double sum(List<ChildJvm> jvms, IntFunction<String> command) throws IOException {
-    IntStream.range(0, jvms.size()).forEach(i -> jvms.get(i).tell(command.apply(i)));
-    double sum = 0;
-    for (ChildJvm jvm : jvms) {
-      sum += jvm.answer();
-    }
-    return sum;
+    return ChildJvm.askAll(jvms, i -> "run %d %d".formatted((clients + i) / jvms.size(), seconds))
+        .getSum();
   }
 }
