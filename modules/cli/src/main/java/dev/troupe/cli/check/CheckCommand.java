@@ -143,8 +143,8 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private Checker checker(Models.Model by) {
-    long bytes = memory == null ? Math.min(Memory.most() / 2, Limits.MOST_BYTES) : memory;
-    if (bytes > Math.min(Memory.most(), Limits.MOST_BYTES)) {
+    long bytes = memory == null ? Math.min(Memory.maxBytes() / 2, Limits.MOST_BYTES) : memory;
+    if (bytes > Math.min(Memory.maxBytes(), Limits.MOST_BYTES)) {
       throw new ParameterException(
           spec.commandLine(),
           "--memory-limit: at most 8g, and no more than is available. %s"

@@ -60,7 +60,7 @@ final class ReadProgress extends FilterInputStream {
     taken += read;
     if (taken >= nextLook) {
       nextLook = taken + BETWEEN_LOOKS;
-      look(Memory.held(), Memory.most());
+      look(Memory.held(), Memory.maxBytes());
     }
   }
 

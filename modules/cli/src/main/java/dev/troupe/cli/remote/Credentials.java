@@ -73,7 +73,7 @@ public final class Credentials {
     }
     var http = NodeClient.httpBuilder();
     file(caFile).map(Credentials::trusting).ifPresent(http::sslContext);
-    return new NodeClient(node, http.build(), token());
+    return new NodeClient(node, http.build(), token(), NodeClient.TIMEOUT);
   }
 
   private static Optional<Path> file(String name) {

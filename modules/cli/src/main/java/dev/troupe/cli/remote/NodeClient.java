@@ -51,14 +51,10 @@ public final class NodeClient {
   private final Duration timeout;
 
   NodeClient(URI node) {
-    this(node, httpBuilder().build(), Optional.empty());
+    this(node, httpBuilder().build(), Optional.empty(), TIMEOUT);
   }
 
-  NodeClient(URI node, HttpClient client, Optional<String> token) {
-    this(node, client, token, TIMEOUT);
-  }
-
-  private NodeClient(URI node, HttpClient client, Optional<String> token, Duration timeout) {
+  NodeClient(URI node, HttpClient client, Optional<String> token, Duration timeout) {
     this.node = node;
     this.client = client;
     this.token = token;
@@ -78,11 +74,8 @@ public final class NodeClient {
    * @param body null for none
    */
   public Reply post(String path, JsonNode body) {
-    return send(
-        path,
-        HttpRequest.newBuilder()
-            .POST(
-                body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString())));
+    var content = body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString());
+    return send(path, HttpRequest.newBuilder().POST(content));
   }
 
   public Reply put(String path, JsonNode body) {

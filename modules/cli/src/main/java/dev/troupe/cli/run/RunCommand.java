@@ -146,27 +146,7 @@ public final class RunCommand implements Callable<Integer> {
   /** Validates all input before it starts anything. */
   @Override
   public Integer call() {
-    if (seeds != null && (world != World.sim || seed != null)) {
-      throw new ParameterException(
-          spec.commandLine(),
-          world == World.sim
-              ? "--seed and --seeds: give one of them"
-              : "--seeds needs --world sim: runs on real JVMs are not deterministic");
-    }
-    if (shrink && (world != World.sim || seeds != null)) {
-      throw new ParameterException(
-          spec.commandLine(),
-          world == World.sim
-              ? "--shrink goes with one --seed: a sweep shrinks its first failure automatically"
-              : "--shrink needs --world sim: runs on real JVMs are not deterministic");
-    }
-    if (seeds == null && (timeBudget != null || keepSeeds)) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "%s applies to a sweep: add --world sim --seeds A..B"
-              .formatted(keepSeeds ? "--keep-seeds" : "--time-budget"));
-    }
-    checkNodes();
+    checkOptions();
     Script named = Scripts.named(name, Installation.scenarios());
     if (json != null) {
       OutputPaths.file(spec, "--json", json);
@@ -194,23 +174,35 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private void checkRaftTrace(Script script) {
-    if (seeds != null) {
-      throw new ParameterException(
-          spec.commandLine(), "--raft-trace goes with one --seed: a sweep writes no traces");
-    }
-    if (JobRegistry.job(script).group().isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "--raft-trace: the nodes of %s have no replicated log".formatted(script.name()));
-    }
+    rejectIf(seeds != null, "--raft-trace goes with one --seed: a sweep writes no traces");
+    rejectIf(
+        JobRegistry.job(script).group().isEmpty(),
+        "--raft-trace: the nodes of %s have no replicated log".formatted(script.name()));
     OutputPaths.file(spec, "--raft-trace", raftTrace);
   }
 
-  private void checkNodes() {
-    int max = world == World.sim ? MAX_SIMULATED : MAX_PROCESSES;
-    if (nodes != null && (nodes < 1 || nodes > max)) {
-      throw new ParameterException(
-          spec.commandLine(), "--nodes: 1 to %d in this world, not %d".formatted(max, nodes));
+  private void checkOptions() {
+    boolean sweep = seeds != null;
+    boolean real = world != World.sim;
+    String needsSimulation = " needs --world sim: runs on real JVMs are not deterministic";
+    String needsSweep = " applies to a sweep: add --world sim --seeds A..B";
+    rejectIf(sweep && real, "--seeds" + needsSimulation);
+    rejectIf(sweep && seed != null, "--seed and --seeds: give one of them");
+    rejectIf(shrink && real, "--shrink" + needsSimulation);
+    rejectIf(
+        shrink && sweep,
+        "--shrink goes with one --seed: a sweep shrinks its first failure automatically");
+    rejectIf(keepSeeds && !sweep, "--keep-seeds" + needsSweep);
+    rejectIf(timeBudget != null && !sweep, "--time-budget" + needsSweep);
+    int max = real ? MAX_PROCESSES : MAX_SIMULATED;
+    rejectIf(
+        nodes != null && (nodes < 1 || nodes > max),
+        "--nodes: 1 to %d in this world, not %d".formatted(max, nodes));
+  }
+
+  private void rejectIf(boolean invalid, String message) {
+    if (invalid) {
+      throw new ParameterException(spec.commandLine(), message);
     }
   }
 
@@ -224,16 +216,9 @@ public final class RunCommand implements Callable<Integer> {
     boolean more = swarm == null ? world == World.sim && seed != null : swarm;
     Script played = more ? JobRegistry.swarmed(script, drawn) : script;
     Outcome outcome =
-        switch (world) {
-          case cluster -> playSeen(played, drawn, folder, terminal);
-          case sim ->
-              play(
-                  played,
-                  new SimulatedStage(),
-                  drawn,
-                  folder,
-                  step -> terminal.println("  " + step));
-        };
+        world == World.sim
+            ? play(played, new SimulatedStage(), drawn, folder, it -> terminal.println("  " + it))
+            : playSeen(played, drawn, folder, terminal);
     terminal.println();
     terminal.print(Summary.of(outcome, Ansi.AUTO.enabled()));
     terminal.println("replay: " + folder.resolve("replay.html"));
@@ -264,14 +249,9 @@ public final class RunCommand implements Callable<Integer> {
 
   private Outcome play(
       Script script, Stage stage, long drawn, Path folder, Consumer<String> progress) {
-    return ScenarioRunner.play(
-        script,
-        stage,
-        drawn,
-        folder,
-        Optional.ofNullable(raftTrace).map(RaftTrace::new),
-        replay(),
-        progress);
+    var trace = Optional.ofNullable(raftTrace).map(RaftTrace::new);
+    return new ScenarioRunner(script, stage, drawn, Optional.of(folder), trace, progress)
+        .play(replay());
   }
 
   private static void shrink(Outcome outcome, ShrinkRun run, PrintWriter terminal) {

@@ -14,27 +14,14 @@ import java.nio.file.Path;
 
 /**
  * Shrinks a simulated failure, writes the result as a script, and runs that script for its report.
+ *
+ * @param script with all its faults, including the random ones
+ * @param folder where the script and the report go
  */
-final class ShrinkRun {
+record ShrinkRun(Script script, long seed, Path folder, PrintWriter out) {
 
   /** About a minute, for a script that takes 0.1 s per run. */
   private static final int MAX_PLAYS = 600;
-
-  private final Script script;
-  private final long seed;
-  private final Path folder;
-  private final PrintWriter out;
-
-  /**
-   * @param script with all its faults, including the random ones
-   * @param folder where the script and the report go
-   */
-  ShrinkRun(Script script, long seed, Path folder, PrintWriter out) {
-    this.script = script;
-    this.seed = seed;
-    this.folder = folder;
-    this.out = out;
-  }
 
   /** Shrinks a failure of the pattern, which is a defect in Troupe. */
   void ofPattern() {

@@ -18,8 +18,12 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 import picocli.CommandLine.Help.Ansi;
 
-/** {@code run --seeds}: runs a script with many seeds and reports each seed that failed. */
-final class SweepRun {
+/**
+ * {@code run --seeds}: runs a script with many seeds and reports each seed that failed.
+ *
+ * @param typed the script as it was named on the command line
+ */
+record SweepRun(String typed, Script script, Flags flags, PrintWriter out) {
 
   /**
    * The flags of a sweep.
@@ -29,21 +33,6 @@ final class SweepRun {
    * @param keepSeeds whether seeds that break the pattern are appended to the script's seeds file
    */
   record Flags(boolean swarm, Optional<Duration> timeBudget, boolean keepSeeds) {}
-
-  private final String typed;
-  private final Script script;
-  private final Flags flags;
-  private final PrintWriter out;
-
-  /**
-   * @param typed the script as it was named on the command line
-   */
-  SweepRun(String typed, Script script, Flags flags, PrintWriter out) {
-    this.typed = typed;
-    this.script = script;
-    this.flags = flags;
-    this.out = out;
-  }
 
   /**
    * @param json receives the outcome as JSON

@@ -3,13 +3,10 @@ package dev.troupe.cli.saga;
 import static dev.troupe.cli.remote.NodeClient.encoded;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.troupe.cli.remote.JsonOption;
 import dev.troupe.cli.remote.NodeClient;
-import dev.troupe.cli.remote.NodeOption;
-import dev.troupe.cli.support.CommandGroup;
+import dev.troupe.cli.remote.RemoteCommands;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
@@ -18,16 +15,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "saga",
     description =
-        "Lists, shows and cancels the sagas of a running cluster; resumes or abandons parked ones.",
-    exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {NodeOption.DONE, NodeOption.REFUSED, NodeOption.BAD})
-public final class SagaCommand extends CommandGroup {
+        "Lists, shows and cancels the sagas of a running cluster; resumes or abandons parked ones.")
+public final class SagaCommand extends RemoteCommands {
 
   private static final String ID = "ID";
-
-  @Mixin NodeOption node;
-
-  @Mixin JsonOption json;
 
   /** Lists all sagas, or those with one status. */
   @Command(name = "list", description = "Lists them, by their ids.")
@@ -51,19 +42,18 @@ public final class SagaCommand extends CommandGroup {
             + limit
             + (state == null ? "" : "&state=" + word("--state", state, "[a-z]+"))
             + (after == null ? "" : "&after=" + id(after));
-    return node.told(node.client().get(path), json.or(SagaTable::list));
+    return print(node.client().get(path), SagaTable::list);
   }
 
   /** Shows one saga with its steps. */
   @Command(name = "show", description = "Shows one, step by step.")
   int show(@Parameters(paramLabel = ID) String saga) {
-    return node.told(node.client().get("/sagas/" + id(saga)), json.or(SagaTable::show));
+    return print(node.client().get("/sagas/" + id(saga)), SagaTable::show);
   }
 
   @Command(name = "history", description = "Lists the events of one.")
   int history(@Parameters(paramLabel = ID) String saga) {
-    return node.told(
-        node.client().get("/sagas/" + id(saga) + "/history"), json.or(SagaTable::history));
+    return print(node.client().get("/sagas/" + id(saga) + "/history"), SagaTable::history);
   }
 
   /** Resumes a parked saga. */
@@ -105,11 +95,11 @@ public final class SagaCommand extends CommandGroup {
   private int operate(String saga, String what, Map<String, String> said, String done) {
     var body = JsonNodeFactory.instance.objectNode();
     said.forEach(body::put);
-    return node.told(
+    return print(
         node.client()
             .within(NodeClient.CHANGE_TIMEOUT)
             .post("/sagas/%s/%s".formatted(id(saga), what), body),
-        json.or(answer -> "%s %s%n".formatted(answer.path("saga").asText(), done)));
+        answer -> "%s %s%n".formatted(answer.path("saga").asText(), done));
   }
 
   /** The extension's ids are DEFINITION:KEY/1, with any key. */

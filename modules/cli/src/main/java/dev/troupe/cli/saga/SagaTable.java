@@ -18,21 +18,15 @@ final class SagaTable {
   static String list(JsonNode page) {
     var text = new StringBuilder();
     JsonNode sagas = page.path("sagas");
-    int id = width(sagas, "id");
-    int state = width(sagas, "state");
+    var columns = new Columns(width(sagas, "id"), width(sagas, "state"));
     if (!sagas.isEmpty()) {
-      text.append(row(id, "SAGA", state, "STATE", "SINCE", "NOTE"));
+      text.append(columns.row("SAGA", "STATE", "SINCE", "NOTE"));
     }
     for (JsonNode saga : sagas) {
       boolean late = saga.path("past_deadline").asBoolean();
       text.append(
-          row(
-              id,
-              saga.path("id").asText(),
-              state,
-              saga.path("state").asText(),
-              second(saga.path("since").asText()),
-              (late ? "past its deadline; " : "") + saga.path("note").asText()));
+          columns.row(
+              saga, "id", (late ? "past its deadline; " : "") + saga.path("note").asText()));
     }
     text.append(counts(page.path("counts"))).append('\n');
     text.append(TextFormat.nextPage(page, "sagas", "id"));
@@ -41,14 +35,11 @@ final class SagaTable {
 
   private static String counts(JsonNode counts) {
     List<String> parts = new ArrayList<>();
-    counts
-        .properties()
-        .forEach(
-            count -> {
-              if (count.getValue().asLong() > 0) {
-                parts.add(count.getValue().asLong() + " " + count.getKey());
-              }
-            });
+    for (var count : counts.properties()) {
+      if (count.getValue().asLong() > 0) {
+        parts.add(count.getValue().asLong() + " " + count.getKey());
+      }
+    }
     return parts.isEmpty() ? "no sagas" : "in all: " + String.join(", ", parts);
   }
 
@@ -79,18 +70,11 @@ final class SagaTable {
         .properties()
         .forEach(fact -> text.append(line(fact.getKey(), fact.getValue().asText())));
     JsonNode steps = saga.path("steps");
-    int name = width(steps, "step");
-    int state = width(steps, "state");
+    var columns = new Columns(width(steps, "step"), width(steps, "state"));
     for (JsonNode step : steps) {
       String note = step.path("note").asText();
-      text.append(
-          row(
-              name,
-              step.path("step").asText(),
-              state,
-              step.path("state").asText(),
-              second(step.path("since").asText()),
-              "attempts: " + step.path("attempts").asInt() + (note.isEmpty() ? "" : "; " + note)));
+      String attempts = "attempts: " + step.path("attempts").asInt();
+      text.append(columns.row(step, "step", attempts + (note.isEmpty() ? "" : "; " + note)));
     }
     return text.toString();
   }
@@ -107,18 +91,26 @@ final class SagaTable {
         Locale.ROOT, "%-12s%s%n", TextFormat.clean(name) + ":", TextFormat.clean(value));
   }
 
-  private static String row(
-      int first, String name, int second, String state, String since, String rest) {
-    String row =
-        String.format(
-            Locale.ROOT,
-            "  %-" + first + "s  %-" + second + "s  %-20s  %s",
-            name,
-            state,
-            since,
-            rest);
-    return Texts.cut(TextFormat.clean(row.stripTrailing()), Math.max(WIDTH, first + WIDTH / 2))
-        + "\n";
+  /** Aligns the rows of sagas or of steps. */
+  private record Columns(int nameWidth, int stateWidth) {
+    String row(JsonNode item, String nameField, String rest) {
+      String since = second(item.path("since").asText());
+      return row(item.path(nameField).asText(), item.path("state").asText(), since, rest);
+    }
+
+    String row(String name, String state, String since, String rest) {
+      String row =
+          String.format(
+              Locale.ROOT,
+              "  %-" + nameWidth + "s  %-" + stateWidth + "s  %-20s  %s",
+              name,
+              state,
+              since,
+              rest);
+      return Texts.cut(
+              TextFormat.clean(row.stripTrailing()), Math.max(WIDTH, nameWidth + WIDTH / 2))
+          + "\n";
+    }
   }
 
   private static int width(JsonNode rows, String field) {

@@ -1,7 +1,7 @@
 package dev.troupe.cli.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Locale;
+import dev.troupe.cli.support.TextFormat;
 
 /** Formats a node's hints for a terminal. */
 final class HintsTable {
@@ -12,36 +12,14 @@ final class HintsTable {
 
   /** Returns a table with one row per target. */
   static String show(JsonNode hints) {
-    var text = new StringBuilder();
+
     String node = hints.path("node").asText();
     if (hints.path("targets").isEmpty()) {
       return "%s has no hints%n".formatted(node);
     }
-    text.append("hints on %s%n".formatted(node));
-    text.append(
-        String.format(
-            Locale.ROOT,
-            ROW,
-            "FOR",
-            "WAITING",
-            "BYTES",
-            "STORED",
-            "REPLAYED",
-            "EXPIRED",
-            "LEFT OVER"));
-    for (JsonNode target : hints.path("targets")) {
-      text.append(
-          String.format(
-              Locale.ROOT,
-              ROW,
-              target.path("target").asText(),
-              target.path("waiting").asText(),
-              target.path("bytes").asText(),
-              target.path("stored").asText(),
-              target.path("replayed").asText(),
-              target.path("expired").asText(),
-              target.path("left_over").asText()));
-    }
-    return text.toString();
+    String[] fields = {"target", "waiting", "bytes", "stored", "replayed", "expired", "left_over"};
+    return "hints on %s%n".formatted(node)
+        + ROW.formatted("FOR", "WAITING", "BYTES", "STORED", "REPLAYED", "EXPIRED", "LEFT OVER")
+        + TextFormat.rows(ROW, hints.path("targets"), fields);
   }
 }

@@ -3,9 +3,7 @@ package dev.troupe.cli.store;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.cli.remote.NodeClient;
 import dev.troupe.cli.remote.NodeOption;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.util.Locale;
+import dev.troupe.cli.support.TextFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -25,7 +23,7 @@ final class RingCommand implements Runnable {
 
   @Override
   public void run() {
-    store.node.told(store.node.client().get("/ring"), store.json.or(RingCommand::show));
+    store.print(store.node.client().get("/ring"), RingCommand::show);
   }
 
   /** Does nothing if the node is already in the ring. */
@@ -33,8 +31,7 @@ final class RingCommand implements Runnable {
       name = "join",
       description = "Adds a node, which then takes its share of the partitions.")
   int join(@Parameters(paramLabel = "NODE", description = "its id") String id) {
-    return store.node.told(
-        store.node.client().post(path(id), null), store.json.or(RingCommand::show));
+    return store.print(store.node.client().post(path(id), null), RingCommand::show);
   }
 
   /** The node keeps serving each partition until it has moved. */
@@ -50,32 +47,18 @@ final class RingCommand implements Runnable {
                   "the node and its disk are permanently lost; do not wait to copy from it")
           boolean gone) {
     NodeClient client = store.node.client();
-    return store.node.told(
-        client.delete(path(id) + "?gone=" + gone), store.json.or(RingCommand::show));
+    return store.print(client.delete(path(id) + "?gone=" + gone), RingCommand::show);
   }
 
   private static String path(String id) {
-    return "/ring/" + URLEncoder.encode(id, StandardCharsets.UTF_8).replace("+", "%20");
+    return "/ring/" + NodeClient.encoded(id);
   }
 
   private static String show(JsonNode ring) {
-    var text =
-        new StringBuilder(
-            "%s partitions, %s of them moving%n"
-                .formatted(ring.path("partitions").asText(), ring.path("moving").asText()));
-    text.append(String.format(Locale.ROOT, ROW, "NODE", "", "PARTITIONS"));
-    for (JsonNode one : ring.path("nodes")) {
-      text.append(
-          String.format(
-              Locale.ROOT,
-              ROW,
-              one.path("node").asText(),
-              one.path("part").asText(),
-              one.path("partitions").asText()));
-    }
-    if (ring.has("warning")) {
-      text.append("Warning: %s%n".formatted(ring.path("warning").asText()));
-    }
-    return text.toString();
+    return "%s partitions, %s of them moving%n"
+            .formatted(ring.path("partitions").asText(), ring.path("moving").asText())
+        + ROW.formatted("NODE", "", "PARTITIONS")
+        + TextFormat.rows(ROW, ring.path("nodes"), "node", "part", "partitions")
+        + (ring.has("warning") ? "Warning: %s%n".formatted(ring.path("warning").asText()) : "");
   }
 }

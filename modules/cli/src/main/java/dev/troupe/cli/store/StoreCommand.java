@@ -4,12 +4,11 @@ import static dev.troupe.cli.remote.NodeClient.encoded;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.troupe.cli.remote.JsonOption;
 import dev.troupe.cli.remote.NodeClient;
-import dev.troupe.cli.remote.NodeOption;
-import dev.troupe.cli.support.CommandGroup;
+import dev.troupe.cli.remote.RemoteCommands;
 import dev.troupe.cli.support.TextFormat;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,18 +19,23 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "store",
     description = "Reads and writes the store of a running cluster, and shows its hints and ring.",
-    subcommands = RingCommand.class,
-    exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {NodeOption.DONE, NodeOption.REFUSED, NodeOption.BAD})
-public final class StoreCommand extends CommandGroup {
+    subcommands = RingCommand.class)
+public final class StoreCommand extends RemoteCommands {
 
   private static final List<String> LEVELS = List.of("one", "zone", "sloppy", "quorum", "all");
   private static final String CONTEXT =
       "the context that get printed; the value replaces what it covers, and is otherwise added as a sibling";
 
-  @Mixin NodeOption node;
-
-  @Mixin JsonOption json;
+  /** The option of the commands that write. */
+  static final class WriteLevel {
+    @Option(
+        names = "--level",
+        paramLabel = "LEVEL",
+        defaultValue = "quorum",
+        description =
+            "consistency level: one, zone, sloppy, quorum or all; default ${DEFAULT-VALUE}")
+    String level;
+  }
 
   @Command(name = "list", description = "Lists the keys in order. Recent writes may be missing.")
   int list(
@@ -42,8 +46,7 @@ public final class StoreCommand extends CommandGroup {
               description = "those after this one")
           String after) {
     var client = node.client().within(NodeClient.CHANGE_TIMEOUT);
-    return node.told(
-        client.get("/store-keys?after=" + encoded(after)), json.or(StoreCommand::keys));
+    return print(client.get("/store-keys?after=" + encoded(after)), StoreCommand::keys);
   }
 
   @Command(name = "get", description = "Shows a key's values and their context.")
@@ -64,7 +67,7 @@ public final class StoreCommand extends CommandGroup {
                   .formatted(key, shown(reply.body().path("context").asText())));
       return 1;
     }
-    return node.told(reply, json.or(StoreCommand::values));
+    return print(reply, StoreCommand::values);
   }
 
   @Command(name = "put", description = "Writes a value.")
@@ -73,15 +76,9 @@ public final class StoreCommand extends CommandGroup {
       @Parameters(paramLabel = "VALUE") String value,
       @Option(names = "--context", paramLabel = "CONTEXT", defaultValue = "", description = CONTEXT)
           String context,
-      @Option(
-              names = "--level",
-              paramLabel = "LEVEL",
-              defaultValue = "quorum",
-              description =
-                  "consistency level: one, zone, sloppy, quorum or all; default ${DEFAULT-VALUE}")
-          String level) {
+      @Mixin WriteLevel write) {
     var body = JsonNodeFactory.instance.objectNode().put("value", value).put("context", context);
-    return node.told(node.client().put(path(key, level), body), json.or(StoreCommand::written));
+    return print(node.client().put(path(key, write.level), body), StoreCommand::written);
   }
 
   @Command(name = "delete", description = "Deletes the values that the context covers.")
@@ -93,20 +90,14 @@ public final class StoreCommand extends CommandGroup {
               required = true,
               description = "the context that get printed")
           String context,
-      @Option(
-              names = "--level",
-              paramLabel = "LEVEL",
-              defaultValue = "quorum",
-              description =
-                  "consistency level: one, zone, sloppy, quorum or all; default ${DEFAULT-VALUE}")
-          String level) {
-    String path = path(key, level) + "&context=" + encoded(context);
-    return node.told(node.client().delete(path), json.or(StoreCommand::written));
+      @Mixin WriteLevel write) {
+    String path = path(key, write.level) + "&context=" + encoded(context);
+    return print(node.client().delete(path), StoreCommand::written);
   }
 
   @Command(name = "hints", description = "Shows the hints that this node holds for other replicas.")
   int hints() {
-    return node.told(node.client().get("/hints"), json.or(HintsTable::show));
+    return print(node.client().get("/hints"), HintsTable::show);
   }
 
   /** The repair continues on the node if this command is interrupted. */
@@ -125,7 +116,7 @@ public final class StoreCommand extends CommandGroup {
       Thread.sleep(500);
       reply = node.client().get("/repair");
     }
-    int code = node.told(reply, json.or(StoreCommand::repaired));
+    int code = print(reply, StoreCommand::repaired);
     return all(reply.body()) > 0 && reply.body().path("silent").isEmpty() ? code : 1;
   }
 
@@ -180,9 +171,7 @@ public final class StoreCommand extends CommandGroup {
   }
 
   private static String words(JsonNode list) {
-    var words = new StringBuilder();
-    list.forEach(word -> words.append(words.isEmpty() ? "" : ", ").append(word.asText()));
-    return words.toString();
+    return list.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
   }
 
   private static String line(String name, String value) {

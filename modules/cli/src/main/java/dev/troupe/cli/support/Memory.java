@@ -16,7 +16,7 @@ public final class Memory {
     }
   }
 
-  public static long most() {
+  public static long maxBytes() {
     return Runtime.getRuntime().maxMemory();
   }
 
@@ -34,8 +34,8 @@ public final class Memory {
 
   /** Returns a message with the current limit and the command that raises it. */
   public static String remedy(long needed) {
-    long gigabytes = Math.max(needed, 2 * most()) / (1L << 30) + 1;
+    long gigabytes = Math.max(needed, 2 * maxBytes()) / (1L << 30) + 1;
     return "Troupe has %d MB of memory. Give it more: TROUPE_MEMORY=%dg %s ..."
-        .formatted(most() >> 20, gigabytes, Installation.command());
+        .formatted(maxBytes() >> 20, gigabytes, Installation.command());
   }
 }

@@ -64,6 +64,16 @@ public final class TextFormat {
     return table(rows);
   }
 
+  /** Formats these fields of each JSON object with a pattern for one row. */
+  public static String rows(String pattern, JsonNode objects, String... fields) {
+    var text = new StringBuilder();
+    for (JsonNode object : objects) {
+      text.append(
+          pattern.formatted(Stream.of(fields).map(it -> object.path(it).asText()).toArray()));
+    }
+    return text.toString();
+  }
+
   /** Returns how to get the next page, if a response says that there is one. */
   public static String nextPage(JsonNode page, String list, String key) {
     JsonNode last = page.path(list).path(page.path(list).size() - 1);

@@ -3,49 +3,29 @@ package dev.troupe.cli.up;
 import dev.troupe.harness.world.World;
 import dev.troupe.harness.world.WorldException;
 import java.io.BufferedReader;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Injects faults into a running cluster from typed commands, one per line. */
-final class Console {
+/**
+ * Injects faults into a running cluster from typed commands, one per line.
+ *
+ * @param quit stops the cluster
+ */
+record Console(World world, PrintWriter out, Runnable quit) {
 
   static final String HELP = "Type: crash NODE, restart NODE, pause NODE, resume NODE, help, quit";
-
-  private final World world;
-  private final PrintWriter out;
-  private final Runnable quit;
-
-  /**
-   * @param quit stops the cluster
-   */
-  Console(World world, PrintWriter out, Runnable quit) {
-    this.world = world;
-    this.out = out;
-    this.quit = quit;
-  }
 
   /**
    * Reads commands on its own thread, and executes them on the world's event loop. End of input
    * stops only the reader, because a cluster may run without a terminal.
    */
   void readFrom(InputStream input) {
-    Thread reader =
-        new Thread(
-            () -> {
-              try (var in =
-                  new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8))) {
-                in.lines().forEach(line -> world.post(() -> obey(line)));
-              } catch (IOException e) {
-                // treated as end of input
-              }
-            },
-            "commands");
-    reader.setDaemon(true);
-    reader.start();
+    var lines = new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8)).lines();
+    Runnable reader = () -> lines.forEach(line -> world.post(() -> obey(line)));
+    Thread.ofPlatform().name("commands").daemon().start(reader);
   }
 
   void obey(String line) {

@@ -12,33 +12,22 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Issues random commands, and checks after each sequence that the cluster recovers. */
-final class RandomFaultRun {
+/**
+ * Issues random commands, and checks after each sequence that the cluster recovers.
+ *
+ * @param within how long the cluster may take to recover after a sequence's last command
+ */
+record RandomFaultRun(
+    ClusterWorld world, Console console, long seed, Duration within, PrintWriter out) {
 
   private static final Duration PERIOD = Duration.ofMillis(500);
-
-  private final ClusterWorld world;
-  private final Console console;
-  private final RandomCommands commands;
-  private final Duration within;
-  private final PrintWriter out;
-
-  /**
-   * @param within how long the cluster may take to recover after a sequence's last command
-   */
-  RandomFaultRun(ClusterWorld world, Console console, long seed, Duration within, PrintWriter out) {
-    this.world = world;
-    this.console = console;
-    this.commands = new RandomCommands(world.nodes(), seed);
-    this.within = within;
-    this.out = out;
-  }
 
   /**
    * @param time no sequence starts after this time
    * @return whether the cluster recovered after every sequence
    */
   boolean play(Duration time) {
+    var commands = new RandomCommands(world.nodes(), seed);
     Duration end = world.now().plus(time);
     Duration longest = Duration.ZERO;
     int sequences = 0;

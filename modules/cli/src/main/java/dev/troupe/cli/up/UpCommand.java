@@ -113,22 +113,16 @@ public final class UpCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (nodes < 1 || nodes > MAX_NODES) {
-      throw new ParameterException(
-          spec.commandLine(), "--nodes: 1 to %d, not %d".formatted(MAX_NODES, nodes));
-    }
-    if (atRandom == null && (seed != null || within != null)) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "--seed and --recovery-timeout go with --chaos: nothing else is random");
-    }
+    rejectIf(
+        nodes < 1 || nodes > MAX_NODES, "--nodes: 1 to %d, not %d".formatted(MAX_NODES, nodes));
+    rejectIf(
+        atRandom == null && (seed != null || within != null),
+        "--seed and --recovery-timeout go with --chaos: nothing else is random");
     DemoCluster play = play();
     Job job = play.job();
-    if (nodes < job.fewest()) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "--nodes: this needs %d at least, not %d".formatted(job.fewest(), nodes));
-    }
+    rejectIf(
+        nodes < job.fewest(),
+        "--nodes: this needs %d at least, not %d".formatted(job.fewest(), nodes));
     Path folder =
         data == null ? Installation.newRun("up") : OutputPaths.folder(spec, "--data", data);
     PrintWriter out = spec.commandLine().getOut();
@@ -150,6 +144,12 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
+  private void rejectIf(boolean invalid, String message) {
+    if (invalid) {
+      throw new ParameterException(spec.commandLine(), message);
+    }
+  }
+
   private int playAtRandom(ClusterWorld world, Console console, PrintWriter out) {
     long drawn = seed == null ? 1 : seed;
     var play = new RandomFaultRun(world, console, drawn, within == null ? WITHIN : within, out);
@@ -158,9 +158,7 @@ public final class UpCommand implements Callable<Integer> {
 
   private DemoCluster play() {
     var asked = new ArrayList<DemoCluster>();
-    if (moving && !shop) {
-      throw new ParameterException(spec.commandLine(), "--failover goes with --shop");
-    }
+    rejectIf(moving && !shop, "--failover goes with --shop");
     if (shop) {
       asked.add(moving ? DemoCluster.MOVING_SHOP : DemoCluster.SHOP);
     }
@@ -173,10 +171,7 @@ public final class UpCommand implements Callable<Integer> {
     if (coordination) {
       asked.add(DemoCluster.COORDINATION);
     }
-    if (asked.size() > 1) {
-      throw new ParameterException(
-          spec.commandLine(), "--shop, --store, --registers and --coordination: give one of them");
-    }
+    rejectIf(asked.size() > 1, "--shop, --store, --registers and --coordination: give one of them");
     return asked.isEmpty() ? DemoCluster.INVOICES : asked.getFirst();
   }
 

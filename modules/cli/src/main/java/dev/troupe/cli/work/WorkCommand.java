@@ -5,29 +5,18 @@ import static dev.troupe.cli.remote.NodeClient.encoded;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.cli.remote.JsonOption;
 import dev.troupe.cli.remote.NodeClient;
 import dev.troupe.cli.remote.NodeClient.Reply;
-import dev.troupe.cli.remote.NodeOption;
-import dev.troupe.cli.support.CommandGroup;
+import dev.troupe.cli.remote.RemoteCommands;
 import dev.troupe.cli.support.TextFormat;
 import java.util.Optional;
-import java.util.function.Function;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** The subcommands that job queues, outboxes and views have in common. */
-@Command(
-    exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {NodeOption.DONE, NodeOption.REFUSED, NodeOption.BAD})
-abstract class WorkCommand extends CommandGroup {
-
-  @Mixin NodeOption node;
-
-  @Mixin JsonOption json;
+abstract class WorkCommand extends RemoteCommands {
 
   /** The first segment of the routes. */
   private final String kind;
@@ -103,9 +92,5 @@ abstract class WorkCommand extends CommandGroup {
 
   final NodeClient client() {
     return node.client().within(NodeClient.CHANGE_TIMEOUT);
-  }
-
-  final int print(Reply reply, Function<JsonNode, String> text) {
-    return node.told(reply, json.or(text));
   }
 }

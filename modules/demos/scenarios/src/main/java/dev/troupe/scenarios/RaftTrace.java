@@ -2,17 +2,13 @@ package dev.troupe.scenarios;
 
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Recording;
-import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Exports the steps of a replicated log as lines of JSON, in the vocabulary of etcd-io/raft's state
@@ -29,9 +25,7 @@ import java.util.TreeMap;
 public record RaftTrace(Path file) {
 
   /** The settings that make nodes report their steps. */
-  static final SortedMap<String, Object> SETTINGS =
-      Collections.unmodifiableSortedMap(
-          new TreeMap<>(Map.of("troupe.replicated-log.protocol-trace", "on")));
+  static final Map<String, Object> SETTINGS = Map.of("troupe.replicated-log.protocol-trace", "on");
 
   /** The trace event that carries one line. */
   private static final String STEP = "protocol-step";
@@ -42,16 +36,14 @@ public record RaftTrace(Path file) {
    * @throws UncheckedIOException naming the file that cannot be written
    */
   void write(Recording recording, String group) {
-    List<TraceEvent> steps =
+    List<String> steps =
         recording.events().stream()
             .filter(event -> event.what().equals(STEP) && event.text("group").equals(group))
             .sorted(Comparator.comparingLong(TraceEvent::atMicros))
+            .map(step -> step.text("line"))
             .toList();
-    try (BufferedWriter out = Files.newBufferedWriter(file)) {
-      for (TraceEvent step : steps) {
-        out.write(step.text("line"));
-        out.newLine();
-      }
+    try {
+      Files.write(file, steps);
     } catch (IOException e) {
       throw new UncheckedIOException("%s cannot be written: %s".formatted(file, e), e);
     }

@@ -4,6 +4,7 @@ import dev.troupe.node.NodeMain;
 import dev.troupe.node.Roles;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.NodeProgram;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,15 +31,11 @@ public final class ScenarioNode {
     Roles roles = roles(job, twin);
     Map<String, Object> settings = twin.map(of -> job.twins().get(of).settings()).orElse(Map.of());
     if (roles == NodeProgram.STANDARD.roles()) {
-      return new NodeProgram(
-          NodeProgram.STANDARD.main(), NodeProgram.STANDARD.flags(), roles, settings);
+      return new NodeProgram(NodeMain.class, List.of(), roles, settings);
     }
-    String flag = "-D%s=%s".formatted(JOB, job.name());
-    return new NodeProgram(
-        ScenarioNode.class,
-        twin.map(of -> List.of(flag, "-D%s=%s".formatted(TWIN, of))).orElse(List.of(flag)),
-        roles,
-        settings);
+    var flags = new ArrayList<>(List.of("-D%s=%s".formatted(JOB, job.name())));
+    twin.ifPresent(of -> flags.add("-D%s=%s".formatted(TWIN, of)));
+    return new NodeProgram(ScenarioNode.class, flags, roles, settings);
   }
 
   private static Roles roles(Job job, Optional<String> twin) {

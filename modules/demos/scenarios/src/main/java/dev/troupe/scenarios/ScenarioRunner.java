@@ -18,19 +18,28 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
  * Runs a script on a stage, first with the twin and then with the pattern, and checks both runs.
+ *
+ * @param seed on real JVMs, seeds the clients; in the simulation, everything
+ * @param folder the folder for this run's files, which is created if missing; empty to write none
+ * @param raftTrace where to write the trace of the pattern's Raft log
+ * @param progress receives one line per step
  */
-public final class ScenarioRunner {
+public record ScenarioRunner(
+    Script script,
+    Stage stage,
+    long seed,
+    Optional<Path> folder,
+    Optional<RaftTrace> raftTrace,
+    Consumer<String> progress) {
 
   /**
    * The run of either the pattern or the twin.
@@ -40,40 +49,7 @@ public final class ScenarioRunner {
    */
   public record CompletedRun(Run.Result result, RunResult verdicts) {}
 
-  private final Script script;
-  private final Job job;
-  private final Stage stage;
-  private final long seed;
-  private final Optional<Path> folder;
-  private final Optional<RaftTrace> raftTrace;
-  private final Consumer<String> progress;
-
-  private ScenarioRunner(
-      Script script,
-      Stage stage,
-      long seed,
-      Optional<Path> folder,
-      Optional<RaftTrace> raftTrace,
-      Consumer<String> progress) {
-    this.script = script;
-    this.job = JobRegistry.job(script);
-    this.stage = stage;
-    this.seed = seed;
-    this.folder = folder;
-    this.raftTrace = raftTrace;
-    this.progress = progress;
-  }
-
-  /**
-   * Runs the script and writes the report.
-   *
-   * @param seed on real JVMs, seeds the clients; in the simulation, everything
-   * @param folder the folder for this run's files; created if missing
-   * @param replay the command that repeats the run, for the report
-   * @param progress receives one line per step
-   * @throws dev.troupe.harness.world.WorldException if the nodes do not start, or elect no leader
-   * @throws UncheckedIOException if the folder cannot be created or written
-   */
+  /** Calls {@link #play(String)} without a Raft trace. */
   public static Outcome play(
       Script script,
       Stage stage,
@@ -81,21 +57,7 @@ public final class ScenarioRunner {
       Path folder,
       String replay,
       Consumer<String> progress) {
-    return play(script, stage, seed, folder, Optional.empty(), replay, progress);
-  }
-
-  /**
-   * Runs the script, writes the report, and optionally writes the trace of the pattern's Raft log.
-   */
-  public static Outcome play(
-      Script script,
-      Stage stage,
-      long seed,
-      Path folder,
-      Optional<RaftTrace> raftTrace,
-      String replay,
-      Consumer<String> progress) {
-    return new ScenarioRunner(script, stage, seed, Optional.of(folder), raftTrace, progress)
+    return new ScenarioRunner(script, stage, seed, Optional.of(folder), Optional.empty(), progress)
         .play(replay);
   }
 
@@ -125,7 +87,18 @@ public final class ScenarioRunner {
     return new ScenarioRunner(script, stage, seed, Optional.empty(), Optional.empty(), line -> {});
   }
 
-  private Outcome play(String replay) {
+  private Job job() {
+    return JobRegistry.job(script);
+  }
+
+  /**
+   * Runs the script and writes the report.
+   *
+   * @param replay the command that repeats the run, for the report
+   * @throws dev.troupe.harness.world.WorldException if the nodes do not start, or elect no leader
+   * @throws UncheckedIOException if the folder cannot be created or written
+   */
+  public Outcome play(String replay) {
     Optional<CompletedRun> twin = script.twin().map(this::runTwin);
     CompletedRun pattern = runPattern();
     Path report = folder.orElseThrow().resolve("report.html");
@@ -136,43 +109,33 @@ public final class ScenarioRunner {
             script.story(),
             script.patterns(),
             replay,
-            pattern.result().recording().drawn(job.marks()),
-            twin.map(side -> side.result().recording().drawn(job.marks())));
+            pattern.result().recording().drawn(job().marks()),
+            twin.map(side -> side.result().recording().drawn(job().marks())));
     Report.write(input, report);
     Replay.write(input, report.resolveSibling("replay.html"));
     return outcome;
   }
 
   private Outcome outcome(CompletedRun pattern, Optional<CompletedRun> twin, String report) {
+    var twinVerdicts = twin.map(CompletedRun::verdicts);
     return new Outcome(
-        script.name(),
-        stage.world(),
-        seed,
-        pattern.verdicts(),
-        twin.map(CompletedRun::verdicts),
-        report);
+        script.name(), stage.world(), seed, pattern.verdicts(), twinVerdicts, report);
   }
 
   private CompletedRun runTwin(Script.Twin twin) {
+    String title = "Naive twin: " + job().twins().get(twin.of()).difference();
+    var cast = ScenarioNode.cast(job(), Optional.of(twin.of()));
     return play(
-        "twin",
-        ScenarioNode.cast(job, Optional.of(twin.of())),
-        Optional.empty(),
-        "Naive twin: " + job.twins().get(twin.of()).difference(),
-        result -> RunChecker.twin(script, result, twin.mustBreak()));
+        "twin", cast, Optional.empty(), title, it -> RunChecker.twin(script, it, twin.mustBreak()));
   }
 
   private CompletedRun runPattern() {
-    return runPattern(ScenarioNode.cast(job, Optional.empty()));
+    return runPattern(ScenarioNode.cast(job(), Optional.empty()));
   }
 
   private CompletedRun runPattern(NodeProgram cast) {
-    return play(
-        "pattern",
-        cast,
-        raftTrace,
-        "Pattern: " + String.join(", ", script.patterns()),
-        result -> RunChecker.pattern(script, result));
+    String title = "Pattern: " + String.join(", ", script.patterns());
+    return play("pattern", cast, raftTrace, title, it -> RunChecker.pattern(script, it));
   }
 
   private CompletedRun play(
@@ -183,10 +146,9 @@ public final class ScenarioRunner {
       Function<Run.Result, RunResult> checker) {
     Optional<Path> own = folder.map(all -> makeFolder(all.resolve(name)));
     Consumer<String> told = line -> progress.accept(name + ": " + line);
-    SortedMap<String, Object> more =
-        raft.isPresent() ? RaftTrace.SETTINGS : Collections.emptySortedMap();
+    Map<String, Object> more = raft.isPresent() ? RaftTrace.SETTINGS : Map.of();
     var faults = script.faults().stream().map(Fault::action).toList();
-    var side = new Stage.Side(job, cast, script.nodes(), seed, own, more, faults);
+    var side = new Stage.Side(job(), cast, script.nodes(), seed, own, more, faults);
     try (var scene = stage.open(side, told);
         var history = history(own, scene)) {
       var result =
@@ -195,13 +157,14 @@ public final class ScenarioRunner {
               scene.world(),
               history,
               title,
-              job.group(),
+              job().group(),
               world ->
-                  job.clients(
-                      ClientContext.of(scene, history, script.workload(), seed, job.slack())),
+                  job()
+                      .clients(
+                          ClientContext.of(scene, history, script.workload(), seed, job().slack())),
               files(own),
               line -> told.accept(stage.stamped(scene.world().now(), line)));
-      raft.ifPresent(trace -> trace.write(result.recording(), job.group().orElseThrow()));
+      raft.ifPresent(trace -> trace.write(result.recording(), job().group().orElseThrow()));
       return new CompletedRun(result, checker.apply(result).traced(scene.trace().get()));
     }
   }

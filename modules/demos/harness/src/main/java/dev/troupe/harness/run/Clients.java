@@ -1,6 +1,9 @@
 package dev.troupe.harness.run;
 
-/** The clients of one run. All methods are called on the world's event loop. */
+/**
+ * The clients of one run. All methods are called on the world's event loop. By default there is no
+ * final result to wait for.
+ */
 public interface Clients {
 
   /** Returns whether the nodes are ready for the workload. Polled at each step. */
@@ -12,11 +15,13 @@ public interface Clients {
   void begin();
 
   /** Stops sending new requests, and reads the final result once all calls have completed. */
-  void finish();
+  default void finish() {}
 
   /** Returns whether the final result has been recorded. */
-  boolean settled();
+  default boolean settled() {
+    return true;
+  }
 
   /** Records the current result even if it is not final. Called when the time to settle is over. */
-  void giveUp();
+  default void giveUp() {}
 }

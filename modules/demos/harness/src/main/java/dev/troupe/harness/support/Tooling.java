@@ -1,6 +1,7 @@
 package dev.troupe.harness.support;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,11 @@ public final class Tooling {
   public static final ObjectMapper JSON = new ObjectMapper();
 
   private Tooling() {}
+
+  /** Returns a new, empty JSON object. */
+  public static ObjectNode object() {
+    return JSON.createObjectNode();
+  }
 
   /** Creates a client for a node's API, which speaks only HTTP/1.1. */
   public static HttpClient httpClient(Duration connectTimeout) {

@@ -77,17 +77,13 @@ final class Cart extends EventSourcedBehavior<Message, Cart.Added, Long> {
 
   @Override
   public CommandHandler<Message, Added, Long> commandHandler() {
-    return newCommandHandlerBuilder().forAnyState().onCommand(Add.class, this::add).build();
-  }
-
-  private org.apache.pekko.persistence.typed.javadsl.Effect<Added, Long> add(Long before, Add add) {
-    return Effect()
-        .persist(new Added(1))
-        .thenRun(
-            pieces -> {
-              node.trace().emit("signed", "of", name, "since", since);
-              add.replyTo().tell(new Counter.Added(name, add.begun(), pieces));
-            });
+    return (before, message) -> {
+      var add = (Add) message;
+      return Effect()
+          .persist(new Added(1))
+          .thenRun(pieces -> node.trace().emit("signed", "of", name, "since", since))
+          .thenReply(add.replyTo(), pieces -> new Counter.Added(name, add.begun(), pieces));
+    };
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.clustering;
 
 import com.typesafe.config.Config;
+import dev.troupe.transactions.jdbc.Sql;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
@@ -30,25 +31,17 @@ record Counts(String url) {
   }
 
   long read(String counter) throws SQLException {
-    try (var connection = DriverManager.getConnection(url);
-        var select = connection.prepareStatement("SELECT additions FROM counters WHERE name = ?")) {
-      select.setString(1, counter);
-      try (var row = select.executeQuery()) {
-        row.next();
-        return row.getLong(1);
-      }
+    String query = "SELECT additions FROM counters WHERE name = ?";
+    try (var connection = DriverManager.getConnection(url)) {
+      return Sql.select(connection, row -> row.getLong(1), query, counter).getFirst();
     }
   }
 
   /** Writes the count unless it has changed since it was read. */
   boolean replace(String counter, long before, long after) throws SQLException {
     String change = "UPDATE counters SET additions = ? WHERE name = ? AND additions = ?";
-    try (var connection = DriverManager.getConnection(url);
-        var update = connection.prepareStatement(change)) {
-      update.setLong(1, after);
-      update.setString(2, counter);
-      update.setLong(3, before);
-      return update.executeUpdate() == 1;
+    try (var connection = DriverManager.getConnection(url)) {
+      return Sql.run(connection, change, after, counter, before) == 1;
     }
   }
 }

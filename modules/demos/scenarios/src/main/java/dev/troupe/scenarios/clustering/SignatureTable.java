@@ -3,6 +3,7 @@ package dev.troupe.scenarios.clustering;
 import com.typesafe.config.Config;
 import dev.troupe.coordination.fencing.SqlFence;
 import dev.troupe.coordination.fencing.SqlFence.StaleTokenException;
+import dev.troupe.transactions.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -53,13 +54,11 @@ record SignatureTable(String url, boolean isFenced) {
 
   /** Returns whether it was written. If fenced, a write with a stale token is not. */
   private boolean write(Connection connection, long token, String node) throws SQLException {
-    try (var insert = connection.prepareStatement("INSERT INTO signatures VALUES (?, ?)")) {
+    try {
       if (isFenced) {
         FENCE.check(connection, "signatures", token);
       }
-      insert.setLong(1, token);
-      insert.setString(2, node);
-      insert.executeUpdate();
+      Sql.run(connection, "INSERT INTO signatures VALUES (?, ?)", token, node);
       connection.commit();
       return true;
     } catch (StaleTokenException e) {
@@ -69,10 +68,6 @@ record SignatureTable(String url, boolean isFenced) {
   }
 
   private static long number(Connection connection, String query) throws SQLException {
-    try (var statement = connection.createStatement();
-        var row = statement.executeQuery(query)) {
-      row.next();
-      return row.getLong(1);
-    }
+    return Sql.select(connection, row -> row.getLong(1), query).getFirst();
   }
 }

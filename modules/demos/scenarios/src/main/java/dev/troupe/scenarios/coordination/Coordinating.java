@@ -2,7 +2,6 @@ package dev.troupe.scenarios.coordination;
 
 import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.coordination.Coordination;
-import dev.troupe.coordination.CoordinationSettings;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.harness.script.Workload.Setting;
@@ -49,17 +48,12 @@ public final class Coordinating {
         .twin(
             "time",
             "leases expire by the wall clock",
-            roles((node, settings) -> Defects.monotonicTime(node.wall())))
+            roles(node -> Defects.monotonicTime(node.wall())))
         .checkedBy(
             new LinearizableClients("mutex", "acquire", "release"),
             new TokensRise(),
             new TheLockGoesOn())
-        .reached(
-            "holder-died",
-            run ->
-                run.history().calls("release").stream()
-                    .filter(call -> call.outcome() == Type.UNKNOWN)
-                    .count())
+        .reached("holder-died", run -> run.calls("release", Type.UNKNOWN))
         .figures(run -> Map.of("acquired", run.calls("acquire", Type.OK)));
   }
 
@@ -130,46 +124,16 @@ public final class Coordinating {
   }
 
   private static Roles lacking(Defects lack) {
-    return roles((node, settings) -> lack);
+    return roles(node -> lack);
   }
 
-  /** Creates a twin's defect for one node. */
-  @FunctionalInterface
-  private interface Difference {
-    Lack of(NodeContext node, CoordinationSettings settings);
-  }
-
-  private static Roles roles(Difference difference) {
-    return Roles.standard()
-        .with(
-            "coordination",
-            new CoordinationRole(
-                (node, settings) ->
-                    DefectiveCoordination.group(settings, difference.of(node, settings))));
-  }
-
-  /** Returns observers that only record the faults, for workloads without a final read. */
-  static Clients nothing(ClientContext context) {
-    return new Clients() {
-      @Override
-      public void begin() {
-        context.faults().begin();
-      }
-
-      @Override
-      public void finish() {
-        // There is no final read.
-      }
-
-      @Override
-      public boolean settled() {
-        return true;
-      }
-
-      @Override
-      public void giveUp() {
-        // Always settled.
-      }
-    };
+  /**
+   * @param defect creates a twin's defect for one node
+   */
+  private static Roles roles(Function<NodeContext, Lack> defect) {
+    var role =
+        new CoordinationRole(
+            (node, settings) -> DefectiveCoordination.group(settings, defect.apply(node)));
+    return Roles.standard().with("coordination", role);
   }
 }

@@ -1,7 +1,8 @@
 package dev.troupe.scenarios.coordination;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
@@ -14,16 +15,13 @@ import java.util.random.RandomGenerator;
 /** Clients that read a counter, add 1, and write it back with compare-and-set. */
 final class CountingClients extends FixedRateClients {
 
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final Question READ = Question.get("read", "/keys?prefix=visits");
 
   CountingClients(ClientContext context) {
     super(
         context,
         new Rounds(
-            context,
-            Rounds.of(context.world().nodes(), READ),
-            new Rounds.Look("read", CountingClients::view, answers -> true, Rounds.PAUSE)));
+            context, Rounds.of(context.world().nodes(), READ), "read", CountingClients::view));
   }
 
   private static long value(JsonNode page) {
@@ -31,7 +29,7 @@ final class CountingClients extends FixedRateClients {
   }
 
   private static ObjectNode view(JsonNode page) {
-    return JSON.objectNode().put("value", value(page));
+    return object().put("value", value(page));
   }
 
   @Override
@@ -39,7 +37,7 @@ final class CountingClients extends FixedRateClients {
     return caller ->
         caller.ask(
             "look",
-            JSON.objectNode(),
+            object(),
             READ,
             page -> {
               caller.ok(view(page));
@@ -48,18 +46,11 @@ final class CountingClients extends FixedRateClients {
   }
 
   private static void add(Caller caller, JsonNode page) {
-    var write = JSON.objectNode().put("lease", 0);
-    write
-        .putArray("when")
-        .addObject()
-        .put("key", "visits")
-        .put("revision", page.path("entries").path(0).path("revision").asLong());
-    write
-        .putArray("then")
-        .addObject()
-        .put("key", "visits")
-        .put("value", Long.toString(value(page) + 1));
-    caller.ask(
-        "add", JSON.objectNode(), Question.post("write", "/keys", write), written -> caller.ok());
+    var write = object().put("lease", 0);
+    long revision = page.path("entries").path(0).path("revision").asLong();
+    String next = Long.toString(value(page) + 1);
+    write.putArray("when").addObject().put("key", "visits").put("revision", revision);
+    write.putArray("then").addObject().put("key", "visits").put("value", next);
+    caller.ask("add", object(), Question.post("write", "/keys", write), written -> caller.ok());
   }
 }

@@ -1,7 +1,8 @@
 package dev.troupe.scenarios.coordination;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
@@ -16,8 +17,6 @@ import java.util.random.RandomGenerator;
 /** Clients that write three keys, and one watcher per node that follows all changes. */
 final class FollowingClients extends FixedRateClients {
 
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-
   FollowingClients(ClientContext context) {
     super(context, new Followers(context));
   }
@@ -26,15 +25,14 @@ final class FollowingClients extends FixedRateClients {
   protected Consumer<Caller> next(RandomGenerator random) {
     String key = "setting-" + random.nextInt(3);
     return caller -> {
-      var write = JSON.objectNode().put("lease", 0);
+      var write = object().put("lease", 0);
       write.putArray("when");
       write.putArray("then").addObject().put("key", key).put("value", caller.label());
       caller.ask(
           "write",
-          JSON.objectNode().put("key", key),
+          object().put("key", key),
           Question.post("write", "/keys", write),
-          written ->
-              caller.ok(JSON.objectNode().put("revision", written.path("revision").asLong())));
+          written -> caller.ok(object().put("revision", written.path("revision").asLong())));
     };
   }
 
@@ -94,7 +92,7 @@ final class FollowingClients extends FixedRateClients {
         }
         caller.ask(
             "watch",
-            JSON.objectNode().put("node", caller.node()).put("after", seen),
+            object().put("node", caller.node()).put("after", seen),
             Question.get("watch", "/changes?after=" + seen),
             reply -> {
               if (reply.found().isEmpty()) {
@@ -109,7 +107,7 @@ final class FollowingClients extends FixedRateClients {
       private void saw(JsonNode answer) {
         seen = answer.path("up_to").asLong();
         idle = answer.path("events").isEmpty();
-        var told = JSON.objectNode().put("up_to", seen);
+        var told = object().put("up_to", seen);
         var revisions = told.putArray("revisions");
         answer.path("events").forEach(event -> revisions.add(event.path("revision").asLong()));
         caller.ok(told);

@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.coordination;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import static dev.troupe.harness.support.Tooling.object;
+
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
@@ -11,12 +12,10 @@ import java.util.random.RandomGenerator;
 /** Clients that request permits faster than the cluster's rate limit. */
 final class LimitingClients extends FixedRateClients {
 
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-
   private final int limit;
 
   LimitingClients(ClientContext context) {
-    super(context, Coordinating.nothing(context));
+    super(context, context.faults()::begin);
     this.limit = context.workload().count(Coordinating.LIMIT, 20);
   }
 
@@ -25,7 +24,7 @@ final class LimitingClients extends FixedRateClients {
     return caller ->
         caller.ask(
             "permit",
-            JSON.objectNode().put("per_second", limit),
+            object().put("per_second", limit),
             Question.post("permit", "/limits/mail/permits?per_second=" + limit),
             granted -> caller.ok());
   }

@@ -1,12 +1,14 @@
 package dev.troupe.scenarios.coordination;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Question;
+import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,17 +20,14 @@ import java.util.random.RandomGenerator;
  */
 final class LockingClients extends FixedRateClients {
 
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final String LOCK = "/locks/till";
   private static final Duration HELD = Duration.ofMillis(200);
 
-  private final ClientContext context;
   private final Duration lease;
   private final int deaths;
 
   LockingClients(ClientContext context) {
-    super(context, Coordinating.nothing(context));
-    this.context = context;
+    super(context, context.faults()::begin);
     this.lease = context.workload().duration(Coordinating.LEASE, Duration.ofSeconds(3));
     this.deaths = context.workload().count(Coordinating.DEATHS, 10);
   }
@@ -42,16 +41,17 @@ final class LockingClients extends FixedRateClients {
   private void lease(Caller caller, boolean dies) {
     Duration asked = context.world().now();
     caller.ask(
-        "lease",
-        JSON.objectNode(),
-        Question.post(
-            "lease",
-            "/leases",
-            JSON.objectNode().put("owner", caller.name()).put("ttl", lease.toMillis())),
+        leaseRequest(caller.name(), lease),
+        Reply::found,
         granted -> {
           caller.ok();
           acquire(caller, granted.path("lease").asLong(), asked.plus(lease), dies);
         });
+  }
+
+  static Question leaseRequest(String owner, Duration ttl) {
+    var body = object().put("owner", owner).put("ttl", ttl.toMillis());
+    return Question.post("lease", "/leases", body);
   }
 
   private boolean isOver(Duration until) {
@@ -60,16 +60,12 @@ final class LockingClients extends FixedRateClients {
 
   /** A reply after the lease has expired is void: another client may hold the lock by then. */
   private void acquire(Caller caller, long lease, Duration until, boolean dies) {
+    var claim = object().put("lease", lease).put("note", caller.name());
     caller.ask(
-        "acquire",
-        JSON.objectNode(),
-        Question.put(
-            "acquire",
-            LOCK + "?wait=1s",
-            JSON.objectNode().put("lease", lease).put("note", caller.name())),
+        Question.put("acquire", LOCK + "?wait=1s", claim),
         reply -> isOver(until) ? Optional.<JsonNode>empty() : reply.found(),
         got -> {
-          caller.ok(token(got));
+          caller.ok(object().put("token", got.path("token").asLong()));
           if (dies) {
             die();
           } else {
@@ -84,14 +80,10 @@ final class LockingClients extends FixedRateClients {
     return half.compareTo(HELD) < 0 ? half : HELD;
   }
 
-  private static ObjectNode token(JsonNode got) {
-    return JSON.objectNode().put("token", got.path("token").asLong());
-  }
-
   /** The lock will be released at an unknown time. */
   private void die() {
     int process = context.processes(1);
-    context.history().invoke(process, "release", JSON.objectNode());
+    context.history().invoke(process, "release", object());
     context.history().unknown(process, "its holder died");
   }
 
@@ -100,10 +92,8 @@ final class LockingClients extends FixedRateClients {
    */
   private void release(Caller caller, long lease) {
     caller.ask(
-        "release",
-        JSON.objectNode(),
         Question.delete("release", LOCK + "?lease=" + lease),
-        reply -> Optional.of(reply.found().orElseGet(() -> JSON.textNode(reply.reason()))),
+        reply -> Optional.of(reply.found().orElseGet(() -> TextNode.valueOf(reply.reason()))),
         answer -> {
           if (answer.isTextual()) {
             caller.unknown(answer.asText());

@@ -1,13 +1,13 @@
 package dev.troupe.scenarios.coordination;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Question;
-import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +18,6 @@ import java.util.random.RandomGenerator;
 /** Clients that enqueue jobs, and one worker per node that processes them. Some workers crash. */
 final class WorkingClients extends FixedRateClients {
 
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-
   WorkingClients(ClientContext context) {
     super(context, new Workers(context));
   }
@@ -27,7 +25,7 @@ final class WorkingClients extends FixedRateClients {
   @Override
   protected Consumer<Caller> next(RandomGenerator random) {
     return caller -> {
-      var payload = JSON.objectNode().put("payload", caller.label());
+      var payload = object().put("payload", caller.label());
       caller.ask(
           "enqueue",
           payload,
@@ -47,8 +45,7 @@ final class WorkingClients extends FixedRateClients {
     private final int deaths;
     private final List<Caller> workers;
     private boolean finishing;
-    private boolean drained;
-    private boolean givenUp;
+    private boolean done;
 
     Workers(ClientContext context) {
       this.context = context;
@@ -71,12 +68,12 @@ final class WorkingClients extends FixedRateClients {
 
     @Override
     public boolean settled() {
-      return drained || givenUp;
+      return done;
     }
 
     @Override
     public void giveUp() {
-      givenUp = true;
+      done = true;
     }
 
     /** A worker's lease is its time limit for a job. */
@@ -85,35 +82,31 @@ final class WorkingClients extends FixedRateClients {
         return;
       }
       worker.ask(
-          "lease",
-          JSON.objectNode(),
-          Question.post(
-              "lease", "/leases", JSON.objectNode().put("owner", "worker").put("ttl", 3000)),
-          reply -> orLater(worker, reply),
+          LockingClients.leaseRequest("worker", Duration.ofSeconds(3)),
+          reply -> orLater(worker, reply.found()),
           granted -> {
             worker.ok();
             take(worker, granted.path("lease").asLong());
           });
     }
 
-    private Optional<JsonNode> orLater(Caller worker, Reply reply) {
-      if (reply.found().isEmpty()) {
+    /** Without a response, the worker starts again after a pause. */
+    private Optional<JsonNode> orLater(Caller worker, Optional<JsonNode> response) {
+      if (response.isEmpty()) {
         context.world().after(PAUSE, () -> lease(worker));
       }
-      return reply.found();
+      return response;
     }
 
     private void take(Caller worker, long lease) {
       worker.ask(
-          "take",
-          JSON.objectNode(),
           Question.post("take", "/jobs/mail/attempts?timeout=3s&lease=" + lease),
           reply -> {
             if (reply.with(404, 409).isPresent() && finishing) {
               context.world().after(PAUSE, () -> checkDrained(worker));
               return reply.found();
             }
-            return orLater(worker, reply);
+            return orLater(worker, reply.found());
           },
           job -> {
             worker.ok();
@@ -130,10 +123,10 @@ final class WorkingClients extends FixedRateClients {
           "/attempts/%s?job=%s".formatted(job.path("token").asText(), job.path("job").asText());
       worker.ask(
           "complete",
-          JSON.objectNode().put("payload", job.path("payload").asText()),
+          object().put("payload", job.path("payload").asText()),
           Question.delete("complete", path),
-          reply -> orLater(worker, reply),
-          done -> {
+          reply -> orLater(worker, reply.found()),
+          completed -> {
             worker.ok();
             lease(worker);
           });
@@ -142,20 +135,12 @@ final class WorkingClients extends FixedRateClients {
     /** No job is available: either all are done, or the rest belong to crashed workers. */
     private void checkDrained(Caller worker) {
       worker.ask(
-          "drain",
-          JSON.objectNode(),
           Question.get("drain", "/jobs/mail?limit=1"),
-          reply ->
-              orLater(worker, reply).filter(page -> page.path("jobs").isEmpty() || later(worker)),
+          reply -> orLater(worker, reply.found().filter(page -> page.path("jobs").isEmpty())),
           page -> {
             worker.ok();
-            drained = true;
+            done = true;
           });
-    }
-
-    private boolean later(Caller worker) {
-      context.world().after(PAUSE, () -> lease(worker));
-      return false;
     }
   }
 }

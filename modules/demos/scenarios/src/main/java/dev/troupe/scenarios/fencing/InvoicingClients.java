@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.fencing;
 
 import static dev.troupe.harness.support.Tooling.JSON;
+import static dev.troupe.harness.support.Tooling.object;
 
 import dev.troupe.demos.invoicing.InvoiceRequest;
 import dev.troupe.scenarios.stage.Caller;
@@ -34,7 +35,7 @@ final class InvoicingClients extends FixedRateClients {
   private static void submit(Caller caller, InvoiceRequest invoice) {
     caller.ask(
         "submit",
-        JSON.createObjectNode()
+        object()
             .put("invoice", invoice.client() + "/" + invoice.sequence())
             .put("customer", invoice.customer())
             .put("cents", invoice.cents()),

@@ -1,5 +1,7 @@
 package dev.troupe.scenarios.fencing;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -15,26 +17,22 @@ final class LedgerReader extends FinalReader {
 
   private static final int PAGE = 100;
 
-  private final ClientContext context;
   private int turn;
 
   LedgerReader(ClientContext context) {
     super(context, "read-ledger", Duration.ofMillis(100), Duration.ofSeconds(1));
-    this.context = context;
   }
 
   /** Uses any node, and switches to the next if it does not respond. */
   private void ask(long from, int limit, Consumer<Reply> then) {
     var nodes = context.world().nodes();
-    context
-        .api()
-        .ask(
-            nodes.get(turn % nodes.size()),
-            Question.get("ledger", "/ledger?from=%d&limit=%d".formatted(from, limit)),
-            reply -> {
-              turn += reply.found().isPresent() ? 0 : 1;
-              then.accept(reply);
-            });
+    context.ask(
+        nodes.get(turn % nodes.size()),
+        Question.get("ledger", "/ledger?from=%d&limit=%d".formatted(from, limit)),
+        reply -> {
+          turn += reply.found().isPresent() ? 0 : 1;
+          then.accept(reply);
+        });
   }
 
   @Override
@@ -76,7 +74,7 @@ final class LedgerReader extends FinalReader {
               .formatted(dueTotal, due.size()));
       return;
     }
-    var all = JsonNodeFactory.instance.objectNode();
+    var all = object();
     all.set("due", due);
     all.set("booked", booked);
     complete(all);

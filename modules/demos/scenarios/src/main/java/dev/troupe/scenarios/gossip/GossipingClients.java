@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.gossip;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.run.Clients;
@@ -22,8 +23,6 @@ import java.util.TreeSet;
  * N the queries of each node, and the next N the updates of each node.
  */
 final class GossipingClients implements Clients {
-
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   private static final Question LOOK = Question.get("gossip", "/gossip");
 
@@ -49,19 +48,15 @@ final class GossipingClients implements Clients {
     this.nodes = all.stream().filter(node -> !node.equals(Gossiping.LIAR)).toList();
     this.first = Math.floorMod(context.seed(), nodes.size());
     this.seers = context.processes(nodes.size());
-    var look =
-        new Rounds.Look(
-            "view",
-            MemberViews::view,
-            said -> MemberViews.agree(said.values(), all.size()),
-            Rounds.PAUSE);
-    this.rounds = new Rounds(context, Rounds.of(nodes, LOOK), look);
+    this.rounds =
+        new Rounds(context, Rounds.of(nodes, LOOK), "view", MemberViews::view)
+            .until(said -> MemberViews.agree(said.values(), all.size()));
     this.tellers = context.processes(nodes.size());
     faults.listen(this::see);
   }
 
   private static Question describe(String property, String value) {
-    var body = JSON.objectNode();
+    var body = object();
     body.putObject("properties").put(property, value);
     return Question.put("describe", "/gossip/profile", body);
   }
@@ -81,7 +76,7 @@ final class GossipingClients implements Clients {
   }
 
   private void haveItLie() {
-    context.api().ask(Gossiping.LIAR, describe("lies", "from-now-on"), reply -> {});
+    context.ask(Gossiping.LIAR, describe("lies", "from-now-on"), reply -> {});
   }
 
   /** Round-robin, so that an update made during a partition is not overwritten soon. */
@@ -92,24 +87,22 @@ final class GossipingClients implements Clients {
     }
     int process = tellers + nodes.indexOf(node);
     var history = context.history();
-    var rumour = JSON.objectNode().put("node", node).put("at", faults.now());
+    var rumour = object().put("node", node).put("at", faults.now());
     history.invoke(process, "rumour", rumour.put(MemberViews.RUMOUR, turn));
-    context
-        .api()
-        .ask(
-            node,
-            describe(MemberViews.RUMOUR, String.valueOf(turn)),
-            reply -> {
-              telling.remove(node);
-              if (rounds.settled()) {
-                return;
-              }
-              if (reply.found().isPresent()) {
-                history.ok(process);
-              } else {
-                history.unknown(process, reply.reason());
-              }
-            });
+    context.ask(
+        node,
+        describe(MemberViews.RUMOUR, String.valueOf(turn)),
+        reply -> {
+          telling.remove(node);
+          if (rounds.settled()) {
+            return;
+          }
+          if (reply.found().isPresent()) {
+            history.ok(process);
+          } else {
+            history.unknown(process, reply.reason());
+          }
+        });
   }
 
   private void see(TraceEvent event) {
@@ -126,9 +119,7 @@ final class GossipingClients implements Clients {
   }
 
   private static ObjectNode traffic(TraceEvent event) {
-    return JSON.objectNode()
-        .put("millis", event.number("millis"))
-        .put("bytes", event.number("bytes"));
+    return object().put("millis", event.number("millis")).put("bytes", event.number("bytes"));
   }
 
   /** Ignores the liar's events, which are not evidence. */

@@ -1,8 +1,9 @@
 package dev.troupe.scenarios.gossip;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.core.trace.TraceEvent;
 import java.util.Collection;
@@ -15,14 +16,13 @@ final class MemberViews {
   /** The property that carries a rumour's number. */
   static final String RUMOUR = "rumour";
 
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final Pattern NUMBER = Pattern.compile("(?:^| )rumour=(\\d{1,9})(?: |$)");
 
   private MemberViews() {}
 
   /** Converts a node's response. */
   static ObjectNode view(JsonNode body) {
-    var view = JSON.objectNode();
+    var view = object();
     view.put("leader", body.path("leader").asText());
     var members = view.putArray("members");
     for (JsonNode member : body.path("members")) {
@@ -41,7 +41,7 @@ final class MemberViews {
   /** Converts a {@code member-changed} trace event. */
   static ObjectNode changed(TraceEvent event) {
     Matcher rumour = NUMBER.matcher(event.text("properties"));
-    return JSON.objectNode()
+    return object()
         .put("member", event.text("member"))
         .put("status", event.text("status"))
         .put("incarnation", event.number("incarnation"))

@@ -19,15 +19,12 @@ import java.util.TreeMap;
  */
 final class FixedTimeOut implements Health {
 
-  private static final class Peer {
-    private Level level = Level.UNKNOWN;
-    private long since;
-    private long deadline;
-  }
+  private record Peer(Level level, long since) {}
 
   private final HealthSettings settings;
   private final long timeOut;
   private final SortedMap<NodeId, Peer> peers = new TreeMap<>();
+  private final SortedMap<NodeId, Long> deadlines = new TreeMap<>();
   private long checkAt;
 
   FixedTimeOut(HealthSettings settings, List<NodeId> peers, long now) {
@@ -35,10 +32,8 @@ final class FixedTimeOut implements Health {
     this.timeOut =
         settings.interval().multipliedBy(2).plus(settings.phi().acceptablePause()).toNanos();
     for (NodeId id : peers) {
-      Peer peer = new Peer();
-      peer.since = now;
-      peer.deadline = now + settings.firstContact().toNanos();
-      this.peers.put(id, peer);
+      this.peers.put(id, new Peer(Level.UNKNOWN, now));
+      deadlines.put(id, now + settings.firstContact().toNanos());
     }
     this.checkAt = now + settings.checkInterval().toNanos();
   }
@@ -66,10 +61,8 @@ final class FixedTimeOut implements Health {
 
   @Override
   public List<Verdict> beat(NodeId from, boolean reborn, long now) {
-    peers.get(from).deadline = now + timeOut;
-    var verdicts = new ArrayList<Verdict>();
-    become(from, Level.HEALTHY, now, verdicts);
-    return verdicts;
+    deadlines.put(from, now + timeOut);
+    return become(from, Level.HEALTHY, now);
   }
 
   @Override
@@ -77,23 +70,22 @@ final class FixedTimeOut implements Health {
     var verdicts = new ArrayList<Verdict>();
     if (now >= checkAt) {
       checkAt = now + settings.checkInterval().toNanos();
-      peers.forEach(
-          (id, peer) -> {
-            if (now >= peer.deadline) {
-              become(id, Level.FAILED, now, verdicts);
-            }
-          });
+      for (NodeId id : deadlines.keySet()) {
+        if (now >= deadlines.get(id)) {
+          verdicts.addAll(become(id, Level.FAILED, now));
+        }
+      }
     }
     return verdicts;
   }
 
-  private void become(NodeId id, Level next, long now, List<Verdict> verdicts) {
-    Peer peer = peers.get(id);
-    if (peer.level != next) {
-      verdicts.add(new Verdict.Changed(id, peer.level, next, 0));
-      peer.level = next;
-      peer.since = now;
+  private List<Verdict> become(NodeId id, Level next, long now) {
+    Level before = level(id);
+    if (before == next) {
+      return List.of();
     }
+    peers.put(id, new Peer(next, now));
+    return List.of(new Verdict.Changed(id, before, next, 0));
   }
 
   @Override

@@ -1,14 +1,14 @@
 package dev.troupe.scenarios.heartbeat;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.Rounds;
-import java.util.Collection;
 import java.util.Locale;
 
 /**
@@ -33,10 +33,9 @@ final class WatchingClients {
             faults.note(first + nodes.indexOf(event.node()), "verdict", verdict);
           }
         });
-    var look =
-        new Rounds.Look(
-            "peers", WatchingClients::levels, said -> areAllHealthy(said.values()), Rounds.PAUSE);
-    return new Rounds(context, Rounds.of(nodes, Question.get("peers", "/peers")), look);
+    var targets = Rounds.of(nodes, Question.get("peers", "/peers"));
+    return new Rounds(context, targets, "peers", WatchingClients::levels)
+        .until(said -> said.values().stream().allMatch(WatchingClients::seesAllHealthy));
   }
 
   private static ObjectNode verdict(TraceEvent event, ObjectNode about) {
@@ -47,7 +46,7 @@ final class WatchingClients {
   }
 
   private static ObjectNode levels(JsonNode answer) {
-    var all = JsonNodeFactory.instance.objectNode();
+    var all = object();
     var levels = all.putObject("levels");
     for (JsonNode peer : answer.path("peers")) {
       levels.put(peer.path("peer").asText(), peer.path("level").asText());
@@ -55,14 +54,8 @@ final class WatchingClients {
     return all;
   }
 
-  private static boolean areAllHealthy(Collection<JsonNode> answers) {
-    boolean healthy = true;
-    for (JsonNode answer : answers) {
-      healthy &= !answer.path("peers").isEmpty();
-      for (JsonNode peer : answer.path("peers")) {
-        healthy &= peer.path("level").asText().equals("healthy");
-      }
-    }
-    return healthy;
+  private static boolean seesAllHealthy(JsonNode answer) {
+    var levels = answer.path("peers").valueStream().map(it -> it.path("level").asText()).toList();
+    return !levels.isEmpty() && levels.stream().allMatch("healthy"::equals);
   }
 }

@@ -24,6 +24,7 @@ import dev.troupe.transactions.outbox.Sink.Delivery;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -81,16 +82,14 @@ final class PagePublisher {
           return Behaviors.receiveMessage(
               command -> {
                 if (command instanceof Note(List<Event> notes, ActorRef<Answer> replyTo)) {
-                  Behavior<Answer> then =
-                      Behaviors.receiveMessage(
-                          answer -> {
-                            if (answer instanceof Noted) {
-                              tell(node, reader, notes.getLast(), nobody);
-                            }
-                            replyTo.tell(answer);
-                            return Behaviors.stopped();
-                          });
-                  notebook.tell(new Note(notes, Children.forOneRequest(context, then)));
+                  Consumer<Answer> then =
+                      answer -> {
+                        if (answer instanceof Noted) {
+                          tell(node, reader, notes.getLast(), nobody);
+                        }
+                        replyTo.tell(answer);
+                      };
+                  notebook.tell(new Note(notes, Children.onReply(context, then)));
                 } else {
                   notebook.tell(command);
                 }

@@ -1,5 +1,6 @@
 package dev.troupe.scenarios.paxos;
 
+import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.consensus.paxos.PaxosSettings;
@@ -58,12 +59,8 @@ public final class Deciding {
 
   /** Returns whether another proposer's value was chosen. */
   private static boolean overruled(Call call) {
-    return call.outcome() == Type.OK
-        && !call.completion()
-            .orElseThrow()
-            .value()
-            .path("value")
-            .equals(call.argument().path("value"));
+    return Values.ok(call)
+        && !Values.result(call).value().path("value").equals(call.argument().path("value"));
   }
 
   private static Map<String, Number> figures(Recording run) {

@@ -1,7 +1,8 @@
 package dev.troupe.scenarios.paxos;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.scenarios.stage.Caller;
@@ -9,7 +10,6 @@ import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.RequestSchedule;
 import dev.troupe.scenarios.stage.Rounds;
-import dev.troupe.scenarios.stage.Rounds.Look;
 import dev.troupe.scenarios.stage.Rounds.Target;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +23,6 @@ import java.util.Optional;
  * process.
  */
 final class DecidingClients implements Clients {
-
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   private final ClientContext context;
   private final RequestSchedule turns;
@@ -58,16 +56,16 @@ final class DecidingClients implements Clients {
     proposer.ask(
         "propose",
         about(decree).put("value", value),
-        Question.put("propose", "/decrees/" + decree, JSON.objectNode().put("value", value)),
+        Question.put("propose", "/decrees/" + decree, object().put("value", value)),
         decided -> proposer.ok(chosen(decided)));
   }
 
   private static ObjectNode about(String decree) {
-    return JSON.objectNode().put("decree", decree);
+    return object().put("decree", decree);
   }
 
   private static ObjectNode chosen(JsonNode body) {
-    return JSON.objectNode().put("value", body.path("value").textValue());
+    return object().put("value", body.path("value").textValue());
   }
 
   @Override
@@ -82,17 +80,13 @@ final class DecidingClients implements Clients {
   private void ask() {
     var targets = new ArrayList<Target>();
     for (String decree : decrees) {
+      var find = Question.get("find", "/decrees/" + decree);
       for (String node : context.world().nodes()) {
         targets.add(
-            new Target(
-                node,
-                Question.get("find", "/decrees/" + decree),
-                about(decree).put("node", node),
-                reply -> reply.with(200, 404)));
+            new Target(node, find, about(decree).put("node", node), reply -> reply.with(200, 404)));
       }
     }
-    var look = new Look("ask", DecidingClients::chosen, answers -> true, Rounds.PAUSE);
-    asks = Optional.of(new Rounds(context, targets, look));
+    asks = Optional.of(new Rounds(context, targets, "ask", DecidingClients::chosen));
     asks.get().finish();
   }
 

@@ -1,14 +1,14 @@
 package dev.troupe.scenarios.raft;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.node.registers.Registers;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.Rounds;
-import dev.troupe.scenarios.stage.Rounds.Look;
 import dev.troupe.scenarios.stage.Rounds.Target;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,14 +23,10 @@ import java.util.TreeMap;
  */
 final class Group implements Clients {
 
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-
   private final ClientContext context;
   private final Rounds views;
   private final Rounds looks;
   private final Rounds reads;
-  private boolean looking;
-  private boolean givenUp;
 
   Group(ClientContext context) {
     this.context = context;
@@ -40,19 +36,15 @@ final class Group implements Clients {
     for (int number = 1; number <= keys(context); number++) {
       String key = Values.key(number);
       for (String node : nodes) {
-        looked.add(target(node, key, "local", JSON.objectNode().put("node", node)));
-        read.add(target(node, key, "linearizable", JSON.objectNode()));
+        looked.add(target(node, key, "local", object().put("node", node)));
+        read.add(target(node, key, "linearizable", object()));
       }
     }
     this.views =
-        new Rounds(
-            context,
-            Rounds.of(nodes, RegisterRequests.group()),
-            new Look("view", Group::view, Group::oneLeads, Rounds.PAUSE));
-    this.looks =
-        new Rounds(context, looked, new Look("look", Group::value, Group::allAgree, Rounds.PAUSE));
-    this.reads =
-        new Rounds(context, read, new Look("read", Values::answer, all -> true, Rounds.PAUSE));
+        new Rounds(context, Rounds.of(nodes, RegisterRequests.group()), "view", Group::view)
+            .until(Group::oneLeads);
+    this.looks = new Rounds(context, looked, "look", Group::value).until(Group::allAgree);
+    this.reads = new Rounds(context, read, "read", Values::answer);
     context.faults().listen(this::see);
   }
 
@@ -66,7 +58,7 @@ final class Group implements Clients {
   }
 
   private static ObjectNode view(JsonNode status) {
-    return JSON.objectNode().put("leader", status.path("leader").asText());
+    return object().put("leader", status.path("leader").asText());
   }
 
   private static boolean oneLeads(SortedMap<Integer, JsonNode> statuses) {
@@ -76,7 +68,7 @@ final class Group implements Clients {
   }
 
   private static ObjectNode value(JsonNode read) {
-    return JSON.objectNode().put("value", RegisterRequests.value(read).orElse(null));
+    return object().put("value", RegisterRequests.value(read).orElse(null));
   }
 
   private static boolean allAgree(SortedMap<Integer, JsonNode> answers) {
@@ -117,11 +109,8 @@ final class Group implements Clients {
       context.world().after(Rounds.PAUSE, this::look);
       return;
     }
-    looking = true;
+
     looks.finish();
-    if (givenUp) {
-      looks.giveUp();
-    }
   }
 
   @Override
@@ -132,10 +121,7 @@ final class Group implements Clients {
   /** Makes the next responses the last ones. */
   @Override
   public void giveUp() {
-    givenUp = true;
     reads.giveUp();
-    if (looking) {
-      looks.giveUp();
-    }
+    looks.giveUp();
   }
 }

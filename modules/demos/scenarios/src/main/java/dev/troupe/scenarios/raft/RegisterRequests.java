@@ -1,7 +1,8 @@
 package dev.troupe.scenarios.raft;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.node.registers.Registers;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
@@ -9,8 +10,6 @@ import java.util.Optional;
 
 /** The requests of register clients, and the parsing of their responses. */
 final class RegisterRequests {
-
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   private RegisterRequests() {}
 
@@ -23,14 +22,14 @@ final class RegisterRequests {
   }
 
   static Question put(String key, String value) {
-    return Question.put("put", "/registers/" + key, JSON.objectNode().put("value", value));
+    return Question.put("put", "/registers/" + key, object().put("value", value));
   }
 
   static Question compareAndSet(String key, Optional<String> expect, String value) {
     return Question.post(
         "compare-and-set",
         "/registers/%s/compare-and-set".formatted(key),
-        JSON.objectNode().put("expect", expect.orElse(null)).put("value", value));
+        object().put("expect", expect.orElse(null)).put("value", value));
   }
 
   /** Returns the response to a read, including one for an absent value. */

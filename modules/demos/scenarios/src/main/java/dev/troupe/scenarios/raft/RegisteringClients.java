@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.raft;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import static dev.troupe.harness.support.Tooling.object;
+
 import dev.troupe.harness.world.WorldException;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
@@ -23,7 +24,6 @@ final class RegisteringClients extends FixedRateClients {
 
   private static final Duration FOR_EVER = Duration.ofDays(1);
 
-  private final ClientContext context;
   private final int keys;
   private final Duration until;
 
@@ -34,7 +34,6 @@ final class RegisteringClients extends FixedRateClients {
 
   RegisteringClients(ClientContext context) {
     super(context, new Group(context), asked(context));
-    this.context = context;
     this.keys = Group.keys(context);
     this.until = context.workload().duration(Registering.UNTIL, FOR_EVER);
   }
@@ -61,7 +60,7 @@ final class RegisteringClients extends FixedRateClients {
     super.begin();
     begun = context.world().now();
     for (Caller caller : callers()) {
-      var asks = JsonNodeFactory.instance.objectNode().put("client", caller.name());
+      var asks = object().put("client", caller.name());
       context.faults().note(0, "client", asks.put("node", caller.node()));
     }
   }

@@ -8,7 +8,6 @@ import dev.troupe.node.registers.Registers;
 import dev.troupe.scenarios.stage.Latencies;
 import dev.troupe.scenarios.statistics.TraceStatistics;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -155,14 +154,7 @@ final class RunStatistics extends TraceStatistics {
   }
 
   private static void gaps(String what, long[] nanos, Map<String, Number> figures) {
-    if (nanos.length > 0) {
-      Arrays.sort(nanos);
-      figures.put(what + "-p50-ms", millis(nanos[(nanos.length - 1) / 2]));
-      figures.put(what + "-worst-ms", millis(nanos[nanos.length - 1]));
-    }
-  }
-
-  private static double millis(long nanos) {
-    return Math.round(nanos / 1e4) / 1e2;
+    Latencies.put(nanos, 50, what + "-p50-ms", figures);
+    Latencies.put(nanos, 100, what + "-worst-ms", figures);
   }
 }

@@ -13,7 +13,7 @@ import dev.troupe.scenarios.stage.Children;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.TypedActorContext;
@@ -52,15 +52,12 @@ final class UncommittedReads extends BehaviorInterceptor<Request, Request> {
       return propose;
     }
     written.put(put.key(), put.value());
-    ActorRef<Reply> waiting =
-        Children.forOneRequest(
-            context.asJava(),
-            Behaviors.receiveMessage(
-                reply -> {
-                  written.remove(put.key(), put.value());
-                  propose.replyTo().tell(reply);
-                  return Behaviors.stopped();
-                }));
+    Consumer<Reply> relay =
+        reply -> {
+          written.remove(put.key(), put.value());
+          propose.replyTo().tell(reply);
+        };
+    var waiting = Children.onReply(context.asJava(), relay);
     return new Propose(propose.session(), propose.id(), propose.command(), waiting);
   }
 }

@@ -1,13 +1,12 @@
 package dev.troupe.scenarios.raft;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** Keys and values in the format of the cas-register model. */
 final class Values {
-
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   private Values() {}
 
@@ -22,7 +21,7 @@ final class Values {
 
   /** Returns an object with the key, to which the caller adds the value. */
   static ObjectNode keyed(String key) {
-    return JSON.objectNode().put("key", key);
+    return object().put("key", key);
   }
 
   /** What a read found. */

@@ -7,7 +7,6 @@ import dev.troupe.harness.recording.Marks;
 import dev.troupe.harness.recording.Marks.Colour;
 import dev.troupe.harness.recording.Marks.Symbol;
 import dev.troupe.node.Roles;
-import dev.troupe.node.Roles.Starter;
 import dev.troupe.scenarios.resilience.Service.Capacity;
 import dev.troupe.scenarios.resilience.Service.Others;
 import dev.troupe.scenarios.resilience.Users.Wants;
@@ -86,23 +85,15 @@ final class Services {
               List<NodeId> nodes =
                   config.getStringList("troupe.heartbeat.nodes").stream().map(NodeId::new).toList();
               int self = nodes.indexOf(id);
-              return starter(config, wants, capacity, asking, next.apply(nodes, self), self == 0);
+              var others = next.apply(nodes, self);
+              return (node, spawner) -> {
+                var strategy = asking.of(spawner.system(), node, config, others);
+                var service =
+                    spawner.spawn(Service.create(node, others, strategy, capacity), "service");
+                if (self == 0) {
+                  spawner.spawn(Users.create(node, wants, service), "users");
+                }
+              };
             });
-  }
-
-  private static Starter starter(
-      Config config,
-      Wants wants,
-      Capacity capacity,
-      Asking asking,
-      List<NodeId> others,
-      boolean isFirst) {
-    return (node, spawner) -> {
-      var strategy = asking.of(spawner.system(), node, config, others);
-      var started = spawner.spawn(Service.create(node, others, strategy, capacity), "service");
-      if (isFirst) {
-        spawner.spawn(Users.create(node, wants, started), "users");
-      }
-    };
   }
 }

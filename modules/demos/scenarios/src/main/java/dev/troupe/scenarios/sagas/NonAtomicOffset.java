@@ -8,6 +8,7 @@ import dev.troupe.node.orders.report.PaymentsReport.Page;
 import dev.troupe.node.orders.report.PaymentsReport.Read;
 import dev.troupe.transactions.cqrs.Generation;
 import dev.troupe.transactions.cqrs.Generation.State;
+import dev.troupe.transactions.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -54,8 +55,7 @@ final class NonAtomicOffset {
           var view = new NonAtomicOffset(node, context.getSystem(), database.orElseThrow());
           view.open();
           view.follow();
-          context
-              .getSystem()
+          view.system
               .scheduler()
               .scheduleWithFixedDelay(EVERY, EVERY, view::save, context.getExecutionContext());
           return PaymentsReport.answering(
@@ -64,17 +64,15 @@ final class NonAtomicOffset {
   }
 
   private void open() throws SQLException {
-    try (var connection = database.getConnection();
-        var statement = connection.createStatement()) {
-      statement.execute("CREATE TABLE IF NOT EXISTS seen (up_to BIGINT)");
-      try (var saved = statement.executeQuery("SELECT up_to FROM seen")) {
-        if (saved.next()) {
-          seenTo = saved.getLong(1);
-          return;
-        }
+    try (var connection = database.getConnection()) {
+      Sql.run(connection, "CREATE TABLE IF NOT EXISTS seen (up_to BIGINT)");
+      var saved = Sql.select(connection, row -> row.getLong(1), "SELECT up_to FROM seen");
+      if (saved.isEmpty()) {
+        Sql.run(connection, "INSERT INTO seen VALUES (0)");
+        projection.create(connection);
+      } else {
+        seenTo = saved.getFirst();
       }
-      statement.execute("INSERT INTO seen VALUES (0)");
-      projection.create(connection);
     }
   }
 
@@ -91,10 +89,8 @@ final class NonAtomicOffset {
   }
 
   private void save() {
-    try (var connection = database.getConnection();
-        var update = connection.prepareStatement("UPDATE seen SET up_to = ?")) {
-      update.setLong(1, seenTo);
-      update.execute();
+    try (var connection = database.getConnection()) {
+      Sql.run(connection, "UPDATE seen SET up_to = ?", seenTo);
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }

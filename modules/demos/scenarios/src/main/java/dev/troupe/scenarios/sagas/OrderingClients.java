@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.sagas;
 
 import static dev.troupe.harness.support.Tooling.JSON;
+import static dev.troupe.harness.support.Tooling.object;
 
 import dev.troupe.demos.shop.OrderRequest;
 import dev.troupe.scenarios.stage.Caller;
@@ -39,23 +40,15 @@ class OrderingClients extends FixedRateClients {
     String card = "card-" + (1 + random.nextInt(100));
     boolean declined = random.nextInt(ODD) == 0;
     String street = (1 + random.nextInt(99)) + " ";
-    boolean unreachable = random.nextInt(ODD) == 0;
-    return caller ->
-        place(
-            caller,
-            new OrderRequest(
-                caller.name(),
-                caller.next(),
-                item,
-                count,
-                declined ? Ordering.DECLINED : card,
-                street + (unreachable ? Ordering.UNREACHABLE : "Main Street")));
+    String address = street + (random.nextInt(ODD) == 0 ? Ordering.UNREACHABLE : "Main Street");
+    String paidBy = declined ? Ordering.DECLINED : card;
+    return it -> place(it, new OrderRequest(it.name(), it.next(), item, count, paidBy, address));
   }
 
   private static void place(Caller caller, OrderRequest order) {
     caller.ask(
         "place",
-        JSON.createObjectNode()
+        object()
             .put("order", order.client() + "/" + order.sequence())
             .put("item", order.item())
             .put("count", order.count()),

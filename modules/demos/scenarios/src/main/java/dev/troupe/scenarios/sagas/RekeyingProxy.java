@@ -2,14 +2,12 @@ package dev.troupe.scenarios.sagas;
 
 import com.typesafe.config.Config;
 import dev.troupe.core.idempotent.RequestKey;
-import dev.troupe.core.node.Delegated;
-import dev.troupe.core.node.Discovery;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.core.node.Peers;
 import dev.troupe.core.node.ProtocolKey;
 import dev.troupe.node.Roles;
 import dev.troupe.scenarios.stage.Children;
+import dev.troupe.scenarios.stage.UnannouncedContext;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.Participant.Done;
 import dev.troupe.transactions.saga.Participant.Expired;
@@ -39,31 +37,11 @@ final class RekeyingProxy {
   /** Replaces the role {@code payments}. */
   static Roles.Starter role(NodeId id, Config config) {
     var payments = Roles.standard().byName().get("payments").prepare(id, config);
-    return (node, spawner) ->
-        payments.start(new Hidden(node, spawner.spawn(create(node), "own-keys")), spawner);
-  }
-
-  /** A node context that announces the proxy instead of the payment service. */
-  private record Hidden(NodeContext node, ActorRef<Object> front) implements Delegated {
-
-    @Override
-    public Discovery discovery() {
-      return new Discovery() {
-        @Override
-        public <M> void announce(ProtocolKey<M> protocol, ActorRef<M> actor) {
-          if (protocol.equals(PAYMENTS)) {
-            front.tell(new Target(actor.unsafeUpcast()));
-          } else {
-            node.discovery().announce(protocol, actor);
-          }
-        }
-
-        @Override
-        public <M> Peers<M> peers(ProtocolKey<M> protocol) {
-          return node.discovery().peers(protocol);
-        }
-      };
-    }
+    return (node, spawner) -> {
+      var proxy = spawner.spawn(create(node), "own-keys");
+      payments.start(
+          new UnannouncedContext<>(node, PAYMENTS, it -> proxy.tell(new Target(it))), spawner);
+    };
   }
 
   private static Behavior<Object> create(NodeContext node) {
@@ -86,25 +64,20 @@ final class RekeyingProxy {
             last.put(ask.saga(), "charge " + key);
           }
           String step = last.getOrDefault(ask.saga(), ask.step());
-          ActorRef<Reply> answer = Children.forOneRequest(context, answer(ask));
+          ActorRef<Reply> answer =
+              Children.onReply(context, it -> ask.replyTo().tell(withKey(it, ask.key())));
           payments.tell(new Perform(key, ask.saga(), step, ask.what(), ask.facts(), answer));
           return Behaviors.same();
         });
   }
 
-  /** Replies under the original request's key. */
-  private static Behavior<Reply> answer(Perform ask) {
-    return Behaviors.receiveMessage(
-        reply -> {
-          ask.replyTo()
-              .tell(
-                  switch (reply) {
-                    case Done done -> new Done(ask.key(), done.results());
-                    case Refused refused -> new Refused(ask.key(), refused.reason());
-                    case Expired expired -> new Expired(ask.key());
-                    case Overloaded overloaded -> new Overloaded(ask.key());
-                  });
-          return Behaviors.stopped();
-        });
+  /** Returns the reply under the original request's key. */
+  private static Reply withKey(Reply reply, RequestKey key) {
+    return switch (reply) {
+      case Done done -> new Done(key, done.results());
+      case Refused refused -> new Refused(key, refused.reason());
+      case Expired expired -> new Expired(key);
+      case Overloaded overloaded -> new Overloaded(key);
+    };
   }
 }

@@ -1,14 +1,15 @@
 package dev.troupe.scenarios.sagas;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FinalReader;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Reads the payment service's records and their view, once both are stable. */
@@ -21,15 +22,12 @@ final class ReportReader extends FinalReader {
   private static final int ENTRIES_PER_PAGE = 50;
   private static final int DAYS_PER_PAGE = 100;
 
-  private final ClientContext context;
-
   ReportReader(ClientContext context) {
     super(context, "read-payments", Duration.ofMillis(200), QUIET);
-    this.context = context;
   }
 
   private void ask(String path, Consumer<Reply> then) {
-    context.api().ask(OWNER, Question.get("report", path), then);
+    context.ask(OWNER, Question.get("report", path), then);
   }
 
   @Override
@@ -45,44 +43,32 @@ final class ReportReader extends FinalReader {
 
   @Override
   protected void read() {
-    var all = JsonNodeFactory.instance.objectNode();
-    all.putArray("entries");
-    all.putArray("days");
-    entries(1, all);
+    var all = object();
+    var entries = all.putArray("entries");
+    var days = all.putArray("days");
+    Runnable readDays =
+        () -> pages("/payments/by-day", "days", 1, DAYS_PER_PAGE, days::add, () -> complete(all));
+    pages("/payments", "entries", 1, ENTRIES_PER_PAGE, it -> entries.add(summary(it)), readDays);
   }
 
-  private void entries(int from, ObjectNode all) {
-    ask(
-        "/payments?from=%d&limit=%d".formatted(from, ENTRIES_PER_PAGE),
-        read(
-            page -> {
-              var entries = (ArrayNode) all.get("entries");
-              for (JsonNode entry : page.path("entries")) {
-                var one = entries.addObject();
-                one.set("kind", entry.path("kind"));
-                one.set("order", entry.path("order"));
-                one.set("at", entry.path("at"));
-                one.put("cents", entry.path("facts").path("cents").asLong());
-              }
-              if (page.path("entries").size() < ENTRIES_PER_PAGE) {
-                days(1, all);
-              } else {
-                entries(from + ENTRIES_PER_PAGE, all);
-              }
-            }));
+  private static ObjectNode summary(JsonNode entry) {
+    var summary = object();
+    List.of("kind", "order", "at").forEach(field -> summary.set(field, entry.path(field)));
+    return summary.put("cents", entry.path("facts").path("cents").asLong());
   }
 
-  private void days(int from, ObjectNode all) {
-    ask(
-        "/payments/by-day?from=%d&limit=%d".formatted(from, DAYS_PER_PAGE),
-        read(
-            page -> {
-              page.path("days").forEach(((ArrayNode) all.get("days"))::add);
-              if (page.path("days").size() < DAYS_PER_PAGE) {
-                complete(all);
-              } else {
-                days(from + DAYS_PER_PAGE, all);
-              }
-            }));
+  /** Passes on each element of a list, until a page is not full. */
+  private void pages(
+      String path, String list, int from, int limit, Consumer<JsonNode> each, Runnable then) {
+    Consumer<JsonNode> onPage =
+        page -> {
+          page.path(list).forEach(each);
+          if (page.path(list).size() < limit) {
+            then.run();
+          } else {
+            pages(path, list, from + limit, limit, each, then);
+          }
+        };
+    ask("%s?from=%d&limit=%d".formatted(path, from, limit), read(onPage));
   }
 }

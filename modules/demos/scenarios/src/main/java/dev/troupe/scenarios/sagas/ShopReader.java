@@ -1,8 +1,9 @@
 package dev.troupe.scenarios.sagas;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FinalReader;
@@ -28,7 +29,6 @@ final class ShopReader extends FinalReader {
   private static final Map<String, String> BOOKS =
       Map.of("stock", "stock", "payments", "payments", "shipping", "shipments");
 
-  private final ClientContext context;
   private boolean looking;
 
   /** Whether all parts of the shop have responded. With failover, they start after their nodes. */
@@ -36,7 +36,6 @@ final class ShopReader extends FinalReader {
 
   ShopReader(ClientContext context) {
     super(context, "read-shop", PAUSE, QUIET);
-    this.context = context;
   }
 
   /** The first call starts the polling. */
@@ -75,7 +74,7 @@ final class ShopReader extends FinalReader {
   private void orders(Optional<String> after, int limit, Consumer<Reply> then) {
     String path =
         "/orders?limit=%d%s".formatted(limit, after.map(last -> "&after=" + last).orElse(""));
-    context.api().ask(context.world().nodes().getFirst(), Question.get("orders", path), then);
+    context.ask(context.world().nodes().getFirst(), Question.get("orders", path), then);
   }
 
   /** Requests a page of a service's records, from the service's own node if it has one. */
@@ -84,7 +83,7 @@ final class ShopReader extends FinalReader {
     String path = "/%s?from=%d&limit=%d".formatted(BOOKS.get(owner), from, limit);
     var nodes = context.world().nodes();
     String node = nodes.contains(owner) ? owner : nodes.getFirst();
-    context.api().ask(node, Question.get(owner, path), then);
+    context.ask(node, Question.get(owner, path), then);
   }
 
   /** Polls the orders' states and the length of the records. */
@@ -119,7 +118,7 @@ final class ShopReader extends FinalReader {
 
   @Override
   protected void read() {
-    ObjectNode all = JsonNodeFactory.instance.objectNode();
+    ObjectNode all = object();
     all.putArray("orders");
     all.putArray("shelves");
     all.putArray("effects");

@@ -34,29 +34,16 @@ public final class Shrinker {
   private final int maxRuns;
   private final Consumer<String> progress;
   private final String check;
-  private final Size from;
   private Script script;
   private long seed;
   private Duration lasted;
-  private int runs;
+  private int runs = 1;
 
-  private Shrinker(
-      Trial trial,
-      int maxRuns,
-      Script script,
-      long seed,
-      String check,
-      Duration lasted,
-      Consumer<String> told) {
+  private Shrinker(Trial trial, int maxRuns, String check, Consumer<String> progress) {
     this.trial = trial;
     this.maxRuns = maxRuns;
-    this.script = script;
-    this.seed = seed;
     this.check = check;
-    this.lasted = lasted;
-    this.progress = told;
-    this.from = Size.of(script, lasted);
-    this.runs = 1;
+    this.progress = progress;
   }
 
   /**
@@ -71,14 +58,12 @@ public final class Shrinker {
     Trial.Seen seen = trial.play(script, seed);
     return seen.broken().stream()
         .findFirst()
-        .map(
-            check ->
-                new Shrinker(trial, maxRuns, script, seed, check, seen.lasted(), progress)
-                    .shrink());
+        .map(check -> new Shrinker(trial, maxRuns, check, progress).shrink(script, seed, seen));
   }
 
-  private Shrunk shrink() {
-    progress.accept(Size.of(script, lasted).text());
+  private Shrunk shrink(Script whole, long firstSeed, Trial.Seen seen) {
+    continueFrom(whole, firstSeed, seen);
+    Size from = Size.of(script, lasted);
     Script before;
     do {
       before = script;
@@ -122,21 +107,16 @@ public final class Shrinker {
   }
 
   private void nodes() {
-    firstThatFails(
-        IntStream.range(JobRegistry.job(script).fewest(), script.nodes())
-            .filter(count -> count >= highestNode())
-            .mapToObj(script::withNodes)
-            .toList(),
-        SCHEDULES);
+    IntStream.range(JobRegistry.job(script).fewest(), script.nodes())
+        .filter(count -> count >= highestNode())
+        .anyMatch(count -> stillFails(script.withNodes(count), SCHEDULES));
   }
 
   private void clients() {
     var workload = script.workload();
-    firstThatFails(
-        IntStream.range(1, RequestSchedule.clients(workload))
-            .mapToObj(count -> script.withWorkload(workload.with(RequestSchedule.CLIENTS, count)))
-            .toList(),
-        SCHEDULES);
+    IntStream.range(1, RequestSchedule.clients(workload))
+        .mapToObj(count -> workload.with(RequestSchedule.CLIENTS, count))
+        .anyMatch(fewer -> stillFails(script.withWorkload(fewer), SCHEDULES));
   }
 
   /** Uses at most half of the remaining runs, because there are hundreds of requests. */
@@ -161,25 +141,20 @@ public final class Shrinker {
   }
 
   private boolean replace(int index, List<Fault> candidates, int schedules) {
-    return firstThatFails(
-        candidates.stream()
-            .map(
-                candidate -> {
-                  var faults = new ArrayList<>(script.faults());
-                  faults.set(index, candidate);
-                  return script.withFaults(faults);
-                })
-            .toList(),
-        schedules);
+    for (Fault candidate : candidates) {
+      var faults = new ArrayList<>(script.faults());
+      faults.set(index, candidate);
+      if (stillFails(script.withFaults(faults), schedules)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Nodes that a fault names cannot be removed. */
   private int highestNode() {
-    return script.faults().stream().flatMapToInt(Shrinker::numbers).max().orElse(1);
-  }
-
-  private static IntStream numbers(Fault fault) {
-    return fault.action().targets().stream().flatMapToInt(Shrinker::number);
+    var targets = script.faults().stream().flatMap(fault -> fault.action().targets().stream());
+    return targets.flatMapToInt(Shrinker::number).max().orElse(1);
   }
 
   private static IntStream number(Target target) {
@@ -188,10 +163,6 @@ public final class Shrinker {
       case Target.Several(var targets) -> targets.stream().flatMapToInt(Shrinker::number);
       case Target.Role role -> IntStream.empty();
     };
-  }
-
-  private boolean firstThatFails(List<Script> candidates, int schedules) {
-    return candidates.stream().anyMatch(candidate -> stillFails(candidate, schedules));
   }
 
   /** Tries {@code schedules} seeds, and continues from the first that fails the same check. */
@@ -207,10 +178,14 @@ public final class Shrinker {
     if (!seen.broken().contains(check)) {
       return false;
     }
+    continueFrom(candidate, tried, seen);
+    return true;
+  }
+
+  private void continueFrom(Script candidate, long tried, Trial.Seen seen) {
     script = candidate;
     seed = tried;
     lasted = seen.lasted();
     progress.accept(Size.of(script, lasted).text());
-    return true;
   }
 }

@@ -1,5 +1,7 @@
 package dev.troupe.scenarios.stage;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.scenarios.stage.NodeApi.Question;
@@ -108,18 +110,22 @@ public final class Caller {
       Consumer<JsonNode> then) {
     busy = true;
     context.history().invoke(process, function, argument);
-    context
-        .api()
-        .ask(
-            node,
-            question,
-            reply -> answer.apply(reply).ifPresentOrElse(then, () -> unanswered(question, reply)));
+    context.ask(
+        node,
+        question,
+        reply -> answer.apply(reply).ifPresentOrElse(then, () -> unanswered(question, reply)));
   }
 
   /** Sends a request whose valid response has the status 200. */
   public void ask(
       String function, ObjectNode argument, Question question, Consumer<JsonNode> then) {
     ask(function, argument, question, Reply::found, then);
+  }
+
+  /** Sends a request, and records it under its own name and without an argument. */
+  public void ask(
+      Question question, Function<Reply, Optional<JsonNode>> answer, Consumer<JsonNode> then) {
+    ask(question.what(), object(), question, answer, then);
   }
 
   private void unanswered(Question question, Reply reply) {

@@ -4,7 +4,7 @@ import dev.troupe.checkers.history.HistoryRecorder;
 import dev.troupe.harness.script.Workload;
 import dev.troupe.harness.world.World;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * What the clients of a run have access to.
@@ -14,7 +14,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  * @param faults records the injected faults in the history
  * @param workload the script's settings for the clients
  * @param seed the seed of their random choices
- * @param taken the next unused process number
  */
 public record ClientContext(
     World world,
@@ -22,18 +21,7 @@ public record ClientContext(
     HistoryRecorder history,
     FaultRecorder faults,
     Workload workload,
-    long seed,
-    AtomicInteger taken) {
-
-  public ClientContext(
-      World world,
-      NodeApi api,
-      HistoryRecorder history,
-      FaultRecorder faults,
-      Workload workload,
-      long seed) {
-    this(world, api, history, faults, workload, seed, new AtomicInteger(1));
-  }
+    long seed) {
 
   /**
    * Creates the context for a scene.
@@ -42,18 +30,19 @@ public record ClientContext(
    */
   public static ClientContext of(
       Scene scene, HistoryRecorder history, Workload workload, long seed, Duration shared) {
+    var lives = FaultRecorder.Lives.of(scene);
+    var faults = new FaultRecorder(scene.world(), history, lives, scene.slack(shared));
     return new ClientContext(
-        scene.world(),
-        NodeApi.of(scene, seed),
-        history,
-        new FaultRecorder(
-            scene.world(), history, FaultRecorder.Lives.of(scene), scene.slack(shared)),
-        workload,
-        seed);
+        scene.world(), NodeApi.of(scene, seed), history, faults, workload, seed);
   }
 
   /** Reserves {@code count} process numbers and returns the first. Process 0 records the faults. */
   public int processes(int count) {
-    return taken.getAndAdd(count);
+    return faults.reserveProcesses(count);
+  }
+
+  /** Sends a request that is not recorded in the history. */
+  public void ask(String node, NodeApi.Question question, Consumer<NodeApi.Reply> then) {
+    api.ask(node, question, then);
   }
 }

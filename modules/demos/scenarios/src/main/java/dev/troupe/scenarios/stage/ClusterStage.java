@@ -1,6 +1,5 @@
 package dev.troupe.scenarios.stage;
 
-import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.harness.cluster.ClusterWorld;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.support.Tooling;
@@ -47,12 +46,9 @@ public record ClusterStage(Optional<Path> archiveCache, Duration startLimit) imp
         side.folder()
             .orElseThrow(() -> new IllegalArgumentException("real nodes need a folder for data"));
     side.nodes().forEach(node -> delete(folder.resolve(node.id())));
-    var database = side.job().schema().map(SharedDatabase::served);
+    var database = side.job().schema().map(sql -> SharedDatabase.open(sql, true));
     var settings =
-        database
-            .map(it -> ConfigValueFactory.fromAnyRef(it.url()))
-            .map(url -> side.settings().withValue(SharedDatabase.URL, url))
-            .orElse(side.settings());
+        database.map(it -> it.addUrl(side.settings(), SharedDatabase.URL)).orElse(side.settings());
     var spec =
         Clusters.spec(folder, side.cast(), side.nodes(), settings)
             .withStartLimit(startLimit)

@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.stage;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.checkers.history.HistoryRecorder;
 import dev.troupe.core.trace.TraceEvent;
@@ -18,7 +19,6 @@ import java.util.function.Consumer;
  */
 public final class FaultRecorder {
 
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final int PROCESS = 0;
 
   private final World world;
@@ -28,6 +28,7 @@ public final class FaultRecorder {
   private final List<Consumer<TraceEvent>> listeners = new ArrayList<>();
   private final Set<String> down = new TreeSet<>();
   private long beginMicros = Long.MAX_VALUE;
+  private int nextProcess = PROCESS + 1;
 
   /**
    * The trace events that mark the restart of a node.
@@ -56,6 +57,12 @@ public final class FaultRecorder {
     this.slack = slack;
   }
 
+  /** Reserves process numbers after its own, and returns the first. */
+  int reserveProcesses(int count) {
+    nextProcess += count;
+    return nextProcess - count;
+  }
+
   /** Passes all trace events to the listener, from {@link #begin} on. */
   public void listen(Consumer<TraceEvent> listener) {
     listeners.add(listener);
@@ -65,7 +72,7 @@ public final class FaultRecorder {
   public void begin() {
     beginMicros = world.traceMicros();
     if (!slack.isZero()) {
-      note(PROCESS, "machine", JSON.objectNode().put("slack-ms", slack.toMillis()));
+      note(PROCESS, "machine", object().put("slack-ms", slack.toMillis()));
     }
     world.onTrace(this::hear);
   }
@@ -120,7 +127,7 @@ public final class FaultRecorder {
 
   /** Returns the event's time and node as JSON, to which the caller can add fields. */
   public ObjectNode about(TraceEvent event) {
-    return JSON.objectNode().put("at", event.atMicros() - beginMicros).put("node", event.node());
+    return object().put("at", event.atMicros() - beginMicros).put("node", event.node());
   }
 
   /** Returns the microseconds since {@link #begin}. */

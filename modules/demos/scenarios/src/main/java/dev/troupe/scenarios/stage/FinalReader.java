@@ -16,7 +16,7 @@ public abstract class FinalReader implements Clients {
   /** The reader's process number; clients count from 1. */
   private static final int PROCESS = 0;
 
-  private final ClientContext context;
+  protected final ClientContext context;
   private final String function;
   private final Duration pause;
   private final Duration quiet;

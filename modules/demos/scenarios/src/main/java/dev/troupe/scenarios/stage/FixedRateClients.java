@@ -23,7 +23,7 @@ public abstract class FixedRateClients implements Clients {
 
   private static final Duration PAUSE = Duration.ofMillis(20);
 
-  private final ClientContext context;
+  protected final ClientContext context;
   private final Clients observers;
   private final RandomGenerator random;
   private final RequestSchedule turns;

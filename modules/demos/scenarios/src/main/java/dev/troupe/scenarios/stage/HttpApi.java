@@ -3,7 +3,6 @@ package dev.troupe.scenarios.stage;
 import static dev.troupe.harness.support.Tooling.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.troupe.harness.support.Tooling;
 import dev.troupe.harness.world.World;
 import dev.troupe.resilience.Guard;
 import java.net.ConnectException;
@@ -18,20 +17,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Calls a node over HTTP, as a real client does. */
-final class HttpApi implements NodeApi {
-
-  private final World world;
-  private final Function<String, URI> addresses;
-  private final HttpClient client = Tooling.httpClient(TIMEOUT);
-
-  /**
-   * @param addresses the base address of each node's API
-   */
-  HttpApi(World world, Function<String, URI> addresses) {
-    this.world = world;
-    this.addresses = addresses;
-  }
+/**
+ * Calls a node over HTTP, as a real client does.
+ *
+ * @param addresses the base address of each node's API
+ */
+record HttpApi(World world, Function<String, URI> addresses, HttpClient client) implements NodeApi {
 
   @Override
   public void ask(String node, Question question, Consumer<Reply> then) {

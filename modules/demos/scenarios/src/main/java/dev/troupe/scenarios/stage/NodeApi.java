@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.stage;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.harness.support.Tooling;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -120,7 +121,8 @@ public interface NodeApi {
    */
   static NodeApi of(Scene scene, long seed) {
     return switch (scene.access()) {
-      case Scene.Access.Http(var addresses) -> new HttpApi(scene.world(), addresses);
+      case Scene.Access.Http(var addresses) ->
+          new HttpApi(scene.world(), addresses, Tooling.httpClient(TIMEOUT));
       case Scene.Access.Direct(var world, var settings) ->
           new SimulatedApi(world, settings, new SplittableRandom(~seed));
     };

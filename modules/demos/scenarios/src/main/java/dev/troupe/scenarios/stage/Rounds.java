@@ -1,9 +1,9 @@
 package dev.troupe.scenarios.stage;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.checkers.history.HistoryRecorder;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.time.Duration;
@@ -38,51 +38,55 @@ public final class Rounds implements Clients {
       ObjectNode about,
       Function<Reply, Optional<JsonNode>> answer) {}
 
-  /**
-   * How the responses are recorded and evaluated.
-   *
-   * @param function the call's name in the history
-   * @param view extracts the part of a response that is recorded
-   * @param wanted tests the responses, which are keyed by the target's index
-   * @param pause the interval between two rounds
-   */
-  public record Look(
-      String function,
-      Function<JsonNode, ObjectNode> view,
-      Predicate<SortedMap<Integer, JsonNode>> wanted,
-      Duration pause) {}
-
   /** Returns targets that send the same request to all nodes. */
   public static List<Target> of(List<String> nodes, NodeApi.Question question) {
     return nodes.stream()
-        .map(
-            node ->
-                new Target(
-                    node,
-                    question,
-                    JsonNodeFactory.instance.objectNode().put("node", node),
-                    Reply::found))
+        .map(node -> new Target(node, question, object().put("node", node), Reply::found))
         .toList();
   }
 
   private final ClientContext context;
-  private final HistoryRecorder history;
   private final List<Target> targets;
   private final int firstProcess;
-  private final Look look;
+  private final String function;
+  private final Function<JsonNode, ObjectNode> view;
   private final SortedMap<Integer, JsonNode> said = new TreeMap<>();
+  private Predicate<SortedMap<Integer, JsonNode>> wanted = responses -> true;
+  private Duration pause = PAUSE;
   private boolean asking;
   private boolean finishing;
   private boolean givenUp;
   private boolean done;
   private int awaited;
 
-  public Rounds(ClientContext context, List<Target> targets, Look look) {
+  /**
+   * Creates rounds that continue until every target has responded.
+   *
+   * @param function the call's name in the history
+   * @param view extracts the part of a response that is recorded
+   */
+  public Rounds(
+      ClientContext context,
+      List<Target> targets,
+      String function,
+      Function<JsonNode, ObjectNode> view) {
     this.context = context;
-    this.history = context.history();
     this.targets = List.copyOf(targets);
     this.firstProcess = context.processes(targets.size());
-    this.look = look;
+    this.function = function;
+    this.view = view;
+  }
+
+  /** Continues until the responses, which are keyed by the target's index, also pass this test. */
+  public Rounds until(Predicate<SortedMap<Integer, JsonNode>> test) {
+    wanted = test;
+    return this;
+  }
+
+  /** Sets the interval between two rounds; default {@link #PAUSE}. */
+  public Rounds every(Duration interval) {
+    pause = interval;
+    return this;
   }
 
   /** Returns whether the responses are as expected. The first call starts the polling. */
@@ -101,7 +105,7 @@ public final class Rounds implements Clients {
     said.forEach(
         (number, answer) -> {
           invoke(number);
-          history.ok(firstProcess + number, look.view().apply(answer));
+          context.history().ok(firstProcess + number, view.apply(answer));
         });
     context.faults().begin();
   }
@@ -118,7 +122,7 @@ public final class Rounds implements Clients {
     return done;
   }
 
-  /** Makes the current or the next round the last one. */
+  /** Makes the current or the next round after {@link #finish} the last one. */
   @Override
   public void giveUp() {
     givenUp = true;
@@ -126,7 +130,7 @@ public final class Rounds implements Clients {
 
   /** Needs a response from every target, because crashed nodes are eventually restarted. */
   private boolean isWanted() {
-    return said.size() == targets.size() && look.wanted().test(said);
+    return said.size() == targets.size() && wanted.test(said);
   }
 
   private void round() {
@@ -147,37 +151,32 @@ public final class Rounds implements Clients {
       invoke(number);
     }
     Target target = targets.get(number);
-    context
-        .api()
-        .ask(
-            target.node(),
-            target.question(),
-            reply -> {
-              var answer = target.answer().apply(reply);
-              answer.ifPresent(it -> said.put(number, it));
-              if (finishing) {
-                record(firstProcess + number, answer, reply.reason());
-              }
-              if (--awaited == 0) {
-                ended();
-              }
-            });
+    context.ask(
+        target.node(),
+        target.question(),
+        reply -> {
+          var answer = target.answer().apply(reply);
+          answer.ifPresent(it -> said.put(number, it));
+          if (finishing) {
+            answer.ifPresentOrElse(
+                it -> context.history().ok(firstProcess + number, view.apply(it)),
+                () -> context.history().fail(firstProcess + number, reply.reason()));
+          }
+          if (--awaited == 0) {
+            ended();
+          }
+        });
   }
 
   private void invoke(int number) {
-    history.invoke(firstProcess + number, look.function(), targets.get(number).about());
-  }
-
-  private void record(int process, Optional<JsonNode> answer, String otherwise) {
-    answer.ifPresentOrElse(
-        it -> history.ok(process, look.view().apply(it)), () -> history.fail(process, otherwise));
+    context.history().invoke(firstProcess + number, function, targets.get(number).about());
   }
 
   private void ended() {
     if (finishing && givenUp || isWanted()) {
       done = finishing;
     } else {
-      context.world().after(look.pause(), this::round);
+      context.world().after(pause, this::round);
     }
   }
 }

@@ -42,10 +42,7 @@ public record Scene(
    * @param shared the delay if the nodes share a real machine
    */
   public Duration slack(Duration shared) {
-    return switch (access) {
-      case Access.Http http -> shared;
-      case Access.Direct direct -> Duration.ZERO;
-    };
+    return access instanceof Access.Http ? shared : Duration.ZERO;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.troupe.scenarios.stage;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -26,7 +28,8 @@ final class SharedDatabase implements AutoCloseable {
 
   private SharedDatabase(String schema, boolean served) throws SQLException {
     // A password is required, because a database can be made to run arbitrary code.
-    this.name = "mem:run-%d;USER=run;PASSWORD=%s".formatted(RUNS.incrementAndGet(), password());
+    this.name =
+        "mem:run-%d;USER=run;PASSWORD=%s".formatted(RUNS.incrementAndGet(), UUID.randomUUID());
     this.connection = DriverManager.getConnection(local());
     try (var statement = connection.createStatement()) {
       statement.execute(schema);
@@ -35,30 +38,18 @@ final class SharedDatabase implements AutoCloseable {
   }
 
   /**
-   * Creates a database for nodes in this process.
+   * Creates a database.
    *
    * @param schema the SQL that initializes it
+   * @param served whether other processes on this machine can connect to it
    */
-  static SharedDatabase here(String schema) {
-    return open(schema, false);
-  }
-
-  /** Creates a database that other processes on this machine can connect to. */
-  static SharedDatabase served(String schema) {
-    return open(schema, true);
-  }
-
-  private static SharedDatabase open(String schema, boolean served) {
+  static SharedDatabase open(String schema, boolean served) {
     try {
       return new SharedDatabase(schema, served);
     } catch (SQLException e) {
       throw new IllegalStateException(
           "cannot create the nodes' shared database: " + e.getMessage(), e);
     }
-  }
-
-  private static String password() {
-    return UUID.randomUUID().toString();
   }
 
   private static Server serve() throws SQLException {
@@ -70,10 +61,10 @@ final class SharedDatabase implements AutoCloseable {
     return "jdbc:h2:" + name;
   }
 
-  String url() {
-    return server
-        .map(it -> "jdbc:h2:tcp://%s:%d/%s".formatted(LOOPBACK, it.getPort(), name))
-        .orElseGet(this::local);
+  /** Returns the settings with the database's URL at this path. */
+  Config addUrl(Config settings, String path) {
+    var remote = server.map(it -> "jdbc:h2:tcp://%s:%d/%s".formatted(LOOPBACK, it.getPort(), name));
+    return settings.withValue(path, ConfigValueFactory.fromAnyRef(remote.orElseGet(this::local)));
   }
 
   /** The database is dropped when its last connection closes. */

@@ -1,5 +1,6 @@
 package dev.troupe.scenarios.stage;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.core.live.ClusterDiscovery;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.node.NodeContext;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -30,27 +32,8 @@ final class SimulatedApi implements NodeApi {
   private static final Latency LATENCY =
       Latency.exponential(Duration.ofNanos(200_000), Duration.ofNanos(500_000));
 
-  /** A request that completes once; later responses are ignored. */
-  private static final class Asked {
-    private final Consumer<Reply> then;
-    private boolean answered;
-
-    Asked(Consumer<Reply> then) {
-      this.then = then;
-    }
-
-    void end(Reply reply) {
-      if (!answered) {
-        answered = true;
-        then.accept(reply);
-      }
-    }
-  }
-
   /** The endpoints of one incarnation of a node. */
   private record Served(ActorSystem<?> system, Endpoints endpoints) {}
-
-  private static final byte[] NOTHING = {};
 
   private final SimulatedWorld world;
   private final Map<String, EndpointSettings> settings;
@@ -81,26 +64,32 @@ final class SimulatedApi implements NodeApi {
 
   @Override
   public void ask(String node, Question question, Consumer<Reply> then) {
-    var asked = new Asked(then);
+    // A request completes once; later responses are ignored.
+    var answered = new AtomicBoolean();
+    Consumer<Reply> once =
+        reply -> {
+          if (!answered.getAndSet(true)) {
+            then.accept(reply);
+          }
+        };
     Duration back = latency();
-    world.after(latency(), () -> arrive(node, question, back, asked));
+    world.after(latency(), () -> arrive(node, question, back, once));
     world.after(
-        TIMEOUT, () -> asked.end(new Reply.Lost("no answer within " + TIMEOUT.toSeconds() + " s")));
+        TIMEOUT,
+        () -> once.accept(new Reply.Lost("no answer within " + TIMEOUT.toSeconds() + " s")));
   }
 
-  private void arrive(String node, Question question, Duration back, Asked asked) {
+  private void arrive(String node, Question question, Duration back, Consumer<Reply> once) {
     var host = world.node(node);
-    boolean taken =
-        !exited.contains(node)
-            && host.call(
-                question.what(),
-                system ->
-                    endpoints(node, system, host)
-                        .ask(question.method(), question.path(), body(question))
-                        .thenAccept(
-                            answer -> world.after(back, () -> asked.end(answered(answer)))));
-    if (!taken) {
-      asked.end(new Reply.NotSent(node + " is down"));
+    byte[] body =
+        question.body().map(JsonNode::toString).orElse("").getBytes(StandardCharsets.UTF_8);
+    Consumer<ActorSystem<?>> serve =
+        system ->
+            endpoints(node, system, host)
+                .ask(question.method(), question.path(), body)
+                .thenAccept(answer -> world.after(back, () -> once.accept(answered(answer))));
+    if (exited.contains(node) || !host.call(question.what(), serve)) {
+      once.accept(new Reply.NotSent(node + " is down"));
     }
   }
 
@@ -123,13 +112,6 @@ final class SimulatedApi implements NodeApi {
             new ClusterDiscovery(system, host.id()),
             host.trace())
         : host;
-  }
-
-  private static byte[] body(Question question) {
-    return question
-        .body()
-        .map(json -> json.toString().getBytes(StandardCharsets.UTF_8))
-        .orElse(NOTHING);
   }
 
   private static Reply answered(Response answer) {

@@ -1,7 +1,6 @@
 package dev.troupe.scenarios.stage;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.core.pekko.PluginAccess;
 import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.harness.script.Fault;
@@ -102,10 +101,7 @@ public final class SimulatedStage implements Stage {
     var database = database(side);
     var config =
         database
-            .map(it -> ConfigValueFactory.fromAnyRef(it.url()))
-            .map(
-                url ->
-                    settings.config().withValue(PAYMENTS, url).withValue(SharedDatabase.URL, url))
+            .map(it -> it.addUrl(it.addUrl(settings.config(), PAYMENTS), SharedDatabase.URL))
             .orElse(settings.config());
     var prepared = new SimulatedNodes(side, config, settings.endpoints());
     var world =
@@ -143,7 +139,7 @@ public final class SimulatedStage implements Stage {
     return side.job()
         .schema()
         .or(() -> isPaid ? Optional.of("") : Optional.empty())
-        .map(SharedDatabase::here);
+        .map(sql -> SharedDatabase.open(sql, false));
   }
 
   private static boolean isBitRot(Fault.Action action) {

@@ -6,10 +6,9 @@ import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.harness.script.Fault;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /** Where a script runs: on real JVMs, or in the simulation. */
@@ -41,12 +40,12 @@ public interface Stage {
       int contenders,
       long seed,
       Optional<Path> folder,
-      SortedMap<String, Object> more,
+      Map<String, Object> more,
       List<Fault.Action> faults) {
 
     /** Creates a side with only the job's settings, and without faults. */
     public Side(Job job, NodeProgram cast, int contenders, long seed, Optional<Path> folder) {
-      this(job, cast, contenders, seed, folder, Collections.emptySortedMap(), List.of());
+      this(job, cast, contenders, seed, folder, Map.of(), List.of());
     }
 
     List<NodeSpec> nodes() {

@@ -47,30 +47,28 @@ final class FullComparison {
 
   static Behavior<AntiEntropy.Command> create(
       NodeContext node, Directory ring, AntiEntropySettings settings, Duration unused) {
-    return Actors.<Object>withTimers(
-            (context, timers) -> {
-              var twin = new FullComparison(node, ring, context.getSelf());
-              var pause = settings.every().dividedBy(twin.partitions.size());
-              timers.startTimerWithFixedDelay(NOW, pause);
-              return Behaviors.receiveMessage(
-                  message -> {
-                    twin.receive(message);
-                    return Behaviors.same();
-                  });
-            })
+    return Behaviors.<Object>setup(
+            context ->
+                Behaviors.withTimers(
+                    timers -> {
+                      var twin = new FullComparison(node, ring, context.getSelf());
+                      var pause = settings.every().dividedBy(twin.partitions.size());
+                      timers.startTimerWithFixedDelay(NOW, pause);
+                      return Behaviors.receiveMessage(twin::receive);
+                    }))
         .narrow();
   }
 
-  private void receive(Object message) {
+  private Behavior<Object> receive(Object message) {
     switch (message) {
       case Page page -> {
         moved += page.keys().size();
-        tell(node.id(), new Settle(0, partition, List.of(""), page.keys(), self.narrow()));
+        replicas.tell(node.id(), new Settle(0, partition, List.of(""), page.keys(), self.narrow()));
       }
       case Settled settled when settled.by().equals(node.id()) -> {
         moved += settled.beyond().size();
         brought = settled.learnt();
-        tell(other, new Settle(0, partition, List.of(), settled.beyond(), self.narrow()));
+        replicas.tell(other, new Settle(0, partition, List.of(), settled.beyond(), self.narrow()));
       }
       case Settled settled ->
           node.trace()
@@ -91,12 +89,9 @@ final class FullComparison {
         var order = ring.homes(partition).now();
         other = order.get((order.indexOf(node.id()) + 1) % order.size());
         moved = 0;
-        tell(other, new FetchPage(0, partition, "", self.narrow(), 0));
+        replicas.tell(other, new FetchPage(0, partition, "", self.narrow(), 0));
       }
     }
-  }
-
-  private void tell(NodeId replica, Replica.Command question) {
-    replicas.tell(replica, question);
+    return Behaviors.same();
   }
 }

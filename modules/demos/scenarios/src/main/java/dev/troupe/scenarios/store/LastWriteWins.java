@@ -12,10 +12,8 @@ import dev.troupe.time.version.Siblings;
 import dev.troupe.time.version.Siblings.Version;
 import java.util.Comparator;
 import java.util.List;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * A last-write-wins proxy for the real store: it adds the node's wall-clock time to each value, and
@@ -35,7 +33,8 @@ record LastWriteWins(NodeContext node, ActorContext<Store.Command> context) {
       case Store.Put(var key, var value, var seen, var level, var replyTo) ->
           new Store.Put(key, stamped(value), seen, level, replyTo);
       case Store.Get(var key, var level, var replyTo) ->
-          new Store.Get(key, level, Children.forOneRequest(context, latest(replyTo)));
+          new Store.Get(
+              key, level, Children.onReply(context, (GetReply it) -> replyTo.tell(latest(it))));
       default -> command;
     };
   }
@@ -45,15 +44,10 @@ record LastWriteWins(NodeContext node, ActorContext<Store.Command> context) {
     return Bytes.of("%013d %s".formatted(node.wall().now().toEpochMilli(), value.text()));
   }
 
-  private static Behavior<GetReply> latest(ActorRef<GetReply> replyTo) {
-    return Behaviors.receiveMessage(
-        reply -> {
-          replyTo.tell(
-              reply instanceof Found(var key, var siblings, var replicas)
-                  ? new Found(key, latest(siblings), replicas)
-                  : reply);
-          return Behaviors.stopped();
-        });
+  private static GetReply latest(GetReply reply) {
+    return reply instanceof Found(var key, var siblings, var replicas)
+        ? new Found(key, latest(siblings), replicas)
+        : reply;
   }
 
   private static Siblings<Content> latest(Siblings<Content> all) {

@@ -1,14 +1,13 @@
 package dev.troupe.scenarios.store;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.troupe.core.node.NodeId;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.replication.store.Ring;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.RequestSchedule;
 import dev.troupe.scenarios.stage.Rounds;
-import dev.troupe.scenarios.stage.Rounds.Look;
 import dev.troupe.scenarios.stage.Rounds.Target;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,10 +40,11 @@ final class ReplicaReader {
   static Clients looks(ClientContext context, StoredValues values, Ring ring) {
     var reader = new ReplicaReader(context);
     for (String key : keys(context, values)) {
-      ring.homes(ring.partition(key)).forEach(replica -> reader.look(key, replica));
+      ring.homes(ring.partition(key)).forEach(replica -> reader.look(key, replica.name()));
     }
-    var look = new Look("look", values::view, reader::isFinal, PAUSE);
-    return new Rounds(context, reader.targets, look);
+    return new Rounds(context, reader.targets, "look", values::view)
+        .until(reader::isFinal)
+        .every(PAUSE);
   }
 
   static TreeSet<String> keys(ClientContext context, StoredValues values) {
@@ -57,13 +57,10 @@ final class ReplicaReader {
     return keys;
   }
 
-  private void look(String key, NodeId replica) {
-    targets.add(
-        new Target(
-            replica.name(),
-            StoreRequests.get(key, "one"),
-            JsonNodeFactory.instance.objectNode().put("node", replica.name()).put("key", key),
-            reply -> StoreRequests.readAt(replica.name(), reply)));
+  private void look(String key, String replica) {
+    var about = object().put("node", replica).put("key", key);
+    var get = StoreRequests.get(key, "one");
+    targets.add(new Target(replica, get, about, reply -> StoreRequests.readAt(replica, reply)));
   }
 
   private boolean isFinal(SortedMap<Integer, JsonNode> answers) {

@@ -1,15 +1,16 @@
 package dev.troupe.scenarios.store;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.Rounds;
-import dev.troupe.scenarios.stage.Rounds.Look;
 import dev.troupe.scenarios.stage.Rounds.Target;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,11 +52,11 @@ final class RingChanges implements Clients {
     var targets = new ArrayList<Target>();
     for (String key : ReplicaReader.keys(context, values)) {
       for (String node : context.world().nodes()) {
-        var about = JsonNodeFactory.instance.objectNode().put("node", node).put("key", key);
+        var about = object().put("node", node).put("key", key);
         targets.add(new Target(node, StoreRequests.get(key, "quorum"), about, StoreRequests::read));
       }
     }
-    return new Rounds(context, targets, new Look("look", values::view, all -> true, Rounds.PAUSE));
+    return new Rounds(context, targets, "look", values::view);
   }
 
   /** Returns whether the ring has been committed, so that keys can be read. */
@@ -81,50 +82,42 @@ final class RingChanges implements Clients {
 
   /** Retries until a node accepts the request. */
   private void tell(Question what) {
-    context
-        .api()
-        .ask(
-            asked,
-            what,
-            reply -> {
-              if (reply.found().isEmpty()) {
-                context.world().after(PAUSE, () -> tell(what));
-              }
-            });
+    context.ask(
+        asked,
+        what,
+        reply -> {
+          if (reply.found().isEmpty()) {
+            context.world().after(PAUSE, () -> tell(what));
+          }
+        });
   }
 
   private void look() {
-    context
-        .api()
-        .ask(
-            asked,
-            Question.get("ring", "/ring"),
-            reply -> {
-              isShared = reply.found().filter(this::isShared).isPresent();
-              if (!looking) {
-                context.world().after(PAUSE, this::look);
-              }
-            });
+    context.ask(
+        asked,
+        Question.get("ring", "/ring"),
+        reply -> {
+          isShared = reply.found().filter(this::isShared).isPresent();
+          if (!looking) {
+            context.world().after(PAUSE, this::look);
+          }
+        });
   }
 
   /** Returns whether the nodes' shares differ by at most one, and a leaving node has none. */
   private boolean isShared(JsonNode ring) {
-    int min = Integer.MAX_VALUE;
-    int max = 0;
-    int in = 0;
+    var shares = new IntSummaryStatistics();
     for (JsonNode node : ring.path("nodes")) {
       int partitions = node.path("partitions").asInt();
       if (node.path("part").asText().equals("in")) {
-        min = Math.min(min, partitions);
-        max = Math.max(max, partitions);
-        in++;
+        shares.accept(partitions);
       } else if (partitions > 0) {
         return false;
       }
     }
     return ring.path("moving").asInt() == 0
-        && in == context.world().nodes().size() - (going.isPresent() ? 1 : 0)
-        && max - min <= 1;
+        && shares.getCount() == context.world().nodes().size() - (going.isPresent() ? 1 : 0)
+        && shares.getMax() - shares.getMin() <= 1;
   }
 
   @Override
@@ -137,9 +130,6 @@ final class RingChanges implements Clients {
     if (finishing && !looking && (isShared || givenUp)) {
       looking = true;
       last.finish();
-      if (givenUp) {
-        last.giveUp();
-      }
     }
     return looking && last.settled();
   }
@@ -147,8 +137,6 @@ final class RingChanges implements Clients {
   @Override
   public void giveUp() {
     givenUp = true;
-    if (looking) {
-      last.giveUp();
-    }
+    last.giveUp();
   }
 }

@@ -1,19 +1,20 @@
 package dev.troupe.scenarios.store;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import static dev.troupe.harness.support.Tooling.object;
+
 import dev.troupe.harness.run.Clients;
 import dev.troupe.scenarios.stage.ClientContext;
+import dev.troupe.scenarios.stage.Rounds;
 
 /** Runs one observer until it has settled, records that in the history, and then runs a second. */
 final class SequentialObservers implements Clients {
 
   private final ClientContext context;
   private final Clients first;
-  private final Clients second;
+  private final Rounds second;
   private boolean isSettled;
-  private boolean givenUp;
 
-  SequentialObservers(ClientContext context, Clients first, Clients second) {
+  SequentialObservers(ClientContext context, Clients first, Rounds second) {
     this.context = context;
     this.first = first;
     this.second = second;
@@ -38,20 +39,15 @@ final class SequentialObservers implements Clients {
   public boolean settled() {
     if (!isSettled && first.settled()) {
       isSettled = true;
-      int process = context.processes(1);
-      context.history().invoke(process, "settle", JsonNodeFactory.instance.objectNode());
-      context.history().ok(process);
+      context.faults().note(context.processes(1), "settle", object());
       second.finish();
-      if (givenUp) {
-        second.giveUp();
-      }
     }
     return isSettled && second.settled();
   }
 
   @Override
   public void giveUp() {
-    givenUp = true;
-    (isSettled ? second : first).giveUp();
+    first.giveUp();
+    second.giveUp();
   }
 }

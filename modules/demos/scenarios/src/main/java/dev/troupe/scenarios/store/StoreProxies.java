@@ -8,12 +8,13 @@ import dev.troupe.replication.store.Store.GetAfter;
 import dev.troupe.replication.store.Store.GetReply;
 import dev.troupe.replication.store.Store.PutAfter;
 import dev.troupe.scenarios.stage.Children;
+import dev.troupe.scenarios.stage.UnannouncedContext;
 import dev.troupe.time.version.VersionVector;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -29,48 +30,33 @@ final class StoreProxies {
   private StoreProxies() {}
 
   /** Waits for only one replica, at every consistency level. */
-  static Behavior<Store.Command> hasty(Parts parts) {
-    return before(
-        parts,
-        context ->
-            command ->
-                switch (command) {
-                  case Store.Get(var key, var level, var replyTo) ->
-                      new Store.Get(key, Level.ONE, replyTo);
-                  case Store.Put(var key, var value, var seen, var level, var replyTo) ->
-                      new Store.Put(key, value, seen, Level.ONE, replyTo);
-                  default -> command;
-                });
+  static Store.Command hasty(Store.Command command) {
+    return switch (command) {
+      case Store.Get(var key, var level, var replyTo) -> new Store.Get(key, Level.ONE, replyTo);
+      case Store.Put(var key, var value, var seen, var level, var replyTo) ->
+          new Store.Put(key, value, seen, Level.ONE, replyTo);
+      default -> command;
+    };
   }
 
   /** Requires a majority of replicas for writes, at every consistency level. */
-  static Behavior<Store.Command> strict(Parts parts) {
-    return before(
-        parts,
-        context ->
-            command ->
-                switch (command) {
-                  case Store.Put(var key, var value, var seen, var level, var replyTo) ->
-                      new Store.Put(key, value, seen, Level.QUORUM, replyTo);
-                  default -> command;
-                });
+  static Store.Command strict(Store.Command command) {
+    return command instanceof Store.Put(var key, var value, var seen, var level, var replyTo)
+        ? new Store.Put(key, value, seen, Level.QUORUM, replyTo)
+        : command;
   }
 
   /** Ignores the client's session. */
-  static Behavior<Store.Command> sessions(Parts parts) {
-    return before(
-        parts,
-        context ->
-            command ->
-                switch (command) {
-                  case GetAfter(var key, var seen, var level, var replyTo) ->
-                      new Store.Get(key, level, replyTo);
-                  case PutAfter(var key, var value, var seen, var written, var level, var to) ->
-                      value.isPresent()
-                          ? new Store.Put(key, value.get(), seen, level, to)
-                          : new Store.Delete(key, seen, level, to);
-                  default -> command;
-                });
+  static Store.Command sessions(Store.Command command) {
+    return switch (command) {
+      case GetAfter(var key, var seen, var level, var replyTo) ->
+          new Store.Get(key, level, replyTo);
+      case PutAfter(var key, var value, var seen, var written, var level, var to) ->
+          value.isPresent()
+              ? new Store.Put(key, value.get(), seen, level, to)
+              : new Store.Delete(key, seen, level, to);
+      default -> command;
+    };
   }
 
   /** Caches responses, unless the client's session has seen something newer. */
@@ -89,8 +75,14 @@ final class StoreProxies {
               replyTo.tell(kept.found());
               return null;
             }
-            var keeping = keeping(cache, now + TEN_MINUTES.toNanos(), replyTo);
-            return new GetAfter(key, seen, level, Children.forOneRequest(context, keeping));
+            Consumer<GetReply> keeping =
+                reply -> {
+                  if (reply instanceof Found found) {
+                    cache.put(found.key(), new Kept(found, now + TEN_MINUTES.toNanos()));
+                  }
+                  replyTo.tell(reply);
+                };
+            return new GetAfter(key, seen, level, Children.onReply(context, keeping));
           };
         });
   }
@@ -98,18 +90,6 @@ final class StoreProxies {
   private static boolean covers(Found found, VersionVector seen) {
     var context = found.siblings().context();
     return context.join(seen).equals(context);
-  }
-
-  private static Behavior<GetReply> keeping(
-      SortedMap<String, Kept> cache, long until, ActorRef<GetReply> replyTo) {
-    return Behaviors.receiveMessage(
-        reply -> {
-          if (reply instanceof Found found) {
-            cache.put(found.key(), new Kept(found, until));
-          }
-          replyTo.tell(reply);
-          return Behaviors.stopped();
-        });
   }
 
   /**
@@ -121,7 +101,7 @@ final class StoreProxies {
     return Behaviors.setup(
         context -> {
           var node = parts.node();
-          var hidden = new UnannouncedContext<>(node, Store.KEY);
+          var hidden = new UnannouncedContext<>(node, Store.KEY, store -> {});
           var behind = context.spawn(parts.on(hidden).store(), "behind");
           context.watch(behind);
           node.discovery().announce(Store.KEY, context.getSelf());

@@ -1,10 +1,10 @@
 package dev.troupe.scenarios.store;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +18,7 @@ final class StoreRequests {
   }
 
   static Question put(String key, String level, String value, String context) {
-    var body = JsonNodeFactory.instance.objectNode().put("value", value).put("context", context);
+    var body = object().put("value", value).put("context", context);
     return Question.put("put", path(key, level), body);
   }
 
@@ -37,8 +37,6 @@ final class StoreRequests {
   }
 
   static List<String> texts(JsonNode list) {
-    var texts = new ArrayList<String>();
-    list.forEach(text -> texts.add(text.asText()));
-    return texts;
+    return list.valueStream().map(JsonNode::asText).toList();
   }
 }

@@ -1,16 +1,27 @@
 package dev.troupe.scenarios.store;
 
+import dev.troupe.core.node.NodeContext;
 import dev.troupe.node.StoreRole.Parts;
+import dev.troupe.replication.antientropy.AntiEntropy;
+import dev.troupe.replication.antientropy.AntiEntropySettings;
+import dev.troupe.replication.partition.Directory;
 import dev.troupe.replication.store.HealthFeed;
 import dev.troupe.replication.store.Hinting;
 import dev.troupe.replication.store.Store;
 import dev.troupe.replication.store.StoreKeeper;
 import dev.troupe.scenarios.stage.Children;
+import java.time.Duration;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A store without hinted handoff: a replica never receives a write that it missed. */
 final class StoreWithoutHints {
+
+  /** Creates the anti-entropy actor. */
+  interface Start {
+    Behavior<AntiEntropy.Command> create(
+        NodeContext node, Directory directory, AntiEntropySettings settings, Duration timeout);
+  }
 
   private StoreWithoutHints() {}
 
@@ -28,6 +39,18 @@ final class StoreWithoutHints {
                 "health");
           }
           return StoreKeeper.create(parts.node(), parts.settings(), Hinting.none());
+        });
+  }
+
+  /** Returns such a store whose replicas run anti-entropy. */
+  static Behavior<Store.Command> withAntiEntropy(Parts parts, Start start) {
+    return Behaviors.setup(
+        context -> {
+          var directory = parts.sharing().directory();
+          var timeout = parts.settings().patience();
+          var actor = start.create(parts.node(), directory, parts.antiEntropy(), timeout);
+          Children.watched(context, actor, "anti-entropy");
+          return create(parts);
         });
   }
 }

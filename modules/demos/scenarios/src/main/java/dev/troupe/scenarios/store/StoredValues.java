@@ -1,11 +1,11 @@
 package dev.troupe.scenarios.store;
 
 import static dev.troupe.harness.support.Tooling.JSON;
+import static dev.troupe.harness.support.Tooling.object;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -49,7 +49,7 @@ enum StoredValues {
       var items = new TreeSet<String>();
       siblings.forEach(cart -> items.addAll(items(cart)));
       items.add(write);
-      var cart = JSON.createObjectNode().put("write", write);
+      var cart = object().put("write", write);
       items.forEach(cart.putArray("items")::add);
       return cart.toString();
     }
@@ -61,9 +61,7 @@ enum StoredValues {
 
     @Override
     List<String> items(String value) {
-      var items = new ArrayList<String>();
-      cart(value).path("items").forEach(item -> items.add(item.asText()));
-      return items;
+      return StoreRequests.texts(cart(value).path("items"));
     }
   };
 
@@ -95,7 +93,7 @@ enum StoredValues {
 
   /** What was read, for the history. */
   ObjectNode view(JsonNode read) {
-    var view = JSON.createObjectNode();
+    var view = object();
     var values = view.putArray("values");
     var items = new TreeSet<String>();
     for (String value : StoreRequests.texts(read.path("values"))) {

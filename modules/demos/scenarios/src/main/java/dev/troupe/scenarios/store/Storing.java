@@ -14,6 +14,7 @@ import dev.troupe.node.StoreRole;
 import dev.troupe.node.StoreRole.Parts;
 import dev.troupe.replication.antientropy.AntiEntropyKeeper;
 import dev.troupe.replication.store.Ring;
+import dev.troupe.replication.store.Store;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.Job;
@@ -29,8 +30,8 @@ import dev.troupe.scenarios.store.checkers.OnlyTheShareMoves;
 import dev.troupe.scenarios.store.checkers.QuorumReadsSeeWrites;
 import java.time.Duration;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Nodes that store keys, and clients that read and write them. */
 public final class Storing {
@@ -59,25 +60,19 @@ public final class Storing {
 
   /** {@code roaming}: like {@code storing}, through a different node for each request. */
   public static Job roaming() {
-    return store(
-            "roaming",
-            context ->
-                new StoringClients(
-                    context, StoredValues.NOTES, looks(context, StoredValues.NOTES), true))
-        .checkedBy(CHECKERS)
-        .checkedBy(new QuorumReadsSeeWrites())
+    return job("roaming", it -> clients(it, StoredValues.NOTES, true), new QuorumReadsSeeWrites())
         .nodeSetting(REPAIR, "off")
         .twin(
             "store",
             "one replica's reply is enough, at every consistency level",
-            Roles.standard().with("store", new StoreRole(StoreProxies::hasty)));
+            rewriting(StoreProxies::hasty));
   }
 
   /** {@code drifting}: like {@code storing}, with read repair instead of hints. */
   public static Job drifting() {
     var unhinted = new StoreRole(StoreWithoutHints::create);
     Roles.Role unrepaired = (id, config) -> unhinted.prepare(id, OFF.withFallback(config));
-    return job("drifting", StoredValues.NOTES, new QuorumReadsSeeWrites())
+    return job("drifting", it -> clients(it, StoredValues.NOTES, false), new QuorumReadsSeeWrites())
         .nodeSetting("troupe.store.ask-all-every", "1")
         .running(Roles.standard().with("store", unhinted))
         .twin("repair", "no read repair", Roles.standard().with("store", unrepaired));
@@ -85,26 +80,26 @@ public final class Storing {
 
   /** {@code comparing}: like {@code storing}, with anti-entropy instead of hints. */
   public static Job comparing() {
-    return job(
-            "comparing",
-            StoredValues.NOTES,
-            context -> new Listener(context, "homes-settled", "brought", "sent", "moved"),
-            new QuorumReadsSeeWrites(),
-            new OnlyDifferencesMove())
+    Function<ClientContext, Clients> clients =
+        context -> {
+          new Listener(context, "homes-settled", "brought", "sent", "moved");
+          return clients(context, StoredValues.NOTES, false);
+        };
+    return job("comparing", clients, new QuorumReadsSeeWrites(), new OnlyDifferencesMove())
         .nodeSetting(REPAIR, "off")
         .nodeSetting("troupe.anti-entropy.interval", "5s")
-        .running(Roles.standard().with("store", AntiEntropyStore.role(AntiEntropyKeeper::create)))
+        .running(
+            stores(parts -> StoreWithoutHints.withAntiEntropy(parts, AntiEntropyKeeper::create)))
         .twin(
             "merkle",
             "no Merkle tree: replicas exchange all their data",
-            Roles.standard().with("store", AntiEntropyStore.role(FullComparison::create)));
+            stores(parts -> StoreWithoutHints.withAntiEntropy(parts, FullComparison::create)));
   }
 
   /** {@code growing}: a node joins while clients read and write. */
   public static Job growing() {
     return moving("growing", 1, false, Duration.ofSeconds(5))
-        .checkedBy(CHECKERS)
-        .checkedBy(new QuorumReadsSeeWrites(), new OnlyTheShareMoves())
+        .checkedBy(new OnlyTheShareMoves())
         .twin(
             "partition",
             "a key's placement is its hash modulo the number of nodes",
@@ -114,23 +109,20 @@ public final class Storing {
   /** {@code churning}: two nodes join, and then the first node leaves. */
   public static Job churning() {
     return moving("churning", 2, true, Duration.ofSeconds(25))
-        .checkedBy(CHECKERS)
-        .checkedBy(new QuorumReadsSeeWrites())
         .twin(
             "store",
             "one replica's reply is enough, at every consistency level",
-            Roles.standard().with("store", new StoreRole(StoreProxies::hasty)));
+            rewriting(StoreProxies::hasty));
   }
 
   private static Job moving(String name, int coming, boolean goes, Duration pace) {
-    return agreeing(
-            store(
-                name,
-                context -> {
-                  new Listener(context, "partition-taken", "of");
-                  var newcomers = new RingChanges(context, StoredValues.NOTES, coming, goes, pace);
-                  return new StoringClients(context, StoredValues.NOTES, newcomers, true);
-                }))
+    Function<ClientContext, Clients> clients =
+        context -> {
+          new Listener(context, "partition-taken", "of");
+          var newcomers = new RingChanges(context, StoredValues.NOTES, coming, goes, pace);
+          return new StoringClients(context, StoredValues.NOTES, newcomers, true);
+        };
+    return agreeing(job(name, clients, new QuorumReadsSeeWrites()))
         .fewest(REPLICATION_FACTOR + coming)
         .reached("partition-taken", run -> run.later("partition-taken"))
         .nodeSetting("troupe.store.nodes", nodes -> nodes.subList(0, nodes.size() - coming));
@@ -154,14 +146,11 @@ public final class Storing {
             SessionGuarantee.all(),
             new Convergence())
         .figures(run -> new RunStatistics(run).visits())
-        .twin(
-            "session",
-            "nodes ignore the client's session",
-            Roles.standard().with("store", new StoreRole(StoreProxies::sessions)))
+        .twin("session", "nodes ignore the client's session", rewriting(StoreProxies::sessions))
         .twin(
             "store",
             "nodes cache replies for ten minutes, unless the client's session is newer",
-            Roles.standard().with("store", new StoreRole(StoreProxies::cached)));
+            stores(StoreProxies::cached));
   }
 
   /** {@code carting}: clients fill shared carts, and one replica's reply is enough. */
@@ -170,38 +159,34 @@ public final class Storing {
         .twin(
             "store",
             "writes need a majority of replicas, at every consistency level",
-            Roles.standard().with("store", new StoreRole(StoreProxies::strict)));
+            rewriting(StoreProxies::strict));
   }
 
   /** Disables read repair, so that only hints bring a replica up to date. */
   private static Job hinted(String name, StoredValues values, Checker... checkers) {
-    return job(name, values, context -> {}, checkers)
+    return job(name, it -> clients(it, values, false), checkers)
         .nodeSetting(REPAIR, "off")
         .twin(
             "hints",
             "no hints are stored for a replica that missed a write",
-            Roles.standard().with("store", new StoreRole(StoreWithoutHints::create)))
+            stores(StoreWithoutHints::create))
         .twin(
             "version",
             "last write wins: a read returns only the sibling with the latest timestamp",
-            Roles.standard().with("store", new StoreRole(LastWriteWins::create)));
+            stores(LastWriteWins::create));
   }
 
   /** {@code keys} (default 2) is the number of keys per client, or the number of shared carts. */
-  private static Job job(String name, StoredValues values, Checker checker) {
-    return job(name, values, context -> {}, checker);
+  private static Job job(String name, Function<ClientContext, Clients> clients, Checker... more) {
+    return store(name, clients).checkedBy(CHECKERS).checkedBy(more);
   }
 
-  private static Job job(
-      String name, StoredValues values, Consumer<ClientContext> listening, Checker... checkers) {
-    return store(
-            name,
-            context -> {
-              listening.accept(context);
-              return new StoringClients(context, values, looks(context, values), false);
-            })
-        .checkedBy(CHECKERS)
-        .checkedBy(checkers);
+  private static Roles stores(StoreRole.Start store) {
+    return Roles.standard().with("store", new StoreRole(store));
+  }
+
+  private static Roles rewriting(UnaryOperator<Store.Command> change) {
+    return stores(parts -> StoreProxies.before(parts, context -> change));
   }
 
   private static Job store(String name, Function<ClientContext, Clients> clients) {
@@ -223,8 +208,9 @@ public final class Storing {
         .figures(run -> new RunStatistics(run).figures());
   }
 
-  private static Clients looks(ClientContext context, StoredValues values) {
-    return ReplicaReader.looks(context, values, ring(context));
+  private static Clients clients(ClientContext context, StoredValues values, boolean roam) {
+    var reader = ReplicaReader.looks(context, values, ring(context));
+    return new StoringClients(context, values, reader, roam);
   }
 
   private static Ring ring(ClientContext context) {

@@ -1,13 +1,13 @@
 package dev.troupe.scenarios.store;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -16,8 +16,6 @@ import java.util.random.RandomGenerator;
  * ReplicaReader} reads each key from each replica.
  */
 final class StoringClients extends FixedRateClients {
-
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   private final StoredValues values;
   private final int choices;
@@ -39,12 +37,9 @@ final class StoringClients extends FixedRateClients {
   @Override
   protected Consumer<Caller> next(RandomGenerator random) {
     int choice = 1 + random.nextInt(choices);
-    var node =
-        nodes.isEmpty()
-            ? Optional.<String>empty()
-            : Optional.of(nodes.get(random.nextInt(nodes.size())));
+    int node = nodes.isEmpty() ? 0 : random.nextInt(nodes.size());
     return caller -> {
-      node.ifPresent(caller::moveTo);
+      caller.moveTo(nodes.isEmpty() ? caller.node() : nodes.get(node));
       read(caller, values.key(caller.number(), choice));
     };
   }
@@ -52,7 +47,7 @@ final class StoringClients extends FixedRateClients {
   private void read(Caller caller, String key) {
     caller.ask(
         "get",
-        JSON.objectNode().put("key", key).put("level", values.level()),
+        object().put("key", key).put("level", values.level()),
         StoreRequests.get(key, values.level()),
         StoreRequests::read,
         read -> {
@@ -64,7 +59,7 @@ final class StoringClients extends FixedRateClients {
   private void write(Caller caller, String key, JsonNode read) {
     String write = caller.label();
     List<String> siblings = StoreRequests.texts(read.path("values"));
-    var put = JSON.objectNode().put("key", key).put("value", write).put("level", values.level());
+    var put = object().put("key", key).put("value", write).put("level", values.level());
     var over = put.putArray("over");
     siblings.forEach(sibling -> over.add(values.write(sibling)));
     if (values == StoredValues.CARTS) {

@@ -1,9 +1,9 @@
 package dev.troupe.scenarios.store;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.harness.run.Clients;
 import dev.troupe.replication.store.Ring;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
@@ -11,7 +11,6 @@ import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.RequestSchedule;
 import dev.troupe.scenarios.stage.Rounds;
-import dev.troupe.scenarios.stage.Rounds.Look;
 import dev.troupe.scenarios.stage.Rounds.Target;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,8 +25,6 @@ import java.util.random.RandomGenerator;
  * time, and sends its session with each request.
  */
 final class VisitingClients extends FixedRateClients {
-
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   /** Orders values by their writer's sequence number. */
   private static final Comparator<String> BY_NUMBER =
@@ -55,7 +52,7 @@ final class VisitingClients extends FixedRateClients {
   }
 
   /** At the end, reads each page through each node, without a session. */
-  private static Clients everybodyReads(ClientContext context) {
+  private static Rounds everybodyReads(ClientContext context) {
     var targets = new ArrayList<Target>();
     for (String node : context.world().nodes()) {
       for (int visitor = 1; visitor <= RequestSchedule.clients(context.workload()); visitor++) {
@@ -65,8 +62,7 @@ final class VisitingClients extends FixedRateClients {
         }
       }
     }
-    return new Rounds(
-        context, targets, new Look("read", VisitingClients::view, all -> true, Rounds.PAUSE));
+    return new Rounds(context, targets, "read", VisitingClients::view);
   }
 
   private static Question read(String key, String session) {
@@ -78,12 +74,12 @@ final class VisitingClients extends FixedRateClients {
   }
 
   private static ObjectNode about(String session, String key) {
-    return JSON.objectNode().put("session", session).put("key", key);
+    return object().put("session", session).put("key", key);
   }
 
   /** A page has a single writer, so the version with the higher number is newer. */
   private static ObjectNode view(JsonNode read) {
-    var view = JSON.objectNode().put("key", read.path("key").asText());
+    var view = object().put("key", read.path("key").asText());
     StoreRequests.texts(read.path("values")).stream()
         .max(BY_NUMBER)
         .ifPresent(value -> view.put("value", value));
@@ -128,9 +124,7 @@ final class VisitingClients extends FixedRateClients {
         "write",
         about(visitor.name(), key).put("value", value),
         Question.put(
-            "put",
-            path(key, session(visitor)),
-            JSON.objectNode().put("value", value).put("context", "")),
+            "put", path(key, session(visitor)), object().put("value", value).put("context", "")),
         written -> {
           sessions.put(visitor.number(), written.path("session").asText());
           visitor.ok();

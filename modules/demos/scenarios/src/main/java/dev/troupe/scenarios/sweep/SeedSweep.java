@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.sweep;
 
 import static dev.troupe.harness.support.Tooling.JSON;
+import static dev.troupe.harness.support.Tooling.object;
 
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.world.WorldException;
@@ -75,7 +76,7 @@ public final class SeedSweep {
       Script withFaults = swarm ? JobRegistry.swarmed(script, seed) : script;
       return ScenarioRunner.judge(withFaults, stage, seed).toJsonLine();
     } catch (SimulationFailure | WorldException defect) {
-      return JSON.createObjectNode().put("seed", seed).put("defect", defect.getMessage()) + "\n";
+      return object().put("seed", seed).put("defect", defect.getMessage()) + "\n";
     } catch (RuntimeException | Error e) {
       throw new IllegalStateException("seed %d could not be run: %s".formatted(seed, e), e);
     }

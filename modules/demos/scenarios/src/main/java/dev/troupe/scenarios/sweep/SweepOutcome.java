@@ -1,8 +1,8 @@
 package dev.troupe.scenarios.sweep;
 
 import static dev.troupe.harness.support.Tooling.JSON;
+import static dev.troupe.harness.support.Tooling.object;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.harness.script.Script;
@@ -134,7 +134,7 @@ public final class SweepOutcome {
    * seeds}}, "twin": {"broken"}, "seconds", "seeds-per-second", "results": path}}.
    */
   public String toJson(boolean swarm, Duration took, Path results) {
-    ObjectNode json = JSON.createObjectNode();
+    ObjectNode json = object();
     json.put("scenario", script.name()).put("world", "sim").put("seeds", seeds).put("swarm", swarm);
     ObjectNode pattern = json.putObject("pattern").put("holds", held());
     pattern.set("broken", JSON.valueToTree(broken));
@@ -144,11 +144,7 @@ public final class SweepOutcome {
     script.twin().ifPresent(twin -> json.putObject("twin").put("broken", twinBroken));
     json.put("seconds", took.toMillis() / 1e3).put("seeds-per-second", perSecond(took));
     json.put("results", results.toString());
-    try {
-      return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(json) + "\n";
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree of plain values is always JSON", e);
-    }
+    return json.toPrettyString() + "\n";
   }
 
   /** Returns seeds per second, rounded to one decimal. */

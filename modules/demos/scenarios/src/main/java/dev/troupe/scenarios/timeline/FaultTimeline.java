@@ -104,7 +104,7 @@ public final class FaultTimeline {
   }
 
   private void link(long at, Ends ends, Fields fault) {
-    var link = link(ends);
+    var link = link(ends.from(), ends.to());
     String rule = fault.text("rule");
     boolean wasOpen = link.at(at).open();
     link.from(
@@ -133,11 +133,7 @@ public final class FaultTimeline {
   }
 
   public StateOverTime<Link> link(String from, String to) {
-    return link(new Ends(from, to));
-  }
-
-  private StateOverTime<Link> link(Ends ends) {
-    return links.computeIfAbsent(ends, any -> new StateOverTime<>(Link.CLEAR));
+    return links.computeIfAbsent(new Ends(from, to), any -> new StateOverTime<>(Link.CLEAR));
   }
 
   public boolean areAllUp(long time) {

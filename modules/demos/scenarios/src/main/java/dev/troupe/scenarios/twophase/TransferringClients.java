@@ -1,7 +1,8 @@
 package dev.troupe.scenarios.twophase;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
@@ -15,7 +16,6 @@ import java.util.random.RandomGenerator;
 /** Clients that transfer money. One request in ten reads all balances instead. */
 final class TransferringClients extends FixedRateClients {
 
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final Question READ = Question.get("read", "/accounts");
 
   /** The final read uses one node, because concurrent reads would conflict. */
@@ -25,7 +25,8 @@ final class TransferringClients extends FixedRateClients {
         new Rounds(
             context,
             Rounds.of(List.of(context.world().nodes().getFirst()), READ),
-            new Rounds.Look("read", TransferringClients::balances, answers -> true, Rounds.PAUSE)));
+            "read",
+            TransferringClients::balances));
   }
 
   private static ObjectNode balances(JsonNode answer) {
@@ -38,13 +39,13 @@ final class TransferringClients extends FixedRateClients {
     int to = (from + 1 + random.nextInt(Transferring.ACCOUNTS - 1)) % Transferring.ACCOUNTS;
     long cents = 1 + random.nextInt(1_000);
     if (random.nextInt(10) == 0) {
-      return caller -> caller.ask("read", JSON.objectNode(), READ, it -> caller.ok(balances(it)));
+      return caller -> caller.ask("read", object(), READ, it -> caller.ok(balances(it)));
     }
     return caller -> transfer(caller, Transferring.account(from), Transferring.account(to), cents);
   }
 
   private static void transfer(Caller caller, String from, String to, long cents) {
-    var wanted = JSON.objectNode().put("from", from).put("to", to);
+    var wanted = object().put("from", from).put("to", to);
     caller.ask(
         "transfer",
         wanted.deepCopy().put("amount", cents),

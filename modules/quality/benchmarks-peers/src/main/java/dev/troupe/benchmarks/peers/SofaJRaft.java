@@ -76,7 +76,7 @@ public final class SofaJRaft implements Contestant {
   }
 
   @Override
-  public long forcesUnseen() {
+  public long uncountedFsyncs() {
     return statistics.getTickerCount(TickerType.WAL_FILE_SYNCED);
   }
 

@@ -50,7 +50,7 @@ public final class DistributedDataMain extends Results {
   /** The CPU share of a JVM that is idle except for gossip. */
   private static final double IDLE = 0.15;
 
-  private static final Duration MOST_REST = Duration.ofMinutes(1);
+  private static final Duration MAX_REST = Duration.ofMinutes(1);
 
   private static final Duration ROUND = Duration.ofSeconds(4);
   private static final int ROUNDS = 5;
@@ -86,10 +86,10 @@ public final class DistributedDataMain extends Results {
       ReplicatedStore ours = ours(nodes);
       ReplicatedStore theirs = new DistributedDataStore(nodes.systems(), VALUE);
       var table = new DistributedDataMain();
-      int most = CLIENTS.getLast();
+      int maxClients = CLIENTS.getLast();
       for (ReplicatedStore one : List.of(ours, theirs)) {
-        ClosedLoop.run(clients(most, one::writing), WARM); // JIT warm-up
-        ClosedLoop.run(clients(most, one::reading), WARM);
+        ClosedLoop.run(clients(maxClients, one::writing), WARM); // JIT warm-up
+        ClosedLoop.run(clients(maxClients, one::reading), WARM);
       }
       for (int count : CLIENTS) {
         table.compare("write", clients(count, ours::writing), clients(count, theirs::writing));
@@ -114,7 +114,7 @@ public final class DistributedDataMain extends Results {
 
   /** Waits until background work has finished, for at most a minute. */
   private static void rest() throws InterruptedException {
-    long end = System.nanoTime() + MOST_REST.toNanos();
+    long end = System.nanoTime() + MAX_REST.toNanos();
     Duration before;
     Duration now = Usage.cpu();
     do {

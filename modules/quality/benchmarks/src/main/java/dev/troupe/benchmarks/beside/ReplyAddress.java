@@ -24,23 +24,23 @@ final class ReplyAddress {
 
     static Mailbox of(ActorSystem<?> system) {
       var answers = new ArrayBlockingQueue<>(1);
-      var hearing =
+      var receiver =
           Behaviors.receiveMessage(
               answer -> {
                 answers.offer(answer);
                 return Behaviors.same();
               });
       String name = "asker-" + ASKERS.incrementAndGet();
-      return new Mailbox(system.systemActorOf(hearing, name, Props.empty()), answers);
+      return new Mailbox(system.systemActorOf(receiver, name, Props.empty()), answers);
     }
   }
 
   private final ActorSystem<?> system;
-  private Mailbox line;
+  private Mailbox mailbox;
 
   ReplyAddress(ActorSystem<?> system) {
     this.system = system;
-    this.line = Mailbox.of(system);
+    this.mailbox = Mailbox.of(system);
   }
 
   /**
@@ -48,10 +48,11 @@ final class ReplyAddress {
    */
   @SuppressWarnings("unchecked") // the reply address was handed out as an ActorRef<R>
   <Q, R> R ask(ActorRef<Q> target, Function<ActorRef<R>, Q> question) throws Exception {
-    target.tell(question.apply(line.address().narrow()));
-    Object answer = line.answers().poll(DistributedDataMain.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    target.tell(question.apply(mailbox.address().narrow()));
+    Object answer =
+        mailbox.answers().poll(DistributedDataMain.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     if (answer == null) {
-      line = Mailbox.of(system);
+      mailbox = Mailbox.of(system);
       throw new TimeoutException(target + " did not answer");
     }
     return (R) answer;

@@ -46,7 +46,7 @@ public interface Contestant extends AutoCloseable {
   void propose(byte[] command, Answer answer);
 
   /** Returns the fsyncs since the start that were not calls of {@code FileChannel.force} here. */
-  default long forcesUnseen() {
+  default long uncountedFsyncs() {
     return 0;
   }
 

@@ -49,7 +49,6 @@ final class LogTable extends Results {
   }
 
   void add(Contestant.Factory contestant, List<Round> measured) {
-
     rounds.computeIfAbsent(contestant, first -> new ArrayList<>()).addAll(measured);
     measured.forEach(
         round -> System.err.println("  " + row(contestant.name(), List.of(round), List.of(round))));
@@ -82,7 +81,7 @@ final class LogTable extends Results {
         Samples.of(ours, Round::perSecond).dividedBy(rates).format("%.2f"),
         median(of, Round::p50),
         Samples.of(of, Round::p99).format("%.2f"),
-        median(of, Round::forces),
+        median(of, Round::fsyncs),
         median(of, Round::cpuMicros),
         median(of, Round::switches),
         of.stream().mapToLong(Round::failed).sum());

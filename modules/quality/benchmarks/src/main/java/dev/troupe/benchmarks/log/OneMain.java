@@ -40,12 +40,12 @@ final class OneMain {
 
   static Round round(Contestant contestant, int outstanding, Duration time)
       throws InterruptedException {
-    try (var forces = new FsyncCounter()) {
-      long unseen = contestant.forcesUnseen();
+    try (var fsyncs = new FsyncCounter()) {
+      long unseen = contestant.uncountedFsyncs();
       var before = ResourceUsage.now();
       var measured = Driver.run(contestant, outstanding, time);
       var usage = ResourceUsage.now().since(before);
-      long forced = forces.end() + contestant.forcesUnseen() - unseen;
+      long forced = fsyncs.end() + contestant.uncountedFsyncs() - unseen;
       return Round.of(outstanding, measured, forced, usage);
     }
   }

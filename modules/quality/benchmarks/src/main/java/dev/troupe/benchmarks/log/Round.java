@@ -9,7 +9,7 @@ import dev.troupe.benchmarks.load.Measured;
  * @param perSecond commits per second
  * @param p50 the median latency in milliseconds
  * @param p99 the 99th percentile of the latency
- * @param forces fsyncs per commit, over all three members
+ * @param fsyncs fsyncs per commit, over all three members
  * @param cpuMicros CPU time of the whole JVM per commit
  * @param switches context switches per commit
  * @param failed the number of commands that failed
@@ -19,18 +19,18 @@ record Round(
     double perSecond,
     double p50,
     double p99,
-    double forces,
+    double fsyncs,
     double cpuMicros,
     double switches,
     long failed) {
 
-  static Round of(int outstanding, Measured measured, long forces, ResourceUsage usage) {
+  static Round of(int outstanding, Measured measured, long fsyncs, ResourceUsage usage) {
     return new Round(
         outstanding,
         measured.perSecond(),
         measured.millis(0.5),
         measured.millis(0.99),
-        (double) forces / measured.count(),
+        (double) fsyncs / measured.count(),
         usage.cpuNanos() / 1e3 / measured.count(),
         (double) usage.switches() / measured.count(),
         measured.failed());

@@ -66,7 +66,7 @@ public final class TroupeByHttp implements Contestant {
   }
 
   @Override
-  public long forcesUnseen() {
+  public long uncountedFsyncs() {
     var nodes = jvms.world().nodes().stream().map(jvms::api);
     return (long) nodes.mapToDouble(node -> node.metric("troupe_disk_forces_total")).sum();
   }

@@ -26,8 +26,8 @@ final class HintsRun {
    *
    * @param storing the hints stored per second
    * @param replaying the hints replayed per second, from the first that was acknowledged
-   * @param forces the journal fsyncs of the node that holds the hints, while writing
-   * @param replayForces the same, while replaying
+   * @param fsyncs the journal fsyncs of the node that holds the hints, while writing
+   * @param replayFsyncs the same, while replaying
    * @param heap that node's peak sampled heap use
    * @param disk the size of its files after the last write
    */
@@ -38,12 +38,12 @@ final class HintsRun {
       Samples storing,
       Samples replaying,
       long expired,
-      double forces,
-      double replayForces,
+      double fsyncs,
+      double replayFsyncs,
       double heap,
       long disk) {}
 
-  private static final String KEEPER = "node-1";
+  private static final String HOLDER = "node-1";
   private static final String TARGET = "node-2";
   private static final Duration LIMIT = Duration.ofHours(1);
   private static final Duration LOOK = Duration.ofMillis(250);
@@ -54,7 +54,7 @@ final class HintsRun {
 
   private HintsRun(Jvms jvms) {
     this.jvms = jvms;
-    this.api = jvms.api(KEEPER);
+    this.api = jvms.api(HOLDER);
   }
 
   /**
@@ -66,7 +66,7 @@ final class HintsRun {
       throws IOException {
     var nodes =
         List.of(
-            new NodeSpec(KEEPER, List.of("store", "writer")),
+            new NodeSpec(HOLDER, List.of("store", "writer")),
             new NodeSpec(TARGET, List.of("store")));
     Map<String, Object> settings = new TreeMap<>();
     var ids = nodes.stream().map(NodeSpec::id).toList();
@@ -82,26 +82,26 @@ final class HintsRun {
   }
 
   private Outcome measure() {
-    double before = forces();
+    double before = fsyncs();
     jvms.world().crash(TARGET);
-    jvms.until("the writes begin", LIMIT, () -> jvms.first(KEEPER, WritingNode.BEGUN).isPresent());
+    jvms.until("the writes begin", LIMIT, () -> jvms.first(HOLDER, WritingNode.BEGUN).isPresent());
     Samples storing =
-        rates(HintCounters::stored, now -> jvms.first(KEEPER, WritingNode.DONE).isPresent());
-    double written = forces();
+        rates(HintCounters::stored, now -> jvms.first(HOLDER, WritingNode.DONE).isPresent());
+    double written = fsyncs();
     HintCounters kept = hints();
-    long disk = jvms.bytesOnDisk(KEEPER);
+    long disk = jvms.bytesOnDisk(HOLDER);
     jvms.world().restart(TARGET);
     jvms.until("the replay begins", LIMIT, () -> HintCounters.at(api).replayed() > 0);
     Samples replaying = rates(HintCounters::replayed, now -> now.waiting() == 0);
     return new Outcome(
-        jvms.first(KEEPER, WritingNode.DONE).orElseThrow().number("writes"),
+        jvms.first(HOLDER, WritingNode.DONE).orElseThrow().number("writes"),
         kept.stored(),
         kept.bytes(),
         storing,
         replaying,
         hints().expired(),
         written - before,
-        forces() - written,
+        fsyncs() - written,
         heap,
         disk);
   }
@@ -128,7 +128,7 @@ final class HintsRun {
     return jvms.during(() -> HintCounters.at(api));
   }
 
-  private double forces() {
+  private double fsyncs() {
     return metric("troupe_disk_forces_total{folder=\"journal\"}");
   }
 

@@ -92,7 +92,6 @@ record StoreRun(Jvms jvms, List<StoreClient> storeClients) implements AutoClosea
   /** Resumes the replica, and waits until it has received its hints. */
   void resume() {
     jvms.world().resume(VICTIM);
-
     jvms.pass(NOTICED);
     jvms.until(VICTIM + " answers", RETURN, () -> answers(jvms.api(VICTIM)));
     jvms.until("hints are replayed", REPLAYED, () -> hints(HintCounters::waiting) == 0);

@@ -55,7 +55,6 @@ public final class WritingNode {
 
   private WritingNode(NodeContext node, ActorRef<Object> self) {
     this.node = node;
-
     this.self = self;
     this.stores = node.discovery().peers(Store.KEY);
     stores.find(node.id()); // start discovery now

@@ -29,8 +29,8 @@ class LogSmokeTest {
       var many = OneMain.round(troupe, 100, Duration.ofSeconds(3));
       assertThat(one.failed() + many.failed()).isZero();
       assertThat(one.perSecond()).isPositive();
-      assertThat(one.forces()).as("a majority's, at least").isGreaterThanOrEqualTo(1.5);
-      assertThat(many.forces()).as("one covers several").isLessThan(one.forces());
+      assertThat(one.fsyncs()).as("a majority's, at least").isGreaterThanOrEqualTo(1.5);
+      assertThat(many.fsyncs()).as("one covers several").isLessThan(one.fsyncs());
       assertThat(Forks.decode(Forks.encode(many), Round.class)).isEqualTo(many);
 
       var table = new LogTable(100, 1, 1);

@@ -53,7 +53,7 @@ class StoreSmokeTest {
         .as("one for each, and for those that were written late")
         .isBetween(2_000L, 2_500L);
     assertThat(outcome.expired()).isZero();
-    assertThat(outcome.forces()).isBetween(1.0, 2_000.0);
+    assertThat(outcome.fsyncs()).isBetween(1.0, 2_000.0);
     assertThat(outcome.disk()).isGreaterThan(outcome.bytes() / 2);
     var table = new HintsMain();
     table.row("none", outcome);

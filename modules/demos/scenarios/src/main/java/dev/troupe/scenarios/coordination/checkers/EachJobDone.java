@@ -6,27 +6,22 @@ import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
-import java.util.TreeMap;
+import java.util.List;
 
 /** Checks that each enqueued job is completed exactly once, even if workers crash. */
 public final class EachJobDone extends NamedChecker {
 
   @Override
   public CheckResult check(History history) {
-    var done = new TreeMap<String, Integer>();
-    var perhaps = new TreeMap<String, Integer>();
-    for (Call complete : history.calls("complete")) {
-      if (Values.possible(complete)) {
-        (Values.ok(complete) ? done : perhaps)
-            .merge(Fields.argument(complete).text("payload"), 1, Integer::sum);
-      }
-    }
+    var completions =
+        Values.grouped(history.calls("complete"), it -> Fields.argument(it).text("payload"));
     var findings = findings();
     var jobs = Values.succeeded(history, "enqueue");
     for (Call enqueue : jobs) {
       String payload = Fields.argument(enqueue).text("payload");
-      int times = done.getOrDefault(payload, 0);
-      if (times == 0 && !perhaps.containsKey(payload)) {
+      var attempts = completions.getOrDefault(payload, List.of());
+      long times = attempts.stream().filter(Values::ok).count();
+      if (attempts.stream().noneMatch(Values::possible)) {
         findings.add("job %s was never completed", payload);
       } else if (times > 1) {
         findings.add("job %s was completed %d times", payload, times);

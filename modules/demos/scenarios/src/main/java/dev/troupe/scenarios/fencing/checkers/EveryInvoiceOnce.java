@@ -33,11 +33,10 @@ public final class EveryInvoiceOnce extends NamedChecker {
   @Override
   public CheckResult check(History history) {
     InvoicingHistory invoicing = InvoicingHistory.of(history);
-    Optional<LedgerRead> last = invoicing.lastRead();
-    if (last.isEmpty()) {
+    if (invoicing.reads().isEmpty()) {
       return unknown("nothing to check: the ledger was never read");
     }
-    LedgerRead read = last.get();
+    LedgerRead read = invoicing.reads().getLast();
     var entries = Values.grouped(read.booked(), Booked::invoice);
     var booking = new Booking(new LinkedHashSet<>(read.due()));
     return new Once<>(words, booking, invoicing.attempts(), entries, read.call()).result();

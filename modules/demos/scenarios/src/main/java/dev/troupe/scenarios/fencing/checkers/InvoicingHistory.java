@@ -6,7 +6,6 @@ import dev.troupe.checkers.history.Operation.Type;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The parsed history of the invoicing workload.
@@ -20,10 +19,6 @@ record InvoicingHistory(Map<String, List<Submission>> attempts, List<LedgerRead>
     var submissions = history.calls("submit").stream().map(Submission::of).toList();
     var reads = Values.byCompletion(history, "read-ledger").map(LedgerRead::of).toList();
     return new InvoicingHistory(Values.grouped(submissions, Submission::invoice), reads);
-  }
-
-  Optional<LedgerRead> lastRead() {
-    return reads.isEmpty() ? Optional.empty() : Optional.of(reads.getLast());
   }
 
   /** Submissions that were acknowledged, in order of invocation. */

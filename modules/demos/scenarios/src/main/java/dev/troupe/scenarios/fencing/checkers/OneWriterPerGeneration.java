@@ -3,9 +3,8 @@ package dev.troupe.scenarios.fencing.checkers;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
@@ -35,32 +34,20 @@ public final class OneWriterPerGeneration extends NamedChecker {
       return unknown("nothing to check: no read showed a booked invoice");
     }
     var findings = findings();
-    writers.forEach(
-        (generation, entries) -> {
-          if (entries.size() > 1) {
-            findings.add(
-                "generation %d has %d writers: %s", generation, entries.size(), firsts(entries));
-          }
-        });
+    var held = new StringJoiner(", ", "generation ", "");
+    for (long generation : writers.keySet()) {
+      var entries = writers.get(generation);
+      held.add("%d by %s".formatted(generation, String.join(", ", entries.keySet())));
+      if (entries.size() > 1) {
+        var firsts = new StringJoiner(", ");
+        entries.forEach(
+            (writer, it) -> firsts.add("%s (first entry %d)".formatted(writer, it.number())));
+        findings.add("generation %d has %d writers: %s", generation, entries.size(), firsts);
+      }
+    }
     return findings
         .ifBroken(
             "%d of %d generations have more than one writer", findings.count(), writers.size())
-        .elseHolds(held(writers));
-  }
-
-  private static String firsts(Map<String, Booked> entries) {
-    return String.join(
-        ", ",
-        entries.values().stream()
-            .map(entry -> "%s (first entry %d)".formatted(entry.writer(), entry.number()))
-            .toList());
-  }
-
-  private static String held(Map<Long, Map<String, Booked>> writers) {
-    List<String> parts = new ArrayList<>();
-    writers.forEach(
-        (generation, entries) ->
-            parts.add("%d by %s".formatted(generation, String.join(", ", entries.keySet()))));
-    return "generation " + String.join(", ", parts);
+        .elseHolds(held.toString());
   }
 }

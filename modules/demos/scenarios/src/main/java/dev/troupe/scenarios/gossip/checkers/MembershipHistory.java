@@ -98,14 +98,10 @@ record MembershipHistory(
 
   /** Returns the last views of the running nodes; empty if one did not respond. */
   Optional<SortedMap<String, View>> finalViews() {
-    var last = new TreeMap<String, View>();
-    for (String node : upInTheEnd()) {
-      if (!views.containsKey(node)) {
-        return Optional.empty();
-      }
-      last.put(node, views.get(node));
-    }
-    return last.isEmpty() ? Optional.empty() : Optional.of(last);
+    var up = upInTheEnd();
+    SortedMap<String, View> last = new TreeMap<>(views);
+    last.keySet().retainAll(up);
+    return Optional.of(last).filter(it -> !up.isEmpty() && it.size() == up.size());
   }
 
   /** Returns whether this update was ever requested of this member. */

@@ -43,24 +43,17 @@ record Reachability(FaultTimeline faults, List<String> nodes) {
 
   /** Returns whether the first node can reach all others, or all others can reach it. */
   private boolean reaches(long time, boolean backwards) {
-    var unreached = new ArrayList<>(nodes);
-    var reached = new ArrayList<String>();
-    nodes.stream().limit(1).forEach(reached::add);
-    unreached.removeAll(reached);
+    var reached = new ArrayList<>(nodes.stream().limit(1).toList());
     for (int i = 0; i < reached.size(); i++) {
       String here = reached.get(i);
-      var next =
-          unreached.stream()
-              .filter(there -> backwards ? carries(there, here, time) : carries(here, there, time))
-              .toList();
-      reached.addAll(next);
-      unreached.removeAll(next);
+      for (String there : nodes) {
+        var link = backwards ? faults.link(there, here) : faults.link(here, there);
+        if (link.at(time).open() && !reached.contains(there)) {
+          reached.add(there);
+        }
+      }
     }
-    return unreached.isEmpty();
-  }
-
-  private boolean carries(String from, String to, long time) {
-    return faults.link(from, to).at(time).open();
+    return reached.size() == nodes.size();
   }
 
   /** Returns the total time in this interval during which a node was faulty. */

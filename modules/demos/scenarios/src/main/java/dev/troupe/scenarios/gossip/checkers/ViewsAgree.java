@@ -23,29 +23,26 @@ public final class ViewsAgree extends NamedChecker {
     String first = views.get().firstKey();
     View model = views.get().get(first);
     var findings = findings();
-    views
-        .get()
-        .forEach(
-            (node, view) -> {
-              for (String up : seen.upInTheEnd()) {
-                MemberView memberView = view.members().get(up);
-                if (memberView == null || !memberView.status().equals("up")) {
-                  findings.add(
-                      "%s sees %s, which runs, %s",
-                      node, up, memberView == null ? "nowhere" : memberView.status());
-                }
-              }
-              if (view.leader().isEmpty() || !view.leader().equals(model.leader())) {
-                findings.add(
-                    "%s sees '%s' as leader, %s sees '%s'",
-                    node, view.leader(), first, model.leader());
-              }
-              if (!view.members().equals(model.members())) {
-                findings.add(
-                    "%s sees %s, %s sees %s",
-                    node, view.members().values(), first, model.members().values());
-              }
-            });
+    for (String node : views.get().keySet()) {
+      View view = views.get().get(node);
+      for (String up : seen.upInTheEnd()) {
+        MemberView memberView = view.members().get(up);
+        if (memberView == null || !memberView.status().equals("up")) {
+          findings.add(
+              "%s sees %s, which runs, %s",
+              node, up, memberView == null ? "nowhere" : memberView.status());
+        }
+      }
+      if (view.leader().isEmpty() || !view.leader().equals(model.leader())) {
+        findings.add(
+            "%s sees '%s' as leader, %s sees '%s'", node, view.leader(), first, model.leader());
+      }
+      if (!view.members().equals(model.members())) {
+        findings.add(
+            "%s sees %s, %s sees %s",
+            node, view.members().values(), first, model.members().values());
+      }
+    }
     String counted =
         "%d nodes are running, %s is the leader".formatted(views.get().size(), model.leader());
     return findings

@@ -2,12 +2,8 @@ package dev.troupe.scenarios.heartbeat.checkers;
 
 import java.util.Locale;
 
-/**
- * A change of an observer's verdict on a peer.
- *
- * @param index the operation that records it
- */
-record Change(long index, long at, String node, String peer, Level from, Level to) {
+/** A change of an observer's verdict on a peer. */
+record Change(long at, String node, String peer, Level from, Level to) {
 
   boolean isFailure() {
     return to == Level.FAILED && from != Level.FAILED;

@@ -17,18 +17,10 @@ final class Levels {
   /** Starts with each node's first response. */
   Levels(WatchHistory history) {
     this.history = history;
-    for (String node : history.nodes()) {
+    for (var view : history.views()) {
       var levels = new TreeMap<String, Held>();
-      history.views().stream()
-          .filter(view -> view.node().equals(node))
-          .findFirst()
-          .ifPresent(
-              view ->
-                  view.levels()
-                      .forEach(
-                          (peer, level) ->
-                              levels.put(peer, new Held(level, -DetectorBounds.WINDOW))));
-      held.put(node, levels);
+      view.levels().forEach((peer, it) -> levels.put(peer, new Held(it, -DetectorBounds.WINDOW)));
+      held.putIfAbsent(view.node(), levels);
     }
   }
 

@@ -37,7 +37,6 @@ record WatchHistory(
       var fields = Fields.argument(call);
       changes.add(
           new Change(
-              fields.index(),
               fields.number("at"),
               fields.text("node"),
               fields.text("peer"),

@@ -21,11 +21,13 @@ public final class EveryNoteIsTold extends NamedChecker {
     var told = new TreeMap<String, Long>();
     for (Call call : history.calls("told")) {
       var now = new NotesReport(call);
-      if (now.lastPage().isEmpty()) {
+      if (now.last("pages").isEmpty()) {
         return violation(
-            "from %s the reader received the pages %s".formatted(now.of(), now.pages()), call);
+            "from %s the reader received the pages %s"
+                .formatted(now.text("of"), now.spans("pages")),
+            call);
       }
-      told.put(now.of(), now.lastPage().getAsLong());
+      told.put(now.text("of"), now.last("pages").getAsLong());
     }
     long end =
         history.calls().stream().mapToLong(call -> new NotesReport(call).at()).max().orElse(0);

@@ -21,7 +21,7 @@ public final class FullDiskOnlyRefuses extends NamedChecker {
     long times = 0;
     Optional<Call> full = Optional.empty();
     for (Call disk : history.calls("disk")) {
-      if (new NotesReport(disk).isFull()) {
+      if (new NotesReport(disk).text("full").equals("true")) {
         full = Optional.of(disk);
       } else if (full.isPresent()) {
         var violation = violation(history, full.get(), disk);

@@ -7,14 +7,12 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /** An event in which a node reports its notes. */
-final class NotesReport {
+record NotesReport(Fields fields) {
 
   private static final Pattern FORM = Pattern.compile("(\\d{1,18}-\\d{1,18}( |$))*");
 
-  private final Fields fields;
-
   NotesReport(Call call) {
-    fields = Fields.argument(call);
+    this(Fields.argument(call));
   }
 
   String node() {
@@ -26,32 +24,15 @@ final class NotesReport {
     return fields.number("at");
   }
 
-  boolean isFull() {
-    return fields.text("full").equals("true");
-  }
-
-  /** Returns the node that wrote the notes. */
-  String of() {
-    return fields.text("of");
-  }
-
-  String book() {
-    return fields.text("book");
+  String text(String name) {
+    return fields.text(name);
   }
 
   long number(String name) {
     return fields.number(name);
   }
 
-  String notes() {
-    return spans("notes");
-  }
-
-  String pages() {
-    return spans("pages");
-  }
-
-  private String spans(String name) {
+  String spans(String name) {
     String notes = fields.text(name);
     if (!FORM.matcher(notes).matches()) {
       throw new HistoryException(
@@ -62,23 +43,16 @@ final class NotesReport {
   }
 
   /**
-   * Returns the last note, or 0 for none; empty unless they run from 1 without gaps or duplicates.
+   * Returns the last note or page, or 0 for none; empty unless they run from 1 without gaps or
+   * duplicates.
    */
-  OptionalLong last() {
-    return last(notes());
-  }
-
-  /** Like {@link #last}, for pages. */
-  OptionalLong lastPage() {
-    return last(pages());
-  }
-
-  private static OptionalLong last(String notes) {
-    if (notes.isEmpty()) {
+  OptionalLong last(String name) {
+    String spans = spans(name);
+    if (spans.isEmpty()) {
       return OptionalLong.of(0);
     }
-    return notes.startsWith("1-") && !notes.contains(" ")
-        ? OptionalLong.of(Long.parseLong(notes.substring(2)))
+    return spans.startsWith("1-") && !spans.contains(" ")
+        ? OptionalLong.of(Long.parseLong(spans.substring(2)))
         : OptionalLong.empty();
   }
 }

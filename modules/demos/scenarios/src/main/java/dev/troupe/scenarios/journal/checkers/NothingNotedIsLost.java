@@ -26,12 +26,12 @@ public final class NothingNotedIsLost extends NamedChecker {
         case "noted" -> newest.put(new NotesReport(call).node(), call);
         case "looked", "recovered" -> {
           var told = new NotesReport(call);
-          if (call.function().equals("looked") || told.book().equals("notes")) {
+          if (call.function().equals("looked") || told.text("book").equals("notes")) {
             Call before = newest.put(told.node(), call);
-            if (before != null && !follows(told.last(), last(before))) {
+            if (before != null && !follows(told.last("notes"), last(before))) {
               String story =
                   "%s had acknowledged notes 1-%d, but later had %s"
-                      .formatted(told.node(), last(before), told.notes());
+                      .formatted(told.node(), last(before), told.spans("notes"));
               return broken(story, new Sketch().context(before).culprit(call));
             }
             starts += before != null && call.function().equals("recovered") ? 1 : 0;
@@ -53,6 +53,6 @@ public final class NothingNotedIsLost extends NamedChecker {
 
   private static long last(Call call) {
     var told = new NotesReport(call);
-    return call.function().equals("noted") ? told.number("to") : told.last().orElse(0);
+    return call.function().equals("noted") ? told.number("to") : told.last("notes").orElse(0);
   }
 }

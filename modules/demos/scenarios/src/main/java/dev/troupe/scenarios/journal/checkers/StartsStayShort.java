@@ -20,7 +20,7 @@ public final class StartsStayShort extends NamedChecker {
     long max = 0;
     for (Call call : history.calls("recovered")) {
       var told = new NotesReport(call);
-      long notes = told.last().orElse(0);
+      long notes = told.last("notes").orElse(0);
       long replayed = told.number("replayed");
       if (replayed > MAX_REPLAYED) {
         String story =

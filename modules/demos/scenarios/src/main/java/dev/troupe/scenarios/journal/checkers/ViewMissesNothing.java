@@ -15,11 +15,12 @@ public final class ViewMissesNothing extends NamedChecker {
     var seen = new TreeMap<String, Long>();
     for (Call call : history.calls("viewed")) {
       var told = new NotesReport(call);
-      if (told.last().isEmpty()) {
-        String story = "the view on %s processed the notes %s".formatted(told.node(), told.notes());
+      if (told.last("notes").isEmpty()) {
+        String story =
+            "the view on %s processed the notes %s".formatted(told.node(), told.spans("notes"));
         return broken(story, new Sketch().culprit(call));
       }
-      seen.put(told.node(), told.last().getAsLong());
+      seen.put(told.node(), told.last("notes").getAsLong());
     }
     return seen.isEmpty()
         ? unknown("no view processed a note")

@@ -9,11 +9,11 @@ import java.util.function.UnaryOperator;
 /**
  * Checks that a minimum share of the selected calls succeeds.
  *
- * @param least the minimum, in percent
+ * @param minPercent the minimum, in percent
  * @param alone whether to check the calls that need only the first service, or the others
  * @param some selects among those calls
  */
-public record Served(String name, int least, boolean alone, UnaryOperator<List<UserCall>> some)
+public record Served(String name, int minPercent, boolean alone, UnaryOperator<List<UserCall>> some)
     implements Checker {
 
   /** Checks the calls that need only the first service. */
@@ -35,19 +35,20 @@ public record Served(String name, int least, boolean alone, UnaryOperator<List<U
   public CheckResult check(History history) {
     List<UserCall> calls = some.apply(UserCall.in(history, alone));
     return atLeast(
-        name, least, UserCall.answered(calls), calls.size(), "%d of %d calls were answered");
+        name, minPercent, UserCall.answered(calls), calls.size(), "%d of %d calls were answered");
   }
 
   /**
-   * @param least the minimum share, in percent
+   * @param minPercent the minimum share, in percent
    * @param what a format for the two numbers, such as {@code %d of %d calls}
    */
-  static CheckResult atLeast(String name, int least, long part, long whole, String what) {
+  static CheckResult atLeast(String name, int minPercent, long part, long whole, String what) {
     if (whole == 0) {
       return CheckResult.unknown(name, "nothing to check: no calls were made");
     }
-    String detail = what.formatted(part, whole) + "; at least %d %% are required".formatted(least);
-    return 100 * part >= least * whole
+    String detail =
+        what.formatted(part, whole) + "; at least %d %% are required".formatted(minPercent);
+    return 100 * part >= minPercent * whole
         ? CheckResult.holds(name, detail)
         : CheckResult.broken(name, detail, List.of(detail));
   }

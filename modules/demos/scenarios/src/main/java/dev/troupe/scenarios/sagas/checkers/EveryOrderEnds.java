@@ -21,15 +21,14 @@ public final class EveryOrderEnds extends OrdersChecker {
   @Override
   String inspect(OrdersHistory seen, ShopRead read, Findings findings) {
     Map<State, Integer> ends = new LinkedHashMap<>();
-    read.orders()
-        .forEach(
-            (order, state) -> {
-              ends.merge(state, 1, Integer::sum);
-              String wrong = wrong(read, order, state);
-              if (!wrong.isEmpty()) {
-                findings.add("%s is %s%s", order, state.label(), wrong);
-              }
-            });
+    for (String order : read.orders().keySet()) {
+      State state = read.orders().get(order);
+      ends.merge(state, 1, Integer::sum);
+      String wrong = wrong(read, order, state);
+      if (!wrong.isEmpty()) {
+        findings.add("%s is %s%s", order, state.label(), wrong);
+      }
+    }
     StringJoiner held = new StringJoiner(", ");
     ends.forEach((state, count) -> held.add(count + " " + state.label()));
     return held.toString();

@@ -29,10 +29,8 @@ record ReadResult(
         call,
         node,
         Fields.argument(call).text("key"),
-        StoreHistory.texts(result, result.value().path("values"), "values"),
-        result.value().has("items")
-            ? StoreHistory.texts(result, result.value().path("items"), "items")
-            : List.of(),
+        StoreHistory.texts(result, "values"),
+        result.value().has("items") ? StoreHistory.texts(result, "items") : List.of(),
         byQuorum);
   }
 

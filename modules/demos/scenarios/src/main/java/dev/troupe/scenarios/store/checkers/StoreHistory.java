@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The parsed history of the store workloads.
@@ -38,7 +39,7 @@ record StoreHistory(
                 .formatted(call.invocation().index(), write, first.call().invocation().index()));
       }
     }
-    var gets = history.calls("get").stream().filter(Values::ok).map(ReadResult::get).toList();
+    var gets = Values.succeeded(history, "get").stream().map(ReadResult::get).toList();
     var last = new TreeMap<String, Call>();
     history.calls("look").forEach(call -> last.put(place(call), call));
     var looks = last.values().stream().filter(Values::ok).map(ReadResult::look).toList();
@@ -57,9 +58,7 @@ record StoreHistory(
 
   /** Returns all reads, with the final ones last. */
   List<ReadResult> reads() {
-    var all = new ArrayList<>(gets);
-    all.addAll(looks);
-    return all;
+    return Stream.concat(gets.stream(), looks.stream()).toList();
   }
 
   /** Returns the final reads of a write's key that began after it had completed. */
@@ -73,9 +72,9 @@ record StoreHistory(
     return keys.getOrDefault(name, new Replacements());
   }
 
-  static List<String> texts(Operation op, JsonNode list, String what) {
+  static List<String> texts(Operation op, String what) {
     var texts = new ArrayList<String>();
-    for (JsonNode element : Values.list(op, list, "'" + what + "'")) {
+    for (JsonNode element : Values.list(op, op.value().path(what), "'" + what + "'")) {
       if (!element.isTextual()) {
         throw Values.bad(op, element, "'" + what + "'", "a list of strings");
       }

@@ -27,7 +27,7 @@ record Written(
         call,
         fields.text("key"),
         fields.text("value"),
-        StoreHistory.texts(call.invocation(), fields.value().path("over"), "over"),
+        StoreHistory.texts(call.invocation(), "over"),
         fields.value().path("removed").asBoolean(),
         fields.value().path("item").asText(),
         isQuorum(fields));
