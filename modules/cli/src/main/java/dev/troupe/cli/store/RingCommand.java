@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.cli.remote.NodeClient;
 import dev.troupe.cli.remote.NodeOption;
 import dev.troupe.cli.support.TextFormat;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -15,15 +16,15 @@ import picocli.CommandLine.ParentCommand;
     description = "Shows how many partitions each node holds; adds and removes nodes.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {NodeOption.DONE, NodeOption.REFUSED, NodeOption.BAD})
-final class RingCommand implements Runnable {
+final class RingCommand implements Callable<Integer> {
 
   private static final String ROW = "  %-14s %-10s %10s%n";
 
   @ParentCommand StoreCommand store;
 
   @Override
-  public void run() {
-    store.print(store.node.client().get("/ring"), RingCommand::show);
+  public Integer call() {
+    return store.print(store.node.client().get("/ring"), RingCommand::show);
   }
 
   /** Does nothing if the node is already in the ring. */

@@ -152,4 +152,10 @@ class StoreCommandTest {
     assertThat(node.runPlain("get", "cart", "--node", "nowhere")).isEqualTo(2);
     assertThat(node.err()).contains("'nowhere' has no host");
   }
+
+  @Test
+  void ringExitsWithOneIfTheNodeRejectsTheRequest() {
+    node.answers(503, "{\"error\":\"no quorum\"}");
+    assertThat(node.run("ring")).isEqualTo(1);
+  }
 }
