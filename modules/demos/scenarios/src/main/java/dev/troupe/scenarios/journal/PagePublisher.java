@@ -3,6 +3,7 @@ package dev.troupe.scenarios.journal;
 import static dev.troupe.scenarios.journal.Noting.NOTES;
 import static dev.troupe.scenarios.journal.checkers.NothingNotedIsLost.AT_ONCE;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
@@ -51,7 +52,8 @@ final class PagePublisher {
                 books
                     .computeIfAbsent(
                         of,
-                        name -> Children.watched(context, Notebook.create(node, name, true), name))
+                        name ->
+                            Actors.spawnWatched(context, Notebook.create(node, name, true), name))
                     .tell(new Hear(told));
                 return Behaviors.same();
               });

@@ -1,10 +1,10 @@
 package dev.troupe.scenarios.raft;
 
 import dev.troupe.consensus.quorum.QuorumRule;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.replication.store.HealthFeed;
-import dev.troupe.scenarios.stage.Children;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
@@ -23,7 +23,7 @@ public final class ReachableMajority {
    */
   public static QuorumRule of(NodeContext node, ActorContext<?> context) {
     var away = new ConcurrentSkipListSet<NodeId>(); // shared by two actors
-    Children.watched(context, HealthFeed.create(node, away::add, away::remove), "health");
+    Actors.spawnWatched(context, HealthFeed.create(node, away::add, away::remove), "health");
     return voters ->
         new NaiveQuorum(
             voters,

@@ -12,7 +12,6 @@ import dev.troupe.resilience.retry.FinalFailure;
 import dev.troupe.resilience.waitinglist.Reply;
 import dev.troupe.resilience.waitinglist.RequestId;
 import dev.troupe.resilience.waitinglist.RequestWaitingList;
-import dev.troupe.scenarios.stage.Children;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -120,7 +119,7 @@ final class Service extends AbstractBehavior<Service.Message> {
     this.others = next.isEmpty() ? Optional.empty() : Optional.of(others);
     this.services = node.discovery().peers(KEY);
     this.asked = new RequestWaitingList<>("next", MAX_ASKED, context.getSystem(), node);
-    this.answers = Children.watched(context, asked.receiver(), "answers");
+    this.answers = Actors.spawnWatched(context, asked.receiver(), "answers");
     this.random = node.random("service");
     node.discovery().announce(KEY, context.getSelf());
     next.forEach(services::find); // starts the discovery of these peers

@@ -6,7 +6,6 @@ import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.resilience.waitinglist.RequestWaitingList;
 import dev.troupe.scenarios.resilience.Service.Answer;
 import dev.troupe.scenarios.resilience.Service.Request;
-import dev.troupe.scenarios.stage.Children;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -38,7 +37,7 @@ final class Users {
         (context, timers) -> {
           var system = context.getSystem();
           var asked = new RequestWaitingList<Answer>("first", MAX, system, node);
-          var answers = Children.watched(context, asked.receiver(), "answers");
+          var answers = Actors.spawnWatched(context, asked.receiver(), "answers");
           var turn = new int[1];
           timers.startTimerAtFixedRate(
               Turn.NEXT, Duration.ofSeconds(1).dividedBy(wants.perSecond()));

@@ -12,13 +12,6 @@ public final class Children {
 
   private Children() {}
 
-  /** Spawns a child that lives as long as its parent. If the child stops, the parent fails. */
-  public static <T> ActorRef<T> watched(ActorContext<?> parent, Behavior<T> child, String name) {
-    ActorRef<T> spawned = parent.spawn(child, name);
-    parent.watch(spawned);
-    return spawned;
-  }
-
   /** Spawns a child that stops after one request. Its exceptions are logged, and it continues. */
   public static <T> ActorRef<T> forOneRequest(ActorContext<?> parent, Behavior<T> child) {
     return parent.spawnAnonymous(Actors.resuming(child));

@@ -47,15 +47,13 @@ final class FullComparison {
 
   static Behavior<AntiEntropy.Command> create(
       NodeContext node, Directory ring, AntiEntropySettings settings, Duration unused) {
-    return Behaviors.<Object>setup(
-            context ->
-                Behaviors.withTimers(
-                    timers -> {
-                      var twin = new FullComparison(node, ring, context.getSelf());
-                      var pause = settings.every().dividedBy(twin.partitions.size());
-                      timers.startTimerWithFixedDelay(NOW, pause);
-                      return Behaviors.receiveMessage(twin::receive);
-                    }))
+    return Actors.<Object>withTimers(
+            (context, timers) -> {
+              var twin = new FullComparison(node, ring, context.getSelf());
+              var pause = settings.every().dividedBy(twin.partitions.size());
+              timers.startTimerWithFixedDelay(NOW, pause);
+              return Behaviors.receiveMessage(twin::receive);
+            })
         .narrow();
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.scenarios.store;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.node.StoreRole.Parts;
 import dev.troupe.replication.store.Level;
 import dev.troupe.replication.store.Store;
@@ -102,8 +103,7 @@ final class StoreProxies {
         context -> {
           var node = parts.node();
           var hidden = new UnannouncedContext<>(node, Store.KEY, store -> {});
-          var behind = context.spawn(parts.on(hidden).store(), "behind");
-          context.watch(behind);
+          var behind = Actors.spawnWatched(context, parts.on(hidden).store(), "behind");
           node.discovery().announce(Store.KEY, context.getSelf());
           var changed = change.apply(context);
           return Behaviors.receiveMessage(

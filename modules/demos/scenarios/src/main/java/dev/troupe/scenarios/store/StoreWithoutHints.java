@@ -1,5 +1,6 @@
 package dev.troupe.scenarios.store;
 
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.node.StoreRole.Parts;
 import dev.troupe.replication.antientropy.AntiEntropy;
@@ -9,7 +10,6 @@ import dev.troupe.replication.store.HealthFeed;
 import dev.troupe.replication.store.Hinting;
 import dev.troupe.replication.store.Store;
 import dev.troupe.replication.store.StoreKeeper;
-import dev.troupe.scenarios.stage.Children;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -30,7 +30,7 @@ final class StoreWithoutHints {
         context -> {
           var self = context.getSelf();
           if (parts.health()) {
-            Children.watched(
+            Actors.spawnWatched(
                 context,
                 HealthFeed.create(
                     parts.node(),
@@ -49,7 +49,7 @@ final class StoreWithoutHints {
           var directory = parts.sharing().directory();
           var timeout = parts.settings().patience();
           var actor = start.create(parts.node(), directory, parts.antiEntropy(), timeout);
-          Children.watched(context, actor, "anti-entropy");
+          Actors.spawnWatched(context, actor, "anti-entropy");
           return create(parts);
         });
   }

@@ -4,8 +4,8 @@ import com.typesafe.config.Config;
 import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.StateClient;
 import dev.troupe.consensus.state.StateClient.Asked;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.scenarios.stage.Children;
 import dev.troupe.transactions.twophase.Decision;
 import dev.troupe.transactions.twophase.Decision.Decided;
 import dev.troupe.transactions.twophase.TwoPhase;
@@ -26,7 +26,7 @@ final class Memory {
   static Behavior<StateClient.Message> create(NodeContext node, Config config) {
     return Behaviors.setup(
         context -> {
-          Children.watched(context, TwoPhase.decisions(node, config, true), "unasked");
+          Actors.spawnWatched(context, TwoPhase.decisions(node, config, true), "unasked");
           var decided = new TreeMap<String, Decided>();
           return Behaviors.receive(StateClient.Message.class)
               .onMessage(

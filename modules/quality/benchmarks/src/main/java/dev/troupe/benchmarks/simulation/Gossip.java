@@ -1,6 +1,7 @@
 package dev.troupe.benchmarks.simulation;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.ProtocolKey;
@@ -65,16 +66,14 @@ final class Gossip {
    * @param nodes the number of nodes, which are named n1, n2 and so on
    */
   static Behavior<Command> create(NodeContext node, int nodes, Counts counts) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  node.discovery().announce(KEY, context.getSelf());
-                  Gossip gossip = new Gossip(node, nodes, counts);
-                  Duration first = Duration.ofNanos(gossip.random.nextLong(INTERVAL.toNanos()));
-                  timers.startTimerAtFixedRate(Tick.TICK, first, INTERVAL);
-                  return Behaviors.receiveMessage(gossip::receive);
-                }));
+    return Actors.withTimers(
+        (context, timers) -> {
+          node.discovery().announce(KEY, context.getSelf());
+          Gossip gossip = new Gossip(node, nodes, counts);
+          Duration first = Duration.ofNanos(gossip.random.nextLong(INTERVAL.toNanos()));
+          timers.startTimerAtFixedRate(Tick.TICK, first, INTERVAL);
+          return Behaviors.receiveMessage(gossip::receive);
+        });
   }
 
   private Behavior<Command> receive(Command command) {
