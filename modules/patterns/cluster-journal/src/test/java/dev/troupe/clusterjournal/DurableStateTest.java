@@ -157,6 +157,16 @@ class DurableStateTest {
   }
 
   @Test
+  void clusterStoreWritesWithATimeoutBeyondTheLimitOfPekkosScheduler() {
+    start(
+        ConfigFactory.parseString("troupe.cluster-journal.timeout = 365d")
+            .withFallback(JournalKind.CLUSTER.config()));
+    now(store.upsertObject("Basket|one", 1, "ale", ""));
+
+    assertThat(now(store.getObject("Basket|one")).value()).hasValue("ale");
+  }
+
+  @Test
   void storesAcceptTheSettingsThatTheyInheritButNoOthers() {
     start(
         ConfigFactory.parseString(

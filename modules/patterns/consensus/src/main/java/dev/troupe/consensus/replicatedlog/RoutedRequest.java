@@ -1,6 +1,7 @@
 package dev.troupe.consensus.replicatedlog;
 
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import java.time.Duration;
@@ -58,7 +59,7 @@ public abstract class RoutedRequest<M> {
     this.timers = timers;
     this.due = due;
     this.members = members;
-    this.resendAfter = resendAfter;
+    this.resendAfter = resendAfter.map(Actors::capped);
   }
 
   /** Returns the member to try next, or empty if none is known yet. */
@@ -75,7 +76,7 @@ public abstract class RoutedRequest<M> {
   protected abstract void timedOut();
 
   public final void start(Duration timeout) {
-    timers.startSingleTimer(due.apply(Timer.TIMEOUT), timeout);
+    timers.startSingleTimer(due.apply(Timer.TIMEOUT), Actors.capped(timeout));
     tryNextContact();
   }
 
