@@ -44,6 +44,9 @@ final class Generations {
       version INTEGER NOT NULL, state VARCHAR(20) NOT NULL, source VARCHAR(1000) NOT NULL, \
       events BIGINT NOT NULL, seen_to VARCHAR(100), PRIMARY KEY (name, number))""";
 
+  /** The SQL states of PostgreSQL and H2. */
+  private static final List<String> NO_SUCH_TABLE = List.of("42P01", "42S02", "42S04");
+
   private final DataSource database;
   private final Projection projection;
 
@@ -284,7 +287,7 @@ final class Generations {
    */
   <T> T read(ReadModel.Query<T> query, Consumer<List<Generation>> check) throws SQLException {
     while (true) {
-      var all = all();
+      var all = allOrNone();
       var serving = serving(all);
       check.accept(all);
       try {
@@ -298,6 +301,18 @@ final class Generations {
         }
       }
       // Another generation took over, and the tables may have been dropped during the query.
+    }
+  }
+
+  /** A query can arrive before the first start of a view has created {@code troupe_views}. */
+  private List<Generation> allOrNone() throws SQLException {
+    try {
+      return all();
+    } catch (SQLException e) {
+      if (NO_SUCH_TABLE.contains(String.valueOf(e.getSQLState()))) {
+        return List.of();
+      }
+      throw e;
     }
   }
 

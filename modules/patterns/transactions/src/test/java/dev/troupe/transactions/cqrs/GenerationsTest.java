@@ -149,4 +149,10 @@ class GenerationsTest {
     sell(found.getFirst(), 18);
     assertThat(generations.<Long>read((connection, it) -> cents(connection))).isEqualTo(3);
   }
+
+  @Test
+  void queryBeforeAnyTableExistsReportsThatTheViewIsNotBuilt() {
+    assertThatThrownBy(() -> generations.read((connection, it) -> 0))
+        .isInstanceOf(NotBuiltException.class);
+  }
 }
