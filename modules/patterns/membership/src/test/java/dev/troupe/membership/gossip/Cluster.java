@@ -47,6 +47,7 @@ public final class Cluster {
   }
 
   public SimulationBuilder of(long seed, int nodes) {
+    rings.apply(Entries.node(1)); // Generates the key pairs, which a simulation step may not do.
     return Simulation.seeded(seed).nodes(nodes, this::guardian);
   }
 
