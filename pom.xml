@@ -29,6 +29,7 @@
     <module>modules/foundation/time</module>
     <module>modules/foundation/text</module>
     <module>modules/testing/checkers</module>
+    <module>modules/foundation/pekko-internals</module>
     <module>modules/foundation/core</module>
     <module>modules/foundation/journal</module>
     <module>modules/testing/simulation</module>
@@ -325,6 +326,11 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>troupe-text</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>troupe-pekko-internals</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -43,6 +43,11 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
+        <artifactId>troupe-pekko-internals</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
         <artifactId>troupe-checkers</artifactId>
         <version>${project.version}</version>
       </dependency>

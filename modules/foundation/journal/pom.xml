@@ -19,6 +19,10 @@
       <artifactId>troupe-log</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>troupe-pekko-internals</artifactId>
+    </dependency>
+    <dependency>
       <!-- With it, the journal reports metrics. -->
       <groupId>dev.troupe</groupId>
       <artifactId>troupe-core</artifactId>

@@ -49,18 +49,28 @@ class ArchitectureTest {
     ARROWS.put("log", List.of());
     ARROWS.put("time", List.of());
     ARROWS.put("text", List.of());
+    ARROWS.put("pekko-internals", List.of());
     ARROWS.put("checkers", List.of("text"));
-    ARROWS.put("core", List.of("log", "text", "time"));
-    ARROWS.put("journal", List.of("log", "core"));
+    ARROWS.put("core", List.of("pekko-internals", "log", "text", "time"));
+    ARROWS.put("journal", List.of("pekko-internals", "log", "core"));
     ARROWS.put("simulation", List.of("core", "text", "journal", "log", "time"));
     ARROWS.put("resilience", List.of("core", "text", "log", "time"));
     ARROWS.put("membership", List.of("core", "text", "time"));
-    ARROWS.put("consensus", List.of("core", "text", "log", "time"));
+    ARROWS.put("consensus", List.of("pekko-internals", "core", "text", "log", "time"));
     ARROWS.put("coordination", List.of("consensus", "core", "text", "log", "time"));
-    ARROWS.put("cluster-journal", List.of("consensus", "journal", "core", "log"));
+    ARROWS.put(
+        "cluster-journal", List.of("pekko-internals", "consensus", "journal", "core", "log"));
     ARROWS.put(
         "transactions",
-        List.of("consensus", "resilience", "journal", "core", "text", "log", "time"));
+        List.of(
+            "pekko-internals",
+            "consensus",
+            "resilience",
+            "journal",
+            "core",
+            "text",
+            "log",
+            "time"));
     ARROWS.put("replication", List.of("membership", "resilience", "core", "text", "log", "time"));
     ARROWS.put(
         "management",
@@ -112,6 +122,7 @@ class ArchitectureTest {
     ARROWS.put(
         "scenarios",
         List.of(
+            "pekko-internals",
             "management",
             "reports",
             "demo-apps",
@@ -321,17 +332,14 @@ class ArchitectureTest {
 
   /** Scala's {@code private[pekko]} is public in bytecode, so the internal API is listed here. */
   @Test
-  void onlyTheAdapterPackagesUsePekkosInternalsAndPersistenceSpis() {
+  void onlyOnePackageUsesPekkosInternals() {
     var types =
         nameMatching(
             "org\\.apache\\.pekko\\.(.*\\.internal\\..*|.*\\.(JournalProtocol|SnapshotProtocol"
                 + "|IdentityEventAdapters|InternalActorRef|\\w*ActorRefProvider|\\w*Cell|ClusterReadView"
-                + "|Reachability|TcpConnection|Artery\\w*|ThisActorSystemQuarantinedEvent"
-                + "|AsyncWriteJournal|SnapshotStore)(\\$.*)?)");
+                + "|Reachability|TcpConnection|Artery\\w*|ThisActorSystemQuarantinedEvent)(\\$.*)?)");
     var lookups = calls("org.apache.pekko.persistence.Persistence", "\\w+For");
-    var allowed =
-        resideInAnyPackage(
-            "dev.troupe.core.pekko", "dev.troupe.journal.pekko", "dev.troupe.simulation..");
+    var allowed = resideInAnyPackage("dev.troupe.pekko", "dev.troupe.simulation..");
     for (var rule :
         List.of(
             noClasses().should().dependOnClassesThat(types),
@@ -339,6 +347,16 @@ class ArchitectureTest {
       rule.check(TROUPE.that(DescribedPredicate.not(allowed)));
       assertThat(rule.evaluate(TROUPE.that(allowed)).hasViolation()).isTrue();
     }
+  }
+
+  @Test
+  void eachPersistenceSpiHasOneAdapter() {
+    var spi = nameMatching("org\\.apache\\.pekko\\..*\\.(AsyncWriteJournal|SnapshotStore)");
+    var rule = noClasses().should().dependOnClassesThat(spi);
+    var adapters =
+        nameMatching("dev\\.troupe\\.(journal\\.pekko\\.(Journal|Snapshot)Plugin|simulation\\..*)");
+    rule.check(TROUPE.that(DescribedPredicate.not(adapters)));
+    assertThat(rule.evaluate(TROUPE.that(adapters)).hasViolation()).isTrue();
   }
 
   /** Pekko's ask can receive another request's reply; see the Javadoc of {@code core.ask}. */

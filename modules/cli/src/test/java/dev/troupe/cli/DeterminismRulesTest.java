@@ -26,6 +26,7 @@ class DeterminismRulesTest {
     "dev.troupe.checkers..",
     "dev.troupe.scenarios.*.checkers..",
     "dev.troupe.scenarios.timeline..",
+    "dev.troupe.pekko..",
     "dev.troupe.core..",
     "dev.troupe.journal..",
     "dev.troupe.membership..",

@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.troupe.journal.Committer.Command;
 import dev.troupe.journal.LiveQueries.Awaited;
-import dev.troupe.journal.pekko.PluginClient;
 import dev.troupe.journal.store.JournalRecord;
 import dev.troupe.journal.store.JournalRecord.Head.OfWrite;
 import dev.troupe.journal.store.Offsets;
@@ -12,6 +11,7 @@ import dev.troupe.journal.store.Page;
 import dev.troupe.journal.store.Selection;
 import dev.troupe.log.segment.LogReader;
 import dev.troupe.log.segment.UnknownOffsetException;
+import dev.troupe.pekko.PluginClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.troupe.journal;
 
 import com.typesafe.config.Config;
-import dev.troupe.journal.pekko.PluginClient;
 import dev.troupe.journal.store.JournalRecord;
+import dev.troupe.pekko.PluginClient;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

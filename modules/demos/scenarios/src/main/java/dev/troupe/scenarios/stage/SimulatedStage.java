@@ -1,12 +1,12 @@
 package dev.troupe.scenarios.stage;
 
 import com.typesafe.config.Config;
-import dev.troupe.core.pekko.PluginAccess;
 import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.simulated.SimulatedWorld;
 import dev.troupe.node.NodeConfig;
 import dev.troupe.node.endpoints.EndpointSettings;
+import dev.troupe.pekko.PluginAccess;
 import dev.troupe.simulation.fault.DiskChange;
 import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.simulation.network.Messages;

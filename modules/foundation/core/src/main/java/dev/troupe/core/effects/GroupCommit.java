@@ -1,6 +1,6 @@
 package dev.troupe.core.effects;
 
-import dev.troupe.core.pekko.EffectParts;
+import dev.troupe.pekko.EffectParts;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;

@@ -1,6 +1,6 @@
 package dev.troupe.core.retention;
 
-import dev.troupe.core.pekko.PluginAccess;
+import dev.troupe.pekko.PluginAccess;
 import java.util.function.LongConsumer;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.persistence.typed.PersistenceId;

@@ -1,13 +1,13 @@
 package dev.troupe.journal.pekko;
 
 import dev.troupe.journal.EventCodec;
+import dev.troupe.pekko.PluginRequests;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.AtomicWrite;
-import org.apache.pekko.persistence.JournalProtocol;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
 import org.apiguardian.api.API;
@@ -40,13 +40,8 @@ public abstract class JournalPlugin extends AsyncWriteJournal {
 
   @Override
   public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
-    switch (message) {
-      case JournalProtocol.WriteMessages it -> requester = it.persistentActor();
-      case JournalProtocol.ReplayMessages it -> requester = it.persistentActor();
-      case JournalProtocol.DeleteMessagesTo it -> requester = it.persistentActor();
-      default -> requester = sender();
-    }
-    if (!intercepts(message, message instanceof JournalProtocol.ReplayMessages)) {
+    requester = PluginRequests.requester(message, sender());
+    if (!intercepts(message, PluginRequests.isRecovery(message))) {
       super.aroundReceive(receive, message);
     }
   }

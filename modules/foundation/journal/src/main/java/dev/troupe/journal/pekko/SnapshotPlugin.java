@@ -2,6 +2,7 @@ package dev.troupe.journal.pekko;
 
 import dev.troupe.journal.EventCodec;
 import dev.troupe.journal.store.ByteSink;
+import dev.troupe.pekko.PluginRequests;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -9,7 +10,6 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.SaveSnapshotFailure;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
-import org.apache.pekko.persistence.SnapshotProtocol.LoadSnapshot;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
 import org.apiguardian.api.API;
@@ -44,7 +44,7 @@ public abstract class SnapshotPlugin extends SnapshotStore {
       // Pekko would delete every snapshot of this sequence number, including an acknowledged one.
       // A failed save leaves nothing incomplete to load, so there is nothing to delete.
       sender().tell(message, self());
-    } else if (!intercepts(message, message instanceof LoadSnapshot)) {
+    } else if (!intercepts(message, PluginRequests.isRecovery(message))) {
       super.aroundReceive(receive, message);
     }
   }

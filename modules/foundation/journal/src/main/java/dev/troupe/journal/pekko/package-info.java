@@ -1,5 +1,2 @@
-/**
- * The adapters through which both journals implement Pekko's persistence SPIs, and their uses of
- * Pekko's internal API. Internal.
- */
+/** The adapters through which both journals implement Pekko's persistence SPIs. Internal. */
 package dev.troupe.journal.pekko;

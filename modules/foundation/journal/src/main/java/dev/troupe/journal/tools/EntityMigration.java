@@ -2,10 +2,10 @@ package dev.troupe.journal.tools;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import dev.troupe.journal.pekko.PluginClient;
-import dev.troupe.journal.pekko.PluginClient.Replayed;
 import dev.troupe.journal.tools.JournalMigration.Plugins;
 import dev.troupe.journal.tools.JournalMigration.Result;
+import dev.troupe.pekko.PluginClient;
+import dev.troupe.pekko.PluginClient.Replayed;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

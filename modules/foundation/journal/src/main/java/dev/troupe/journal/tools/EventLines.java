@@ -1,8 +1,8 @@
 package dev.troupe.journal.tools;
 
 import dev.troupe.journal.EventCodec;
-import dev.troupe.journal.pekko.PluginClient;
 import dev.troupe.journal.store.StoredEvent;
+import dev.troupe.pekko.PluginClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

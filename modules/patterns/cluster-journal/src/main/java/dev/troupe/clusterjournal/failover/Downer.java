@@ -24,7 +24,7 @@ import dev.troupe.core.cluster.Lasting;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
-import dev.troupe.core.pekko.BrokenLink;
+import dev.troupe.pekko.BrokenLink;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

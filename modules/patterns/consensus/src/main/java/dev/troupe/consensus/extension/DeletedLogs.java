@@ -3,7 +3,7 @@ package dev.troupe.consensus.extension;
 import dev.troupe.consensus.replicatedlog.Incarnation;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Troupe;
-import dev.troupe.core.pekko.PluginAccess;
+import dev.troupe.pekko.PluginAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

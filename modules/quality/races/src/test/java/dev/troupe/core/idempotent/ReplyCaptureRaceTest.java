@@ -4,7 +4,7 @@ import static dev.troupe.races.Races.expect;
 import static dev.troupe.races.Races.explore;
 import static dev.troupe.races.Races.inParallel;
 
-import dev.troupe.core.pekko.ReplyCapture;
+import dev.troupe.pekko.ReplyCapture;
 import dev.troupe.races.FakeRef;
 import dev.troupe.races.FakeSystem;
 import java.time.Duration;

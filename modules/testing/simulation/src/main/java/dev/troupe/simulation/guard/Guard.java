@@ -43,6 +43,7 @@ public final class Guard implements ClassFileTransformer {
           "com/typesafe/",
           "org/h2/",
           "dev/troupe/core/live/",
+          "dev/troupe/pekko/",
           "dev/troupe/journal/",
           "dev/troupe/clusterjournal/",
           "dev/troupe/simulation/pekko/",

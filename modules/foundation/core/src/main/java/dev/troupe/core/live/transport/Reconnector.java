@@ -1,7 +1,7 @@
 package dev.troupe.core.live.transport;
 
-import dev.troupe.core.pekko.ArterySockets;
 import dev.troupe.core.trace.Trace;
+import dev.troupe.pekko.ArterySockets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

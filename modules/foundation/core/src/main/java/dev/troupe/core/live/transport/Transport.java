@@ -1,7 +1,7 @@
 package dev.troupe.core.live.transport;
 
 import dev.troupe.core.monitoring.Monitoring;
-import dev.troupe.core.pekko.ArterySockets;
+import dev.troupe.pekko.ArterySockets;
 import java.net.InetSocketAddress;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Props;

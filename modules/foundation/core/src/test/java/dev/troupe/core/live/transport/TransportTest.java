@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.monitoring.Monitoring;
-import dev.troupe.core.pekko.ArterySockets;
+import dev.troupe.pekko.ArterySockets;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;

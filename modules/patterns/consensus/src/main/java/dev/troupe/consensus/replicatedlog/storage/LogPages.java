@@ -5,7 +5,7 @@ import dev.troupe.consensus.replicatedlog.Entry;
 import dev.troupe.consensus.replicatedlog.Event;
 import dev.troupe.consensus.replicatedlog.Internal.Loaded;
 import dev.troupe.consensus.replicatedlog.StoredLog;
-import dev.troupe.core.pekko.PluginAccess;
+import dev.troupe.pekko.PluginAccess;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -13,7 +13,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.Snapshot;
 import dev.troupe.consensus.replicatedlog.StoredLog;
 import dev.troupe.consensus.replicatedlog.Taken;
-import dev.troupe.core.pekko.PluginAccess;
+import dev.troupe.pekko.PluginAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

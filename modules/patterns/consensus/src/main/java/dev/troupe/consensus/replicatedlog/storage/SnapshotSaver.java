@@ -5,7 +5,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.Snapshot;
 import dev.troupe.consensus.replicatedlog.StoredLog;
 import dev.troupe.consensus.replicatedlog.Taken;
-import dev.troupe.core.pekko.PluginAccess;
+import dev.troupe.pekko.PluginAccess;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;

@@ -1,4 +1,4 @@
-package dev.troupe.journal.pekko;
+package dev.troupe.pekko;
 
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,4 +1,4 @@
-package dev.troupe.core.pekko;
+package dev.troupe.pekko;
 
 import static scala.jdk.javaapi.CollectionConverters.asScala;
 

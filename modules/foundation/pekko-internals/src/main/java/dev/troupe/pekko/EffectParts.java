@@ -1,4 +1,4 @@
-package dev.troupe.core.pekko;
+package dev.troupe.pekko;
 
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.InaccessibleObjectException;

@@ -1,4 +1,4 @@
-package dev.troupe.core.pekko;
+package dev.troupe.pekko;
 
 import java.net.InetSocketAddress;
 import java.net.Socket;

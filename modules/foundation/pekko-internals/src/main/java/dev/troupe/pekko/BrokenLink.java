@@ -1,4 +1,4 @@
-package dev.troupe.core.pekko;
+package dev.troupe.pekko;
 
 import java.util.function.LongFunction;
 import java.util.stream.Stream;

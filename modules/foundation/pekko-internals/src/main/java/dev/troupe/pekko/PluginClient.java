@@ -1,4 +1,4 @@
-package dev.troupe.journal.pekko;
+package dev.troupe.pekko;
 
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;

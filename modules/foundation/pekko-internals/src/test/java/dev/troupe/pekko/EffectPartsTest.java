@@ -1,4 +1,4 @@
-package dev.troupe.core.pekko;
+package dev.troupe.pekko;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
