@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.journal.SomeLibrary;
 import dev.troupe.simulation.guard.Guard;
+import java.lang.invoke.MethodHandles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
 
 /** Each nondeterministic call either fails the run with its source line or gets a seeded result. */
 @Timeout(60)
@@ -138,6 +141,23 @@ class GuardTest {
         };
     assertThat(inAStep(values, "dev.troupe.simulation"))
         .isEqualTo(inAStep(values, "dev.troupe.simulation"));
+  }
+
+  @Test
+  void threadLocalRandomIsSeededInAClassForJava6() throws IllegalAccessException {
+    String random = "java/util/concurrent/ThreadLocalRandom";
+    var writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+    writer.visit(Opcodes.V1_6, 0, "dev/troupe/simulation/ForJava6", null, "java/lang/Object", null);
+    var code = writer.visitMethod(Opcodes.ACC_STATIC, "next", "()J", null, null);
+    code.visitMethodInsn(Opcodes.INVOKESTATIC, random, "current", "()L" + random + ";", false);
+    code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, random, "nextLong", "()J", false);
+    code.visitInsn(Opcodes.LRETURN);
+    code.visitMaxs(0, 0);
+    Class<?> old = MethodHandles.lookup().defineClass(writer.toByteArray());
+
+    Callable<Object> value = () -> old.getDeclaredMethod("next").invoke(null);
+    assertThat(inAStep(value, "dev.troupe.simulation"))
+        .isEqualTo(inAStep(value, "dev.troupe.simulation"));
   }
 
   @Test

@@ -234,7 +234,7 @@ public final class Ambient {
     return ofInitializer == null ? loop.host().ambient() : ofInitializer;
   }
 
-  private static RandomGenerator source(RandomGenerator real) {
+  static RandomGenerator source(RandomGenerator real) {
     Loop loop = Loop.running();
     return loop == null ? real : generator(loop);
   }

@@ -17,6 +17,7 @@ final class CallSites extends Sites {
       "dev/troupe/simulation/guard/ForbiddenReferences";
   private static final String FUTURE = "java/util/concurrent/CompletableFuture";
   private static final String LOCAL_RANDOM = "java/util/concurrent/ThreadLocalRandom";
+  private static final String LEGACY_RANDOM = "dev/troupe/simulation/guard/LegacyRandom";
   private static final String EXECUTOR = "Ljava/util/concurrent/Executor;";
 
   private static final String ARTERY = "org/apache/pekko/remote/artery/tcp/ArteryTcpTransport";
@@ -148,6 +149,8 @@ final class CallSites extends Sites {
         }
       } else if (opcode == Opcodes.INVOKEVIRTUAL && isRandom(owner, name) && canLink) {
         link(Replacement.AMBIENT, "onGenerator", name, withReceiver(owner, descriptor));
+      } else if (owner.equals(LOCAL_RANDOM) && LegacyRandom.replaces(name, descriptor)) {
+        call(LEGACY_RANDOM, name, withReceiver("java/util/Random", descriptor));
       } else if (isUnplaced(owner, name, descriptor)) {
         refuse(method);
         ambient("executor", "()" + EXECUTOR);
