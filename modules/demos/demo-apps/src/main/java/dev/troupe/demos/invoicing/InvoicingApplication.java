@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Registers the invoicing demo with a node. */
@@ -27,16 +28,18 @@ public final class InvoicingApplication implements Application {
 
   @Override
   public Map<String, Roles.Role> roles() {
-    return Map.of(
-        "contender",
-        InvoicingApplication::prepareContender,
-        "ledger",
-        new LedgerRole(Fence.lowered()));
+    var roles = new TreeMap<String, Roles.Role>();
+    roles.put("contender", InvoicingApplication::prepareContender);
+    roles.put("ledger", new LedgerRole(Fence.lowered()));
+    return roles;
   }
 
   @Override
   public Map<String, String> groups() {
-    return Map.of("contender", InvoicingJob.GROUP, "ledger", Ledger.GROUP);
+    var groups = new TreeMap<String, String>();
+    groups.put("contender", InvoicingJob.GROUP);
+    groups.put("ledger", Ledger.GROUP);
+    return groups;
   }
 
   @Override
