@@ -19,7 +19,7 @@ import dev.troupe.transactions.saga.Saga.Get;
 import dev.troupe.transactions.saga.Saga.ListSagas;
 import dev.troupe.transactions.saga.Saga.Resume;
 import dev.troupe.transactions.saga.Saga.Start;
-import dev.troupe.transactions.saga.SagaSnapshot.WithPages;
+import dev.troupe.transactions.saga.SagaSnapshots.WithPages;
 import dev.troupe.transactions.saga.SagaState.Decision;
 import dev.troupe.transactions.saga.scheduling.Recovery;
 import dev.troupe.transactions.saga.scheduling.SagaTimers;

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.idempotent.Sessions;
-import dev.troupe.transactions.passivation.Pages;
 import java.util.List;
 import org.apiguardian.api.API;
 
@@ -48,9 +47,6 @@ public record SagaSnapshot(
       return 1 + (result == null ? 0 : result.length() / 200);
     }
   }
-
-  /** Commit 8d105fb8 cannot read this, and so cannot miss the passivated sagas. */
-  record WithPages(SagaSnapshot resident, Pages.Rewritten pages) implements Wire {}
 
   public SagaSnapshot {
     outcomes = outcomes == null ? List.of() : outcomes;
