@@ -10,11 +10,17 @@ public sealed interface Killer {
    *
    * @param testClass the simple name, which must be unique in the module
    * @param module the module that contains the test
+   * @param seed the only seed that a simulation test runs; empty for its usual seeds
    */
-  record OfTests(String testClass, Optional<String> method, String module) implements Killer {
+  record OfTests(String testClass, Optional<String> method, String module, Optional<Long> seed)
+      implements Killer {
     @Override
     public String toString() {
-      return testClass + method.map(name -> "#" + name).orElse("") + " in " + module;
+      return testClass
+          + method.map(name -> "#" + name).orElse("")
+          + " in "
+          + module
+          + seed.map(it -> " with seed " + it).orElse("");
     }
   }
 

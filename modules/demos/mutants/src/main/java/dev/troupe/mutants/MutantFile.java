@@ -34,14 +34,15 @@ final class MutantFile {
 
   private static final List<String> KEYS = List.of("pattern", "breaks", "killer", "hangs");
   private static final int LONGEST_SENTENCE = 120;
-  private static final Pattern TESTS = Pattern.compile("(\\w+)(?:#(\\w+))? in ([a-z-]+)");
+  private static final Pattern TESTS =
+      Pattern.compile("(\\w+)(?:#(\\w+))? in ([a-z-]+)(?: with seed (\\d{1,18}))?");
   private static final Pattern SWEEP =
       Pattern.compile("sweep ([a-z0-9-]+) (\\d{1,9})\\.\\.(\\d{1,9})");
 
   private final Path file;
   private final Map<String, String> header = new LinkedHashMap<>();
 
-  private MutantFile(Path file) {
+  MutantFile(Path file) {
     this.file = file;
   }
 
@@ -104,11 +105,12 @@ final class MutantFile {
     return value;
   }
 
-  private Killer killer(String text) {
+  Killer killer(String text) {
     Matcher tests = TESTS.matcher(text);
     if (tests.matches()) {
       var method = Optional.ofNullable(tests.group(2));
-      return new Killer.OfTests(tests.group(1), method, tests.group(3));
+      var seed = Optional.ofNullable(tests.group(4)).map(Long::valueOf);
+      return new Killer.OfTests(tests.group(1), method, tests.group(3), seed);
     }
     Matcher sweep = SWEEP.matcher(text);
     if (sweep.matches()) {

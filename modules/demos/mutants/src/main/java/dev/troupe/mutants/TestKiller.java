@@ -30,6 +30,7 @@ final class TestKiller {
     var module = new BuiltModule(root, killer.module());
     Path result = folder.resolve("result.properties");
     var main = new ArrayList<String>();
+    killer.seed().ifPresent(seed -> main.add("-Dtroupe.seed=" + seed));
     main.add(KillerMain.class.getName());
     main.add(result.toString());
     main.add(module.testClass(killer.testClass()));

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -18,11 +19,10 @@ class EveryMutantTest {
   @Test
   void patchThatNoLongerAppliesIsReported() {
     assertThat(ALL)
-        .allSatisfy(
-            mutant ->
-                assertThat(MutantCompiler.misfit(ProjectCopy.HOME, mutant))
-                    .as("%s: take the change up again, then git diff", mutant.file())
-                    .isEmpty());
+        .extracting(it -> Map.entry(it.name(), MutantCompiler.misfit(ProjectCopy.HOME, it)))
+        .as("make each of these changes again, and save its git diff")
+        .filteredOn(it -> !it.getValue().isEmpty())
+        .isEmpty();
   }
 
   @Test
@@ -73,7 +73,7 @@ class EveryMutantTest {
         .isEmpty();
   }
 
-  private static void hasItsKiller(Mutant mutant) throws Exception {
+  static void hasItsKiller(Mutant mutant) throws Exception {
     switch (mutant.killer()) {
       case Killer.OfSweep sweep ->
           assertThat(ProjectCopy.HOME.resolve("conf/scenarios/" + sweep.script() + ".conf"))

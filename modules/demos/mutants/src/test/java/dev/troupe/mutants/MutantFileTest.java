@@ -44,7 +44,10 @@ class MutantFileTest {
     assertThat(mutant.killer())
         .isEqualTo(
             new Killer.OfTests(
-                "LedgerStateTest", Optional.of("nobodysTokenOpensNothing"), "coordination"));
+                "LedgerStateTest",
+                Optional.of("nobodysTokenOpensNothing"),
+                "coordination",
+                Optional.empty()));
     assertThat(mutant.hangs()).contains(Duration.ofSeconds(30));
     assertThat(mutant.changes())
         .singleElement()
@@ -61,7 +64,7 @@ class MutantFileTest {
   void killerIsAClassOneMethodOfItOrASweep() throws IOException {
     String killer = "LedgerStateTest#nobodysTokenOpensNothing in coordination";
     assertThat(read(GOOD.replace(killer, "ATest in log")).killer())
-        .isEqualTo(new Killer.OfTests("ATest", Optional.empty(), "log"));
+        .isEqualTo(new Killer.OfTests("ATest", Optional.empty(), "log", Optional.empty()));
     assertThat(read(GOOD.replace(killer, "sweep zombie-leader 1..300")).killer())
         .isEqualTo(new Killer.OfSweep("zombie-leader", 1, 300));
     for (String bad : List.of("ATest", "sweep zombie-leader", "sweep zombie-leader 9..1")) {

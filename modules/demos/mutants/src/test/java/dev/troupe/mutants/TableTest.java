@@ -19,7 +19,8 @@ class TableTest {
   @TempDir Path folder;
 
   private static Result results(Verdict verdict) {
-    var killer = new Killer.OfTests("LedgerTest", Optional.empty(), "coordination");
+    var killer =
+        new Killer.OfTests("LedgerTest", Optional.empty(), "coordination", Optional.empty());
     var mutant =
         new Mutant(
             "fencing-token/a-name-of-thirty-letters-or-so",

@@ -58,11 +58,28 @@ class ClusterJournalSwarmTest {
 
   @SimulationTest(
       seeds = 5,
-      also = {9800928, 9900177},
+      also = 9800928,
       mustReach = {"deleted", "recovered from a snapshot"})
   @Tag("slow")
   void survivesEverything(long seed) throws IOException {
     new Run(seed, Swarm.of(seed)).run();
+  }
+
+  /** The last key that a split copies names an entity if the last write was a snapshot. */
+  @SimulationTest(seeds = 1)
+  @Tag("slow")
+  void erasureAfterASplitLeavesNoIdOnDisk(long seed) throws IOException {
+    var swarm =
+        Swarm.of(seed)
+            .without(
+                "more-nodes",
+                "replace-node",
+                "hostile-ids",
+                "hostile-state-ids",
+                "bursts",
+                "large-events",
+                "large-states");
+    new Run(seed, swarm).splitAndErase();
   }
 
   private final class Run {
@@ -142,6 +159,20 @@ class ClusterJournalSwarmTest {
           throw failure;
         }
         System.out.println("seed " + seed + ": an old copy of a disk decided an election");
+      }
+    }
+
+    void splitAndErase() throws IOException {
+      try (var started = builder().config("troupe.cluster-journal.groups = 2").start()) {
+        groups = 2;
+        sim = started;
+        begin();
+        workload.takeOnlySnapshots();
+        sim.nodes().forEach(node -> node.disk().slow(50)); // so that writes overlap the split
+        doubleGroups();
+        sim.runFor(Duration.ofSeconds(3));
+        finish();
+        eraseEntities();
       }
     }
 

@@ -142,6 +142,11 @@ final class SwarmWorkload {
         it -> it.tell(new Write(List.of(event(1)), true, input.string(512))));
   }
 
+  void takeOnlySnapshots() {
+    operations.clear();
+    operations.add(it -> it.tell(new SwarmEntity.TakeSnapshot(1)));
+  }
+
   private void add(String id) {
     models.computeIfAbsent(id, it -> new EntityModel(it, violations::add));
   }

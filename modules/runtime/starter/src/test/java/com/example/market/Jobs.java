@@ -201,7 +201,12 @@ final class Jobs extends Part<CoordinationService> {
 
   /** Returns whether a queue without workers accepts a job of this size. */
   boolean accepts(String queue, int bytes) {
+    return accepts("n1", queue, bytes);
+  }
+
+  boolean accepts(String node, String queue, int bytes) {
     return ask(
+        node,
         it ->
             it.jobQueue(queue, String.class)
                 .enqueue("x".repeat(bytes))

@@ -23,14 +23,12 @@ class MarketSwarmTest {
     Run.check(Choices.of(seed));
   }
 
-  @SimulationTest(seeds = 3, also = 77)
+  @SimulationTest(seeds = 3)
   void promisesHoldThroughDeploysAndRollbacks(long seed) {
     Run.check(Choices.deploys(seed));
   }
 
-  @SimulationTest(
-      seeds = 3,
-      also = {20_090, 20_100})
+  @SimulationTest(seeds = 3)
   void promisesHoldWhileWorkFails(long seed) {
     Run.check(Choices.failingWork(seed));
   }

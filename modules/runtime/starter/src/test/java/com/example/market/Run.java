@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -108,26 +109,32 @@ public final class Run implements AutoCloseable {
    */
   static void check(Choices choices) {
     try {
-      check(choices, false);
+      check(choices, false, Map.of());
     } catch (SimulationFailure failure) {
       if (Collections.disjoint(
               choices.features(), List.of(Feature.DEPLOYS, Feature.MONTH_OF_DEPLOYS))
           || !failure.getMessage().contains("'one writer per id' is broken: account/")) {
         throw failure;
       }
-      check(choices, true);
+      check(choices, true, Map.of());
     }
   }
 
-  private static void check(Choices choices, boolean pausesDeploys) {
+  /** Runs the market with another action for one of its stages, whose promises still apply. */
+  static void check(Choices choices, Feature stage, Consumer<Run> action) {
+    check(choices, false, Map.of(stage, action));
+  }
+
+  private static void check(
+      Choices choices, boolean pausesDeploys, Map<Feature, Consumer<Run>> actions) {
     try (var run = new Run(choices)) {
       run.pausesDeploys = pausesDeploys;
       CURRENT.set(run);
-      run.clusterCheck().run(choices.seed());
+      run.clusterCheck(actions).run(choices.seed());
     }
   }
 
-  private ClusterCheck clusterCheck() {
+  private ClusterCheck clusterCheck(Map<Feature, Consumer<Run>> actions) {
     var check =
         ClusterCheck.of(Releases.of(1, this))
             .nodes(4)
@@ -142,6 +149,7 @@ public final class Run implements AutoCloseable {
     var stages = new EnumMap<Feature, Runnable>(new Incidents(this).stages());
     stages.putAll(new Procedures(this).stages());
     stages.put(Feature.AGING, new Aging(this)::compare);
+    actions.forEach((feature, action) -> stages.put(feature, () -> action.accept(this)));
     stages.keySet().retainAll(features);
     lastStage = Collections.max(stages.keySet());
     stages.forEach(

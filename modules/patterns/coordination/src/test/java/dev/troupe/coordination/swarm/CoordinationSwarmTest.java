@@ -1,5 +1,7 @@
 package dev.troupe.coordination.swarm;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.troupe.coordination.lease.Lease;
 import dev.troupe.simulation.EnvironmentFault;
 import dev.troupe.simulation.Nemesis;
@@ -31,7 +33,6 @@ class CoordinationSwarmTest {
   @Tag("slow")
   @SimulationTest(
       seeds = 12,
-      also = {7301035, 7301093},
       mustReach = {"leader-changed", "limit-reached", "compacted", "paged", "job-retried"})
   void survivesEverything(long seed) {
     var swarm = Swarm.of(seed);
@@ -46,6 +47,36 @@ class CoordinationSwarmTest {
         }
         sim.reached("loss-reported");
       }
+    }
+  }
+
+  /** While n1 is down, n2 forgets what it committed with n1, and elects a leader with n3. */
+  @Tag("slow")
+  @SimulationTest(seeds = 2)
+  void memberWhoseSnapshotHasLostEntriesReportsTheLoss(long seed) {
+    var cluster = new Cluster(Simulation.seeded(seed), Swarm.of(seed));
+    try (var sim = cluster.simulation()) {
+      cluster.awaitHealth(RECOVERY);
+      sim.node("n3").kill();
+      var oldDisk = sim.node("n2").disk().backup();
+      var grant = new Lease.Grant(Cluster.CLIENT, Cluster.LEASE.toMillis());
+      for (int i = 0; i < 250; i++) { // more than any snapshot interval
+        cluster.reply(grant);
+      }
+      sim.node("n1").kill();
+      sim.node("n2").kill();
+      sim.node("n2").disk().restore(oldDisk);
+      for (int election = 0; election < 3; election++) { // for a term above that of n1
+        for (String voter : List.of("n2", "n3")) {
+          sim.node(voter).kill();
+          sim.node(voter).restart();
+        }
+        sim.runFor(Duration.ofSeconds(5));
+      }
+      sim.node("n1").restart();
+
+      assertThatThrownBy(() -> sim.runFor(RECOVERY))
+          .hasMessageContaining("The group has lost committed entries");
     }
   }
 

@@ -33,7 +33,7 @@ class ClusterTest {
   @Tag("slow")
   @SimulationTest(
       seeds = 4,
-      also = {19, 20, 46, 51, 82},
+      also = {20, 46, 82},
       mustReach = {"kill", "pause", "ended", "no-quorum"})
   void clusterRecoversFromAllFaultsWithoutLosingCartItems(long seed) {
     Shop.runWithFaults(seed, Duration.ofMinutes(2));
