@@ -122,6 +122,23 @@ class ScenarioRegressionTest {
         """);
   }
 
+  /** The services of node-1 must run again before the second failure, or the two outages add up. */
+  @SimulationTest(seeds = 2)
+  void servicesRestartSoonAfterTheirNodeIsDowned(long seed) throws IOException {
+    check(
+        seed,
+        "lost-home",
+        """
+        faults = [
+          { at = 1s, kill = node-1, for = 12s }
+          { at = 13s, drop = { from = node-3, to = [node-2, node-4, node-5] }, for = 2s }
+          { at = 13s, drop = { from = [node-2, node-4, node-5], to = node-1 }, for = 2s }
+          { at = 13s, drop = { from = node-1, to = [node-2, node-4, node-5] }, for = 2s }
+          { at = 15s, kill = node-3, for = 40s }
+        ]
+        """);
+  }
+
   private static void check(long seed, String scenario, String overrides) throws IOException {
     String file = scenario + ".conf";
     Files.writeString(
