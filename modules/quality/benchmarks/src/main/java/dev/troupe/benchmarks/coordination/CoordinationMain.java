@@ -57,9 +57,12 @@ public final class CoordinationMain extends Results {
         "Each client acquires and releases the lock in a loop. p50 and p99 run from the request to the release.");
     table("| clients | handovers/s | p50 | p99 | failed |");
     for (int clients : CLIENTS) {
-      var of = rounds(() -> run.handOvers(clients, ROUND));
-      line("| %d | %s | %d |", clients, Measured.cells(of), Measured.failures(of));
+      line(row(clients, rounds(() -> run.handOvers(clients, ROUND))));
     }
+  }
+
+  static String row(int clients, List<Measured> rounds) {
+    return format("| %d | %s | %d |", clients, Measured.cells(rounds), Measured.failures(rounds));
   }
 
   private void renewals(List<Measured> rounds) {

@@ -39,8 +39,7 @@ public final class OutboxMain {
     table.table("| in flight per node | events/s |");
     for (int inFlight : List.of(16, 256)) {
       Path folder = Path.of(arguments[1]).resolve("in-flight-" + inFlight);
-      Samples rates = perSecond(folder, inFlight, COLD, ROUND, ROUNDS);
-      table.line("| %d | %s |", inFlight, rates.format("%,.0f"));
+      table.line(row(inFlight, perSecond(folder, inFlight, COLD, ROUND, ROUNDS)));
     }
     table.writeWithLoad(Path.of(arguments[0]));
   }
@@ -68,6 +67,10 @@ public final class OutboxMain {
     long before = jvms.during(sent);
     jvms.pass(round);
     return (jvms.during(sent) - before) * 1e9 / (System.nanoTime() - begin);
+  }
+
+  static String row(int inFlight, Samples rates) {
+    return Results.format("| %d | %s |", inFlight, rates.format("%,.0f"));
   }
 
   private static long sent(Api node) {

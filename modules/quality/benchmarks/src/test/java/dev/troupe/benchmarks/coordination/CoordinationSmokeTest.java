@@ -27,6 +27,7 @@ class CoordinationSmokeTest {
       assertThat(List.of(handOvers, renewals))
           .allMatch(round -> round.count() > 0 && round.failed() == 0);
       assertThat(run.takeOver(SHORT)).isGreaterThanOrEqualTo(SHORT);
+      assertThat(CoordinationMain.row(4, List.of(handOvers))).contains("| 4 | ");
     }
   }
 }

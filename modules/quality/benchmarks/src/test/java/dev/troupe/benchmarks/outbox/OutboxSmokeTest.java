@@ -19,7 +19,8 @@ class OutboxSmokeTest {
   @Test
   void eventsAreSent() throws Exception {
     var time = Duration.ofSeconds(2);
-    assertThat(OutboxMain.perSecond(folder.resolve("nodes"), 16, time, time, 1).median())
-        .isPositive();
+    var rates = OutboxMain.perSecond(folder.resolve("nodes"), 16, time, time, 1);
+    assertThat(rates.median()).isPositive();
+    assertThat(OutboxMain.row(16, rates)).contains("| 16 | ");
   }
 }
