@@ -96,6 +96,11 @@
     <kubernetes-model.version>7.5.2</kubernetes-model.version>
     <jackson-yaml.version>2.23.0</jackson-yaml.version>
     <jmh.version>1.37</jmh.version>
+    <jspecify.version>1.0.0</jspecify.version>
+    <error-prone.version>2.50.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <!-- The src folder of a standalone project, which Error Prone checks along with this module. -->
+    <lint.standalone>${project.basedir}/none</lint.standalone>
     <!-- scripts/test sets these for its tiers. -->
     <tests.excluded>cluster</tests.excluded>
     <tests.forks>2</tests.forks>
@@ -485,6 +490,11 @@
       <artifactId>apiguardian-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <version>${jspecify.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -686,6 +696,105 @@
   </build>
 
   <profiles>
+    <profile>
+      <!--
+        Runs Error Prone and NullAway on every Java file that conf/lint/unchecked-files.txt does not list. It is a
+        compilation of its own, whose classes are discarded, so a module without such files does not pay for it.
+      -->
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>!lint.skip</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>3.1.0</version>
+            <executions>
+              <execution>
+                <id>lint-files</id>
+                <phase>process-test-sources</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <exportAntProperties>true</exportAntProperties>
+                  <target>
+                    <pathconvert property="lint.files" pathsep="," dirsep="/">
+                      <multirootfileset
+                          basedirs="src/main/java,src/test/java,${lint.standalone}/main/java,${lint.standalone}/test/java"
+                          erroronmissingdir="false" type="file" includes="**/*.java"
+                          excludesfile="${maven.multiModuleProjectDirectory}/conf/lint/unchecked-files.txt"/>
+                      <regexpmapper from=".*/src/(main|test)/java/(.*)" to="\2" handledirsep="true"/>
+                    </pathconvert>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>lint</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <compileSourceRoots>
+                    <root>${project.build.sourceDirectory}</root>
+                    <root>${project.build.testSourceDirectory}</root>
+                    <root>${lint.standalone}/main/java</root>
+                    <root>${lint.standalone}/test/java</root>
+                  </compileSourceRoots>
+                  <!-- An empty list would mean all files. -->
+                  <testIncludes>none,${lint.files}</testIncludes>
+                  <outputDirectory>${project.build.directory}/lint</outputDirectory>
+                  <implicit>none</implicit>
+                  <fork>true</fork>
+                  <annotationProcessorPaths combine.self="override">
+                    <path>
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>error_prone_core</artifactId>
+                      <version>${error-prone.version}</version>
+                    </path>
+                    <path>
+                      <groupId>com.uber.nullaway</groupId>
+                      <artifactId>nullaway</artifactId>
+                      <version>${nullaway.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                  <compilerArgs combine.self="override">
+                    <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                    <arg>-Werror</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-J-XX:TieredStopAtLevel=1</arg>
+                    <arg>-J-XX:+UseSerialGC</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Builds signed jars with sources and Javadoc; see modules/docs/internals/contributing.md. -->
       <id>release</id>

@@ -18,6 +18,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The nodes that tests start log like those of scripts/troupe. No absolute path: it might have blanks. -->
     <test.jvm.more>-Dlogback.configurationFile=../../conf/logback.xml</test.jvm.more>
+    <lint.standalone>${project.basedir}/../examples/src</lint.standalone>
   </properties>
 
   <dependencies>
@@ -77,6 +78,13 @@
           <artifactId>pekko-http-spray-json_${scala.binary}</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <!-- Error Prone compiles the tests of the example project here. -->
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <version>4.3.0</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

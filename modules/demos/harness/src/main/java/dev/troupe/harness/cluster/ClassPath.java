@@ -24,6 +24,7 @@ public record ClassPath(List<Path> libraries, List<Path> own) {
           "byte-buddy",
           "opentest4j",
           "apiguardian",
+          "jspecify",
           "surefire",
           "archunit",
           "scalatest",
