@@ -91,9 +91,28 @@ public record Codec<T>(
       trip.difference.ifPresent(warn);
       return new Decoded<>(this, json, version(), copy, Optional.empty());
     } catch (IOException | ReflectiveOperationException | RuntimeException e) {
-      throw new IllegalArgumentException(
-          "Cannot write a %s as JSON: %s".formatted(type.toCanonical(), reason(e)), e);
+      throw unwritable(e);
     }
+  }
+
+  /**
+   * Returns a hash that tells a retry from another request with the same idempotency key. It is the
+   * same in every JVM and release. It ignores the order of fields, maps and sets, and fields that
+   * are null or empty, which another build may lack.
+   *
+   * @throws IllegalArgumentException if the value cannot be written
+   */
+  public long fingerprint(T value) {
+    try {
+      return Fingerprint.of(new ObjectTree(this, value));
+    } catch (IOException e) {
+      throw unwritable(e);
+    }
+  }
+
+  private IllegalArgumentException unwritable(Exception cause) {
+    return new IllegalArgumentException(
+        "Cannot write a %s as JSON: %s".formatted(type.toCanonical(), reason(cause)), cause);
   }
 
   /**

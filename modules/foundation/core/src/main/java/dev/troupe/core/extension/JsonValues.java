@@ -61,6 +61,19 @@ public record JsonValues<T>(Codec<T> codec, Class<T> type) {
     return decode(json).value();
   }
 
+  /**
+   * Returns the {@linkplain Codec#fingerprint fingerprint} of a request.
+   *
+   * @throws RejectedException if it cannot be written
+   */
+  public long fingerprint(T value) {
+    try {
+      return codec.fingerprint(value);
+    } catch (IllegalArgumentException e) {
+      throw RejectedException.byTroupe(e.getMessage());
+    }
+  }
+
   /** Like {@link #read}, for a value that may be {@linkplain #replace replaced}. */
   public Decoded<T> decode(String json) {
     return checked(() -> codec.decode(json), RejectedException::byTroupe);

@@ -1,0 +1,51 @@
+package dev.troupe.core.codec;
+
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.core.Bytes;
+import java.nio.ByteBuffer;
+
+/** Hashes a canonical form of a value. The hashes are stored, so that form must never change. */
+final class Fingerprint {
+  private final ObjectTree tree;
+
+  private Fingerprint(ObjectTree tree) {
+    this.tree = tree;
+  }
+
+  static long of(ObjectTree tree) {
+    return ByteBuffer.wrap(Bytes.of(new Fingerprint(tree).canonical(tree.root)).sha256()).getLong();
+  }
+
+  private String canonical(JsonNode node) {
+    return switch (node.getNodeType()) {
+      case OBJECT ->
+          node.propertyStream()
+              .filter(field -> !(isBean(node) && isUnset(field.getValue())))
+              .map(field -> text(field.getKey()) + canonical(field.getValue()))
+              .sorted()
+              .collect(joining(",", "{", "}"));
+      case ARRAY -> {
+        var elements = node.valueStream().map(this::canonical);
+        yield (tree.isSet(node) ? elements.sorted() : elements).collect(joining(",", "[", "]"));
+      }
+      case STRING -> text(node.asText());
+      case NUMBER -> node.decimalValue().stripTrailingZeros().toString();
+      default -> node.asText();
+    };
+  }
+
+  /** Whether a field has the value that it gets from data of a build without that field. */
+  private boolean isUnset(JsonNode value) {
+    return value.isNull() || (value.isContainerNode() && value.isEmpty() && !isBean(value));
+  }
+
+  private boolean isBean(JsonNode node) {
+    return tree.beanAt(node).isPresent();
+  }
+
+  private static String text(String value) {
+    return value.length() + ":" + value;
+  }
+}
