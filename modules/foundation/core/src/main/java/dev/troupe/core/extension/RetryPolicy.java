@@ -68,7 +68,7 @@ public record RetryPolicy(
    * application's code.
    */
   public static boolean isFinal(Throwable failure) {
-    return Callbacks.cause(failure) instanceof RejectedException rejected && !rejected.isByTroupe;
+    return FailureKind.of(failure) == FailureKind.REFUSAL;
   }
 
   /** Returns whether another attempt follows this failed one. The first has the number 1. */

@@ -17,11 +17,9 @@ import java.time.ZoneOffset;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -92,7 +90,7 @@ public final class Ambient {
   }
 
   /** Called before code blocks on a future. */
-  public static void waitFor(CompletableFuture<?> future) {
+  static void waitFor(CompletableFuture<?> future) {
     Loop loop = Loop.running();
     if (loop != null && !future.isDone()) {
       neverEnds(loop);
@@ -125,12 +123,6 @@ public final class Ambient {
       }
     }
     return real.result(awaited, limit);
-  }
-
-  public static Object get(CompletableFuture<?> future, long time, TimeUnit unit)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    waitFor(future);
-    return future.get(time, unit);
   }
 
   /** Inside a step, returns a number that is unique within the run. */

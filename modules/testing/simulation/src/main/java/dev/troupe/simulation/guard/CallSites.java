@@ -178,15 +178,9 @@ final class CallSites extends Sites {
       } else if (usersOwn && method.equals("java/lang/System.identityHashCode")) {
         refuse(method);
         ambient(name, descriptor);
-      } else if (opcode
-              == Opcodes.INVOKEVIRTUAL // a subclass's super call must stay, or it would recurse
-          && owner.equals(FUTURE)
-          && name.equals("get")
-          && !descriptor.startsWith("()")) {
-        ambient(name, withReceiver(FUTURE, descriptor));
       } else {
         before(owner, name);
-        beforeWaiting(owner, name, descriptor);
+
         beforeFailing(owner, name);
         boolean maker = opcode == Opcodes.INVOKESPECIAL && name.equals("<init>");
         super.visitMethodInsn(opcode, maker ? made(owner) : owner, name, descriptor, isInterface);
@@ -214,15 +208,6 @@ final class CallSites extends Sites {
         call(EscapeSites.ESCAPES, "ownSocket", "(Ljava/lang/String;)V");
       } else if (ForbiddenCalls.isOfMachine(owner, name)) {
         refuse(call, "refuseToNodes");
-      }
-    }
-
-    private void beforeWaiting(String owner, String name, String descriptor) {
-      if (owner.equals(FUTURE)
-          && descriptor.startsWith("()")
-          && (name.equals("get") || name.equals("join"))) {
-        super.visitInsn(DUP);
-        call(Replacement.AMBIENT, "waitFor", "(L" + FUTURE + ";)V");
       }
     }
 

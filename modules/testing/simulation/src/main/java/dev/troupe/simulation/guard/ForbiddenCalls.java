@@ -20,7 +20,6 @@ final class ForbiddenCalls {
           "java/lang/Thread.<init>",
           "java/lang/Thread.ofPlatform",
           "java/lang/Thread.ofVirtual",
-          "java/lang/Thread.sleep",
           "java/lang/Thread.start",
           "java/lang/Thread.startVirtualThread",
           "java/util/Timer.<init>",

@@ -154,7 +154,8 @@ public final class Guard implements ClassFileTransformer {
     boolean usersOwn = LIBRARIES.stream().noneMatch(name::startsWith);
     Sites sites = new EscapeSites(new CallSites(writer, usersOwn), usersOwn);
     if (isVisibleTo(loader)) { // these calls go into most classes, also those of a build tool
-      sites = new JdbcSites(new ProcessSites(new StaticSites(sites, usersOwn), usersOwn), usersOwn);
+      sites = new WaitSites(new StaticSites(sites, usersOwn), usersOwn);
+      sites = new JdbcSites(new ProcessSites(sites, usersOwn), usersOwn);
     }
     reader.accept(sites, 0);
     return sites.changed() ? writer.toByteArray() : null;

@@ -57,8 +57,8 @@ public final class Watchdog implements AutoCloseable {
   private static Sample sample(Loop loop) {
     return new Sample(
         loop.inStep() ? loop.steps() : -1,
-        waits(loop.thread()),
-        THREADS.getThreadCpuTime(loop.thread().threadId()));
+        waits(loop.runningThread()),
+        THREADS.getThreadCpuTime(loop.runningThread().threadId()));
   }
 
   private static boolean waits(Thread thread) {
@@ -69,12 +69,17 @@ public final class Watchdog implements AutoCloseable {
   }
 
   private void reportBlocked(Loop loop) {
-    StackTraceElement[] stack = loop.thread().getStackTrace();
+    StackTraceElement[] stack = loop.runningThread().getStackTrace();
     Throwable where = new Throwable("the step was here");
     where.setStackTrace(stack);
     loop.fail(
-        "a step blocks: it takes longer than %s, at %s. Actors must not wait; use pipeToSelf or a timer"
-            .formatted(limit, CallerFrame.of(stack)),
+        "a step blocks: it takes longer than %s, at %s. %s"
+            .formatted(
+                limit,
+                CallerFrame.of(stack),
+                loop.runningThread() == loop.thread()
+                    ? "Actors must not wait; use pipeToSelf or a timer"
+                    : "The simulation cannot suspend this wait. Use a sleep, future, latch, semaphore, queue or ReentrantLock, and not inside a synchronized block"),
         where);
     loop.thread().interrupt();
   }

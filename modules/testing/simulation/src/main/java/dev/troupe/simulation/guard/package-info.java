@@ -18,8 +18,10 @@
  *       simulated for libraries and virtualised packages, forbidden elsewhere.
  *   <li>The {@code ...Async} methods of {@code CompletableFuture} and {@code CompletionStage}
  *       without an executor: they run on the loop in libraries, and are forbidden in application
- *       code. {@code get} and {@code join} on an incomplete future are forbidden, since they would
- *       never return.
+ *       code.
+ *   <li>Waits. In a function that Troupe calls, such as a job, those of {@link
+ *       dev.troupe.simulation.guard.Waits} take simulated time. In an actor, sleeping and waiting
+ *       for an incomplete future are forbidden.
  *   <li>{@code Await.result} in libraries that wait for an actor they have just started: the node
  *       runs its tasks inside the same step.
  *   <li>The creation of Pekko's remoting: inside a step, the simulated one is used.

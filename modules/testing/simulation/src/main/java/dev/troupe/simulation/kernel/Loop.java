@@ -14,8 +14,9 @@ import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
 /**
- * The run queue, clock and alarms of a run. It is confined to the thread that created it, except
- * for {@link #admit(String)}, {@link #fail} and the methods marked thread-safe.
+ * The run queue, clock and alarms of a run. It is confined to the thread that created it and its
+ * {@link SimulatedThread}s, except for {@link #admit(String)}, {@link #fail} and the methods marked
+ * thread-safe.
  */
 @API(status = API.Status.INTERNAL)
 public final class Loop {
@@ -26,6 +27,7 @@ public final class Loop {
   private static final long MAX_STEPS_AT_ONCE = 2_000_000;
   private static final ThreadLocal<Loop> RUNNING = new ThreadLocal<>();
 
+  final ThreadTable threads = new ThreadTable();
   private final Thread thread = Thread.currentThread();
   private final RandomGenerator schedule;
   private final RunTrace trace;
@@ -108,6 +110,26 @@ public final class Loop {
     return thread;
   }
 
+  /** Returns the real thread that runs the current step. Thread-safe. */
+  public Thread runningThread() {
+    return threads.running;
+  }
+
+  /** Ends the threads of dead hosts before the next step. */
+  public void hostDied() {
+    threads.hasDeadHost = true;
+  }
+
+  /** Runs the body of a simulated thread, for which this is the running loop. */
+  void runAttached(Runnable body) {
+    RUNNING.set(this);
+    try {
+      body.run();
+    } finally {
+      RUNNING.remove();
+    }
+  }
+
   /** Returns the problem that stops the run, or {@code null}. Thread-safe. */
   public Problem problem() {
     return problem;
@@ -122,7 +144,7 @@ public final class Loop {
 
   /** Returns whether the caller is on the loop's thread, and stops the run if it is not. */
   public boolean admit(String what) {
-    if (Thread.currentThread() == thread) {
+    if (Thread.currentThread() == threads.running) {
       return true;
     }
     StackTraceElement[] stack = Thread.currentThread().getStackTrace();
@@ -226,6 +248,7 @@ public final class Loop {
    * @return false if nothing is due until {@code limit}; the clock is then at the limit
    */
   public boolean step(long limit) {
+    threads.betweenSteps(this);
     if (ready.isEmpty()) {
       if (alarms.isEmpty() || alarms.nextTime() > limit) {
         now = Math.max(now, limit);
@@ -358,6 +381,7 @@ public final class Loop {
   /** Runs an action immediately as a step of the given host. */
   public void as(Host acting, Runnable body) {
     Host before = host;
+    SimulatedThread threadBefore = threads.current;
     Loop outer = entered ? this : enter();
     boolean nested = inStep.getPlain();
     long spentBefore = spent;
@@ -365,6 +389,7 @@ public final class Loop {
       Breakpoint.reached(breakAt, acting.name());
     }
     host = acting;
+    threads.current = null;
     inStep.setOpaque(true);
     steps.setOpaque(steps.getPlain() + 1);
     try {
@@ -372,6 +397,7 @@ public final class Loop {
     } finally {
       inStep.setOpaque(nested);
       host = before;
+      threads.current = threadBefore;
       spent = spentBefore;
       if (outer != this) {
         outer.enter();
@@ -395,6 +421,7 @@ public final class Loop {
 
   /** Releases the thread's reference to a finished run. */
   public void leave() {
+    threads.betweenSteps(this);
     isOver = true;
     if (entered) {
       RUNNING.remove();

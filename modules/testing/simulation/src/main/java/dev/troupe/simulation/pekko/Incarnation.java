@@ -205,6 +205,7 @@ public final class Incarnation extends Label implements Host {
   /** Stops all steps at once, without notifying other nodes. */
   public void die() {
     dead = true;
+    loop.hostDied();
     held.clear();
   }
 
@@ -318,7 +319,8 @@ public final class Incarnation extends Label implements Host {
   }
 
   private boolean maySend(String what, Target target) {
-    return Thread.currentThread() == loop.thread() || loop.admit(what + " to " + target.path());
+    return Thread.currentThread() == loop.runningThread()
+        || loop.admit(what + " to " + target.path());
   }
 
   private void failUnserializable(Target target, Object message, Throwable cause) {

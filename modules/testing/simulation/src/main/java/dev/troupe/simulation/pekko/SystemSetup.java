@@ -6,6 +6,7 @@ import dev.troupe.core.live.ClockSetup;
 import dev.troupe.core.live.ClusterDiscovery;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.monitoring.LogSetup;
+import dev.troupe.core.node.CallThreads;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.journal.JournalFailureSetup;
 import dev.troupe.journal.JournalStorageSetup;
@@ -56,6 +57,7 @@ final class SystemSetup {
             .and(new ClockSetup(node::monotonicNanos))
             .and(new NodeSetup(made -> isInCluster ? withClusterDiscovery(made) : node.context()))
             .and(new LogSetup((level, event, line, failure) -> node.log(level.name(), line)))
+            .and(new CallThreads.Replacement(new NodeThreads(incarnation)))
             .and(new DiskSetup(this::folder))
             .and(shared.database())
             .and(

@@ -1,0 +1,59 @@
+package dev.troupe.core.extension;
+
+import java.util.ConcurrentModificationException;
+import org.apiguardian.api.API;
+
+/** The one classification of what the application's code throws. */
+@API(status = API.Status.INTERNAL)
+public enum FailureKind {
+  /** The application's own {@link RejectedException}: final, and the call had no effect. */
+  REFUSAL,
+
+  /** Troupe has rejected a request that the code made. The code may have had other effects. */
+  REJECTED_BY_TROUPE,
+
+  /** This build cannot read the item. Another build may, so it uses no attempt. */
+  UNREADABLE,
+
+  /** An error, or an exception that nobody throws to express a business rule. Never a refusal. */
+  BUG,
+
+  /** Any other exception. Only from a pure function is it a decision, and so a refusal. */
+  OTHER;
+
+  /** Classifies a failure, without the wrappers that stages and futures add. */
+  public static FailureKind of(Throwable failure) {
+    return switch (Callbacks.cause(failure)) {
+      case RejectedException e -> e.isByTroupe ? REJECTED_BY_TROUPE : REFUSAL;
+      case JsonValues.UnreadableException e -> UNREADABLE;
+      case Throwable e -> isBug(e) ? BUG : OTHER;
+    };
+  }
+
+  private static boolean isBug(Throwable failure) {
+    return failure instanceof Error
+        || failure instanceof NullPointerException
+        || failure instanceof ClassCastException
+        || failure instanceof IndexOutOfBoundsException
+        || failure instanceof ArrayStoreException
+        || failure instanceof NegativeArraySizeException
+        || failure instanceof ConcurrentModificationException
+        || failure instanceof MatchException
+        || failure instanceof scala.MatchError
+        || failure instanceof ReflectiveOperationException
+        || (failure instanceof ArithmeticException && !origin(failure).endsWith("Exact"))
+        || (failure instanceof UnsupportedOperationException
+            && origin(failure).startsWith("java."));
+  }
+
+  /** Returns the method that threw, such as {@code Math.addExact} or that of an immutable list. */
+  private static String origin(Throwable failure) {
+    StackTraceElement[] stack = failure.getStackTrace();
+    return stack.length == 0 ? "" : stack[0].getClassName() + "." + stack[0].getMethodName();
+  }
+
+  /** Returns whether the callee is healthy, and would give the same request the same response. */
+  public boolean isRejection() {
+    return this == REFUSAL || this == REJECTED_BY_TROUPE;
+  }
+}

@@ -1,0 +1,15 @@
+package dev.troupe.core.runner;
+
+import java.time.Duration;
+import org.apiguardian.api.API;
+
+/**
+ * Describes one call of the application's code.
+ *
+ * @param item such as a job's id. A runner makes the calls of one item one at a time, in order
+ * @param step what is done for the item, such as {@code charge} or {@code send}
+ * @param number from 1
+ * @param timeout counts from when the call gets its permit. More than 200 days counts as 200 days
+ */
+@API(status = API.Status.INTERNAL)
+public record Attempt(String item, String step, int number, Duration timeout) {}

@@ -1,0 +1,220 @@
+package dev.troupe.core.runner;
+
+import dev.troupe.core.actor.Actors;
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.FailureKind;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.Cancellable;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.MDC;
+
+/**
+ * One call of the application's code. Its listeners run on any thread, and must not block.
+ * Thread-safe.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Call<T extends @Nullable Object> {
+  private static final Runnable NOTHING = () -> {};
+
+  private enum Phase {
+    WAITING,
+    OPEN,
+    ABANDONED,
+    ENDED
+  }
+
+  private final Runner runner;
+  private final CallEnvironment environment;
+  private final Attempt attempt;
+  private final Callable<? extends CompletionStage<T>> code;
+  private final CompletableFuture<T> result = new CompletableFuture<>();
+  private final CompletableFuture<T> successAfterAbandonment = new CompletableFuture<>();
+  private final CompletableFuture<Done> timedOut = new CompletableFuture<>();
+  private Phase phase = Phase.WAITING;
+  private Cancellable timer = Cancellable.alreadyCancelled();
+  private Runnable interrupter = NOTHING;
+  private boolean isInterrupted;
+
+  Call(Runner runner, Attempt attempt, Callable<? extends CompletionStage<T>> code) {
+    this.runner = runner;
+    this.environment = runner.environment;
+    this.attempt = attempt;
+    this.code = code;
+  }
+
+  public Attempt attempt() {
+    return attempt;
+  }
+
+  /**
+   * Returns the outcome, however late it is. Only then may the item be retried or compensated.
+   *
+   * @return fails with what the code threw; with {@link TimeoutException} if it was abandoned, or
+   *     failed after its timeout without refusing; with {@link CancellationException} if it was
+   *     withdrawn
+   */
+  public CompletionStage<T> result() {
+    return result;
+  }
+
+  /** Runs the listener when the timeout has passed, before the thread is interrupted. */
+  public void onTimeout(Runnable listener) {
+    CompletionStage<Done> stage = timedOut;
+    stage.thenRun(listener);
+  }
+
+  /** Runs the listener if the call succeeds after {@link #result} has reported it as abandoned. */
+  public void onSuccessAfterAbandonment(Consumer<T> listener) {
+    CompletionStage<T> stage = successAfterAbandonment;
+    stage.thenAccept(listener);
+  }
+
+  /** Prevents the call unless it has started, and returns whether it did. */
+  public boolean withdraw() {
+    if (!advance(Phase.WAITING, Phase.ENDED)) {
+      return false;
+    }
+    fail(new CancellationException("The call was withdrawn before it started"));
+    return true;
+  }
+
+  /** Interrupts the function, if it has not returned. The call stays open. */
+  public synchronized void interrupt() {
+    isInterrupted = true;
+    interrupter.run();
+  }
+
+  private synchronized boolean advance(Phase from, Phase to) {
+    if (phase != from) {
+      return false;
+    }
+    phase = to;
+    timer.cancel();
+    return true;
+  }
+
+  void start() {
+    synchronized (this) {
+      if (!advance(Phase.WAITING, Phase.OPEN)) {
+        return;
+      }
+      timer = environment.schedule(attempt.timeout(), this::timeOut);
+    }
+    try {
+      environment.threads.start("troupe-" + runner.kind + "-" + runner.name, this::run);
+    } catch (OutOfMemoryError noThread) {
+      // Failing at once would start the next waiting call on this stack, and so on.
+      environment.schedule(Duration.ofSeconds(1), () -> failed(noThread));
+    }
+  }
+
+  private void run() {
+    CompletionStage<T> stage;
+    setInterrupter(environment.threads.interrupter());
+    try {
+      MDC.put("troupeKind", runner.kind);
+      MDC.put("troupeName", runner.name);
+      MDC.put("troupeItem", attempt.item());
+      MDC.put("troupeStep", attempt.step());
+      MDC.put("troupeAttempt", Integer.toString(attempt.number()));
+      stage = Callbacks.stage(code);
+    } finally {
+      MDC.clear();
+      setInterrupter(NOTHING);
+      Thread.interrupted(); // The listeners must not see an interrupt.
+    }
+    stage.whenComplete(
+        (value, failure) -> {
+          if (failure == null) {
+            succeeded(value);
+          } else {
+            failed(Callbacks.cause(failure));
+          }
+        });
+  }
+
+  private synchronized void setInterrupter(Runnable next) {
+    interrupter = next;
+    if (isInterrupted) {
+      next.run();
+    }
+  }
+
+  private void succeeded(T value) {
+    if (advance(Phase.OPEN, Phase.ENDED)) {
+      runner.release(this, true);
+      result.complete(value);
+      runner.dispatch();
+    } else {
+      report("abandoned-call-succeeded");
+      successAfterAbandonment.complete(value);
+    }
+  }
+
+  private void failed(Throwable failure) {
+    if (advance(Phase.OPEN, Phase.ENDED)) {
+      boolean isTimeout = timedOut.isDone() && FailureKind.of(failure) != FailureKind.REFUSAL;
+      fail(isTimeout ? timeout("").initCause(failure) : failure);
+    }
+  }
+
+  private void fail(Throwable failure) {
+    runner.release(this, false);
+    result.completeExceptionally(failure);
+    runner.dispatch();
+  }
+
+  private void timeOut() {
+    synchronized (this) {
+      if (phase != Phase.OPEN) {
+        return;
+      }
+      var wait = Collections.max(List.of(environment.abandonAfter, attempt.timeout()));
+      timer = environment.schedule(wait, this::abandon);
+    }
+    report("call-timed-out");
+    timedOut.complete(Done.done());
+    interrupt();
+  }
+
+  private void abandon() {
+    if (advance(Phase.OPEN, Phase.ABANDONED)) {
+      report("call-abandoned");
+      interrupt();
+      fail(timeout(", and was abandoned while it may still be running"));
+    }
+  }
+
+  private TimeoutException timeout(String consequence) {
+    return new TimeoutException(
+        "'%s' did not complete in time (%d ms)%s"
+            .formatted(attempt.step(), timeoutMillis(), consequence));
+  }
+
+  private long timeoutMillis() {
+    return Actors.capped(attempt.timeout()).toMillis();
+  }
+
+  private void report(String event) {
+    environment.monitoring.emit(
+        event,
+        "kind",
+        runner.kind,
+        "name",
+        runner.name,
+        "item",
+        attempt.item(),
+        "timeout",
+        timeoutMillis());
+  }
+}

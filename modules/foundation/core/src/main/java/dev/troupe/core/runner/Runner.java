@@ -1,0 +1,143 @@
+package dev.troupe.core.runner;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the calls of one step, service, queue, outbox or view, as the package describes. Keep it
+ * outside an actor that can restart, because its calls outlive that actor. Thread-safe.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Runner {
+  final CallEnvironment environment;
+  final String kind;
+  final String name;
+  private final Permits<Call<?>> permits;
+  private final Gauges.Part open;
+  private final Gauges.Part waiting;
+
+  /** The unfinished calls of each item. Only the first is open or waits for a permit. */
+  private final Map<String, SequencedSet<Call<?>>> byItem = new LinkedHashMap<>();
+
+  private final SequencedSet<Call<?>> awaitingPermit = new LinkedHashSet<>();
+  private @Nullable CompletableFuture<Done> available;
+  private boolean isTimerSet;
+
+  /**
+   * @param kind such as {@code job}. With the name, it tags the metrics, so use few combinations
+   */
+  public Runner(ActorSystem<?> system, String kind, String name, CallLimit limit) {
+    this.environment = CallEnvironment.INSTANCE.in(system);
+    this.kind = kind;
+    this.name = name;
+    this.open = environment.gauges.part("calls-open", kind, name);
+    this.waiting = environment.gauges.part("calls-waiting", kind, name);
+    this.permits = new Permits<>(limit, environment.clock.nanos());
+  }
+
+  /** Calls a function that returns its result, once its item and a permit are free. */
+  public <T extends @Nullable Object> Call<T> call(Attempt attempt, Callable<T> code) {
+    return callAsync(attempt, () -> CompletableFuture.completedStage(code.call()));
+  }
+
+  /** Like {@link #call}, for a function that returns a stage. It may block too. */
+  public <T extends @Nullable Object> Call<T> callAsync(
+      Attempt attempt, Callable<? extends CompletionStage<T>> code) {
+    var call = new Call<T>(this, attempt, code);
+    synchronized (this) {
+      var calls = byItem.computeIfAbsent(attempt.item(), any -> new LinkedHashSet<>());
+      calls.add(call);
+      if (calls.size() == 1) {
+        awaitingPermit.add(call);
+      }
+    }
+    if (!environment.register(call)) {
+      call.withdraw();
+    }
+    dispatch();
+    return call;
+  }
+
+  /** Returns whether a call of another item would start at once. */
+  public synchronized boolean isAvailable() {
+    return awaitingPermit.isEmpty() && permits.isAvailable(environment.clock.nanos());
+  }
+
+  /** Completes when {@link #isAvailable} is true, for a caller that fetches its items. */
+  public CompletionStage<Done> whenAvailable() {
+    CompletionStage<Done> stage;
+    synchronized (this) {
+      if (available == null) {
+        available = new CompletableFuture<>();
+      }
+      stage = available;
+    }
+    dispatch();
+    return stage;
+  }
+
+  /** Frees the permit and the item of a call. {@link #dispatch} must follow. */
+  synchronized void release(Call<?> call, boolean hasSucceeded) {
+    environment.unregister(call);
+    permits.release(call, hasSucceeded, environment.clock.nanos());
+    awaitingPermit.remove(call);
+    var calls = Objects.requireNonNull(byItem.get(call.attempt().item()));
+    boolean wasFirst = calls.getFirst().equals(call);
+    calls.remove(call);
+    if (calls.isEmpty()) {
+      byItem.remove(call.attempt().item());
+    } else if (wasFirst) {
+      awaitingPermit.add(calls.getFirst());
+    }
+  }
+
+  /** Starts the calls that can start. No other code runs while the lock is held. */
+  void dispatch() {
+    List<Call<?>> starting = new ArrayList<>();
+    CompletableFuture<Done> notified = null;
+    synchronized (this) {
+      long now = environment.clock.nanos();
+      while (!awaitingPermit.isEmpty() && permits.isAvailable(now)) {
+        starting.add(awaitingPermit.removeFirst());
+        permits.acquire(starting.getLast(), now);
+      }
+      if (permits.isAvailable(now)) {
+        notified = available;
+        available = null;
+      } else if (!isTimerSet && (available != null || !awaitingPermit.isEmpty())) {
+        permits.nanosUntilAvailable(now).ifPresent(this::awaitStraggler);
+      }
+      open.set(permits.open());
+      waiting.set(awaitingPermit.size());
+    }
+    starting.forEach(Call::start);
+    if (notified != null) {
+      notified.complete(Done.done());
+    }
+  }
+
+  private void awaitStraggler(long nanos) {
+    isTimerSet = true;
+    environment.schedule(
+        Duration.ofNanos(nanos).plusMillis(1),
+        () -> {
+          synchronized (this) {
+            isTimerSet = false;
+          }
+          dispatch();
+        });
+  }
+}

@@ -1,0 +1,46 @@
+package dev.troupe.core.runner;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apiguardian.api.API;
+
+/** Makes a coordinated shutdown wait until open calls have ended, and their outcomes are stored. */
+@API(status = API.Status.INTERNAL)
+public final class ShutdownDrain {
+  /** Defined by {@code troupe.conf}, just before {@code service-stop}. */
+  private static final String PHASE = "troupe-drain";
+
+  private ShutdownDrain() {}
+
+  /**
+   * Awaits a drain in the phase {@code troupe-drain}, if that exists and the shutdown is planned. A
+   * node that has failed or was downed must not linger. So the caller also needs a task in one of
+   * Pekko's own, shorter phases.
+   */
+  public static Cancellable whenPlanned(
+      ActorSystem<?> system, String name, Supplier<? extends CompletionStage<?>> drain) {
+    if (!system.settings().config().hasPath("pekko.coordinated-shutdown.phases." + PHASE)) {
+      return Cancellable.alreadyCancelled();
+    }
+    var shutdown = CoordinatedShutdown.get(system);
+    Supplier<CompletionStage<Done>> task =
+        () ->
+            shutdown.getShutdownReason().filter(it -> isFailure(system, it)).isPresent()
+                ? CompletableFuture.completedStage(Done.done())
+                : drain.get().handle((result, failure) -> Done.done());
+    return shutdown.addCancellableTask(PHASE, name, task);
+  }
+
+  /** Downing and Troupe's failures are the reasons that have an exit code. */
+  private static boolean isFailure(ActorSystem<?> system, CoordinatedShutdown.Reason reason) {
+    var config =
+        system.settings().config().getConfig("pekko.coordinated-shutdown.reason-overrides");
+    String exitCode = "\"%s\".exit-code".formatted(reason.getClass().getName());
+    return config.hasPath(exitCode) && config.getInt(exitCode) != 0;
+  }
+}
