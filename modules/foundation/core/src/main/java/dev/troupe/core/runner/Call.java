@@ -24,13 +24,13 @@ import org.slf4j.MDC;
  */
 @API(status = API.Status.INTERNAL)
 public final class Call<T extends @Nullable Object> {
-  private static final Runnable NOTHING = () -> {};
 
   private enum Phase {
     WAITING,
     OPEN,
     ABANDONED,
-    ENDED
+    ENDED,
+    WITHDRAWN
   }
 
   private final Runner runner;
@@ -42,7 +42,7 @@ public final class Call<T extends @Nullable Object> {
   private final CompletableFuture<Done> timedOut = new CompletableFuture<>();
   private Phase phase = Phase.WAITING;
   private Cancellable timer = Cancellable.alreadyCancelled();
-  private Runnable interrupter = NOTHING;
+  private Runnable interrupter = () -> {};
   private boolean isInterrupted;
 
   Call(Runner runner, Attempt attempt, Callable<? extends CompletionStage<T>> code) {
@@ -81,11 +81,15 @@ public final class Call<T extends @Nullable Object> {
 
   /** Prevents the call unless it has started, and returns whether it did. */
   public boolean withdraw() {
-    if (!advance(Phase.WAITING, Phase.ENDED)) {
+    if (!advance(Phase.WAITING, Phase.WITHDRAWN)) {
       return false;
     }
     fail(new CancellationException("The call was withdrawn before it started"));
     return true;
+  }
+
+  public synchronized boolean isWithdrawn() {
+    return phase == Phase.WITHDRAWN;
   }
 
   /** Interrupts the function, if it has not returned. The call stays open. */
@@ -130,7 +134,7 @@ public final class Call<T extends @Nullable Object> {
       stage = Callbacks.stage(code);
     } finally {
       MDC.clear();
-      setInterrupter(NOTHING);
+      setInterrupter(() -> {});
       Thread.interrupted(); // The listeners must not see an interrupt.
     }
     stage.whenComplete(

@@ -65,7 +65,7 @@ final class WaitSites extends Sites {
         }
       }
 
-      /** Rewrites a method reference, whose bound receiver must have exactly the declared type. */
+      // Rewrites a method reference, whose bound receiver must have exactly the declared type.
       @Override
       public void visitInvokeDynamicInsn(
           String name, String descriptor, Handle bootstrap, Object... arguments) {
