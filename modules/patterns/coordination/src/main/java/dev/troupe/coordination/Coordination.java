@@ -9,6 +9,7 @@ import dev.troupe.consensus.state.StateClient;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.node.NodeContext;
 import java.time.Duration;
@@ -75,10 +76,14 @@ public record Coordination(
       if (!started.isShared) {
         var settings = CoordinationSettings.from(config);
         var log = ReplicatedLogSettings.from(config, GROUP);
-        var group = context.spawn(group(settings).create(node, log, hasMember), GROUP);
+        var group =
+            context.spawn(
+                group(settings).create(node, log, hasMember), GROUP, OwnThreads.DISPATCHER);
         var leases =
             context.spawn(
-                LeaseHolder.create(node, group, settings.lease(), log.timing().drift()), "leases");
+                LeaseHolder.create(node, group, settings.lease(), log.timing().drift()),
+                "leases",
+                OwnThreads.DISPATCHER);
         started.running =
             new Coordination(context.getSystem(), node, group, leases, settings.patience());
         started.running.warn(context.getLog(), config, hasMember, log);
@@ -107,7 +112,7 @@ public record Coordination(
         var node = troupe.node();
         var group = RaftGroup.start(system, group(settings));
         var holder = LeaseHolder.create(node, group, settings.lease(), log.timing().drift());
-        var leases = troupe.spawnEssential(holder, "leases");
+        var leases = troupe.spawnEssential(holder, "leases", OwnThreads.DISPATCHER);
         started.running = new Coordination(system, node, group, leases, settings.patience());
         started.isShared = true;
         started.running.warn(system.log(), config, log.founders().isVoter(node.id()), log);

@@ -52,7 +52,12 @@ public final class Actors {
   /** Spawns a child, whose termination the parent must handle or fail with. */
   public static <M> ActorRef<M> spawnWatched(
       ActorContext<?> parent, Behavior<M> behavior, String name) {
-    ActorRef<M> child = parent.spawn(behavior, name);
+    return spawnWatched(parent, behavior, name, Props.empty());
+  }
+
+  public static <M> ActorRef<M> spawnWatched(
+      ActorContext<?> parent, Behavior<M> behavior, String name, Props props) {
+    ActorRef<M> child = parent.spawn(behavior, name, props);
     parent.watch(child);
     return child;
   }

@@ -13,7 +13,9 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apiguardian.api.API;
 
 /** A restart-safe {@code ask} for local and remote actors. Thread-safe. */
 public final class Asks implements Extension {
@@ -47,10 +49,21 @@ public final class Asks implements Extension {
    */
   public <Q, R> CompletionStage<R> ask(
       ActorRef<Q> target, Function<ActorRef<R>, Q> question, Duration timeout) {
+    return ask(target, question, timeout, Props.empty());
+  }
+
+  /**
+   * Like {@link #ask(ActorRef, Function, Duration)}, but sends and completes on this dispatcher.
+   */
+  @API(status = API.Status.INTERNAL)
+  public <Q, R> CompletionStage<R> ask(
+      ActorRef<Q> target, Function<ActorRef<R>, Q> question, Duration timeout, Props dispatcher) {
     var answer = new CompletableFuture<R>();
     try {
-      Actors.start(
-          system, "ask-" + asked.incrementAndGet(), asking(target, question, timeout, answer));
+      system.systemActorOf(
+          Actors.resuming(asking(target, question, timeout, answer)),
+          "ask-" + asked.incrementAndGet(),
+          dispatcher);
     } catch (IllegalStateException e) { // the actor system is terminating
       answer.completeExceptionally(
           new TimeoutException("the actor system is shutting down: " + e.getMessage()));

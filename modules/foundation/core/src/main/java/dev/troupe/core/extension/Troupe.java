@@ -121,10 +121,16 @@ public final class Troupe implements Extension {
    */
   @API(status = API.Status.INTERNAL)
   public <M> ActorRef<M> spawnEssential(Behavior<M> behavior, String name) {
+    return spawnEssential(behavior, name, Props.empty());
+  }
+
+  /** The same on another dispatcher, unless the actor is part of a role. */
+  @API(status = API.Status.INTERNAL)
+  public <M> ActorRef<M> spawnEssential(Behavior<M> behavior, String name, Props props) {
     if (isStartingRole()) {
       return parent.get().spawn(behavior, name);
     }
-    var actor = system.systemActorOf(behavior, "troupe-" + name, Props.empty());
+    var actor = system.systemActorOf(behavior, "troupe-" + name, props);
     Behavior<Void> watcher =
         Behaviors.setup(
             context -> {

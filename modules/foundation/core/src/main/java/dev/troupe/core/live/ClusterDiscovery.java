@@ -1,6 +1,6 @@
 package dev.troupe.core.live;
 
-import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.node.Discovery;
 import dev.troupe.core.node.NodeId;
@@ -47,7 +47,7 @@ public final class ClusterDiscovery implements Discovery {
     ServiceKey<M> key = serviceKey(protocol, self);
     String name = "announce-%s-%d".formatted(key.id(), actor.path().uid());
     if (watchers.announced.add(name)) {
-      Actors.start(system, name, announcement(key, actor, name));
+      OwnThreads.start(system, name, announcement(key, actor, name));
     }
   }
 
@@ -119,7 +119,7 @@ public final class ClusterDiscovery implements Discovery {
 
     private <M> Watcher<M> watch(ServiceKey<M> key) {
       var watcher = new Watcher<M>();
-      var listener = Actors.start(system, "find-" + key.id(), watcher.behavior(key));
+      var listener = OwnThreads.start(system, "find-" + key.id(), watcher.behavior(key));
       system.receptionist().tell(Receptionist.subscribe(key, listener));
       return watcher;
     }

@@ -23,9 +23,10 @@ import scala.concurrent.ExecutionContext;
  */
 @API(status = API.Status.INTERNAL)
 public final class FewThreadsExecutor extends ExecutorServiceConfigurator {
-  private static final Duration MAX_WAIT = Duration.ofMillis(100);
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(25);
+  private static final int CHECKS_PER_PROBE = 4;
   private static final int MAX_ADDED_THREADS = 64;
-  private static final int CHECKS_UNTIL_SHRINKING = 4;
+  private static final int CHECKS_UNTIL_SHRINKING = 16;
 
   private final int minThreads;
   private final Scheduler scheduler;
@@ -58,6 +59,7 @@ public final class FewThreadsExecutor extends ExecutorServiceConfigurator {
     private volatile boolean isProbeQueued;
 
     private int checks;
+    private long completed = -1;
 
     Pool(ThreadFactory threads) {
       super(minThreads, minThreads, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
@@ -65,23 +67,30 @@ public final class FewThreadsExecutor extends ExecutorServiceConfigurator {
 
     private void resize() {
       int size = getCorePoolSize();
-      if (isProbeQueued && getActiveCount() >= size && size < minThreads + MAX_ADDED_THREADS) {
+      // A leader's lease is too short to wait for the probe when no thread makes progress.
+      long before = completed;
+      completed = getQueue().isEmpty() ? -1 : getCompletedTaskCount();
+      boolean isStalled = completed >= 0 && completed == before;
+      boolean probes = ++checks % CHECKS_PER_PROBE == 0;
+      if ((isStalled || probes && isProbeQueued)
+          && getActiveCount() >= size
+          && size < minThreads + MAX_ADDED_THREADS) {
         setMaximumPoolSize(size + 1);
         setCorePoolSize(size + 1);
         checks = 0;
-      } else if (++checks % CHECKS_UNTIL_SHRINKING == 0 && size > minThreads) {
+      } else if (checks % CHECKS_UNTIL_SHRINKING == 0 && size > minThreads) {
         // One thread stays free, beside those that may still be blocked.
         int smaller = Math.clamp(getActiveCount() + 1, minThreads, size);
         setCorePoolSize(smaller);
         setMaximumPoolSize(smaller);
       }
       try {
-        if (!isProbeQueued && !getQueue().isEmpty()) {
+        if (probes && !isProbeQueued && !getQueue().isEmpty()) {
           isProbeQueued = true;
           execute(() -> isProbeQueued = false);
         }
         if (!isShutdown()) {
-          scheduler.scheduleOnce(MAX_WAIT, this::resize, ExecutionContext.parasitic$.MODULE$);
+          scheduler.scheduleOnce(CHECK_INTERVAL, this::resize, ExecutionContext.parasitic$.MODULE$);
         }
       } catch (IllegalStateException | RejectedExecutionException e) {
         // The scheduler or this pool has been shut down.

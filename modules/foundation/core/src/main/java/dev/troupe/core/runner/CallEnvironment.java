@@ -1,6 +1,7 @@
 package dev.troupe.core.runner;
 
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.live.ClockSetup;
 import dev.troupe.core.live.LiveThreads;
@@ -69,7 +70,7 @@ final class CallEnvironment {
   /** A scheduler that is closing runs its tasks early, and rejects new ones. */
   Cancellable schedule(Duration delay, Runnable task) {
     try {
-      return Actors.schedule(system, Actors.capped(delay), () -> runUnlessTerminated(task));
+      return OwnThreads.schedule(system, Actors.capped(delay), () -> runUnlessTerminated(task));
     } catch (IllegalStateException closed) {
       return Cancellable.alreadyCancelled();
     }

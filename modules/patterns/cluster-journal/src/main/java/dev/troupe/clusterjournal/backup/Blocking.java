@@ -1,15 +1,15 @@
 package dev.troupe.clusterjournal.backup;
 
+import dev.troupe.core.actor.OwnThreads;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.japi.function.Effect;
 import org.apiguardian.api.API;
 
-/** Runs file I/O on Pekko's dispatcher for blocking calls. */
+/** Runs file I/O on Troupe's dispatcher for files. */
 @API(status = API.Status.INTERNAL)
 public final class Blocking {
 
@@ -25,7 +25,7 @@ public final class Blocking {
             result.completeExceptionally(e);
           }
         };
-    system.dispatchers().lookup(DispatcherSelector.blocking()).execute(task);
+    system.dispatchers().lookup(OwnThreads.FILES).execute(task);
     return result;
   }
 

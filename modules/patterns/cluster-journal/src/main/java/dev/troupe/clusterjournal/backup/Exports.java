@@ -12,6 +12,7 @@ import dev.troupe.clusterjournal.protocol.Archive.Mark;
 import dev.troupe.clusterjournal.protocol.Archive.Section;
 import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.consensus.replicatedlog.raft.LogAccess.EntriesGoneException;
+import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
@@ -101,7 +102,8 @@ public record Exports(
               var renewal =
                   system
                       .scheduler()
-                      .scheduleWithFixedDelay(interval, interval, renew, system.executionContext());
+                      .scheduleWithFixedDelay(
+                          interval, interval, renew, OwnThreads.executor(system));
               ended.whenComplete((done, failure) -> renewal.cancel());
               return unused;
             });

@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal.replica;
 
 import dev.troupe.clusterjournal.state.GroupFiles;
+import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.log.storage.Storage;
 import dev.troupe.log.storage.StorageFiles;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apiguardian.api.API;
 
 /**
@@ -65,7 +65,7 @@ public final class DiskSpace {
 
   void measureSoon() {
     if (!replicas.isEmpty() && isMeasuring.compareAndSet(false, true)) {
-      folders.system().dispatchers().lookup(DispatcherSelector.blocking()).execute(this::update);
+      folders.system().dispatchers().lookup(OwnThreads.FILES).execute(this::update);
     }
   }
 

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.consensus.extension.MovableGroups;
+import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apiguardian.api.API;
 
 /** Collects the state of this node's replicas for its {@link NodeInfo}. Thread-safe. */
@@ -111,7 +111,7 @@ public final class LocalNode {
 
   /** Replies from another thread, because measuring the folders blocks. */
   void inspect(ActorRef<NodeInfo> replyTo) {
-    var blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+    var blocking = system.dispatchers().lookup(OwnThreads.FILES);
     backups
         .map(source -> source.get().thenApply(Optional::of))
         .orElse(completedStage(Optional.empty()))

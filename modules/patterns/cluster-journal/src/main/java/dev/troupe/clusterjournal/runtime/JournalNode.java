@@ -24,6 +24,8 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.consensus.replicatedlog.Replicator;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.OwnThreads;
+import dev.troupe.core.live.transport.RaftStream;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.journal.JournalFailureSetup;
@@ -44,7 +46,6 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.Terminated;
@@ -175,7 +176,7 @@ final class JournalNode {
             FileExchange.create(
                 node, group, storage, cause -> self.tell(new Damaged(Optional.empty(), cause))),
             "files",
-            DispatcherSelector.blocking());
+            OwnThreads.FILES);
   }
 
   private <M> ActorRef<M> spawn(Behavior<M> behavior, String name, Props props) {
@@ -294,12 +295,12 @@ final class JournalNode {
             this::checkpoint,
             disk::needsSpace);
     shared.local().report("the maintenance of " + group, upkeep::problem);
-    maintenance.set(spawn(upkeep.behavior(), "merging", DispatcherSelector.blocking()));
+    maintenance.set(spawn(upkeep.behavior(), "merging", OwnThreads.FILES));
     var log = settings.log(config, splitter.group());
     var replicator =
         spawn(
             fence.around(Replicator.create(node, group, () -> started, log, LOCAL_PLUGINS)),
-            "member",
+            RaftStream.actorName(context.getSystem(), "member"),
             ClusterJournalSettings.dispatcher(context.getSystem()));
     var growth =
         spawn(SplitDriver.create(replicator, splitter, shared.local()), "growth", Props.empty());
@@ -379,11 +380,7 @@ final class JournalNode {
               files -> exchange.tell(new FileExchange.Fetch(files)),
               this::checkpoint,
               state -> repairIs(Optional.of(state)));
-      repair =
-          spawn(
-              Repair.create(storage, member.files(), ports),
-              "repair",
-              DispatcherSelector.blocking());
+      repair = spawn(Repair.create(storage, member.files(), ports), "repair", OwnThreads.FILES);
     }
   }
 

@@ -1,12 +1,14 @@
 package dev.troupe.consensus.extension;
 
 import dev.troupe.consensus.state.StateGroup;
+import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.codec.Codecs;
 import dev.troupe.core.extension.Troupe;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -60,7 +62,10 @@ public final class Consensus implements Extension {
     var node = troupe.node();
     var group = new RaftGroup(system, node, name);
     if (RaftGroup.runsMember(system, group.settings())) {
-      tasks.start(LeaderRunner.create(node.monotonic(), group.startElection(), work));
+      var runner =
+          LeaderRunner.create(
+              node.monotonic(), group.startElection(), work, system.executionContext());
+      tasks.start(runner, OwnThreads.DISPATCHER, () -> CompletableFuture.completedFuture(null));
     }
     kinds.put(name, LeaderLease.class);
   }

@@ -6,6 +6,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leading;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.MonotonicClock;
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -25,21 +26,28 @@ final class LeaderRunner {
 
   private final MonotonicClock clock;
   private final Function<LeaderLease, Behavior<?>> work;
+
+  /** Runs the application's reactions to a lost lease, which may block. */
+  private final Executor callbacks;
+
   private ActorRef<?> child;
   private LeaderLease lease;
   private long finishedTerm;
   private long notBefore = Long.MIN_VALUE;
 
-  private LeaderRunner(MonotonicClock clock, Function<LeaderLease, Behavior<?>> work) {
+  private LeaderRunner(
+      MonotonicClock clock, Function<LeaderLease, Behavior<?>> work, Executor callbacks) {
     this.clock = clock;
     this.work = work;
+    this.callbacks = callbacks;
   }
 
   static Behavior<Leadership> create(
       MonotonicClock clock,
       ActorRef<ReplicatedLog.Command> member,
-      Function<LeaderLease, Behavior<?>> work) {
-    var runner = new LeaderRunner(clock, work);
+      Function<LeaderLease, Behavior<?>> work,
+      Executor callbacks) {
+    var runner = new LeaderRunner(clock, work, callbacks);
     return Actors.withTimers(
         (context, timers) -> {
           member.tell(new ReplicatedLog.Subscribe(context.getSelf()));
@@ -87,9 +95,10 @@ final class LeaderRunner {
   }
 
   private Behavior<Leadership> endLease() {
-    if (lease != null) {
+    if (lease != null && lease.validUntil != ENDED) {
       lease.validUntil = ENDED;
-      lease.lost.complete(Done.done());
+      var lost = lease.lost;
+      callbacks.execute(() -> lost.complete(Done.done()));
     }
     return Behaviors.same();
   }

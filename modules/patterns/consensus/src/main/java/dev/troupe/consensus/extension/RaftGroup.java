@@ -17,11 +17,13 @@ import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.StateClient;
 import dev.troupe.consensus.state.StateGroup;
+import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.live.transport.RaftStream;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
@@ -104,7 +106,7 @@ public final class RaftGroup {
         movable.includes(node, name)
             ? state.createStandby(node, settings, movable::candidates, hosting)
             : state.create(node, settings, hosting);
-    return troupe.spawnEssential(client, "group-" + name);
+    return troupe.spawnEssential(client, "group-" + name, OwnThreads.DISPATCHER);
   }
 
   /** A node that has a group's role may be added to that group later. */
@@ -119,7 +121,9 @@ public final class RaftGroup {
     Supplier<StateMachine> machine = () -> new NoCommands(hosting.allowsBootstrap());
     var member =
         Replicator.create(node, name, machine, settings, hosting.plugins(), hosting.incarnation());
-    return Troupe.get(system).spawnEssential(member, "group-" + name);
+    return Troupe.get(system)
+        .spawnEssential(
+            member, RaftStream.actorName(system, "group-" + name), OwnThreads.DISPATCHER);
   }
 
   /**

@@ -16,6 +16,7 @@ import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.state.Host;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
@@ -118,7 +119,7 @@ final class RecordExecutor<S extends Record> {
             (context, timers) ->
                 Behaviors.receiveMessage(
                     new RecordExecutor<>(context, timers, host, codec, changes)::receive));
-    var executor = Actors.spawnWatched(host.context(), behavior, "executor");
+    var executor = Actors.spawnWatched(host.context(), behavior, "executor", OwnThreads.DISPATCHER);
     Consumer<View<S>> observer =
         next -> {
           if (changes.getAndSet(next) == null) { // A replay must not fill the mailbox with states.

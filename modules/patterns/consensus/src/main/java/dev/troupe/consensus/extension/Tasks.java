@@ -14,6 +14,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
@@ -40,11 +41,16 @@ public final class Tasks {
 
   /** Starts an actor. A shutdown calls {@code drain}, and stops the actor when that completes. */
   public Cancellable start(Behavior<?> behavior, Supplier<CompletionStage<?>> drain) {
+    return start(behavior, Props.empty(), drain);
+  }
+
+  /** Like {@link #start(Behavior, Supplier)}, on another dispatcher than the default one. */
+  public Cancellable start(Behavior<?> behavior, Props props, Supplier<CompletionStage<?>> drain) {
     synchronized (this) {
       if (!closed) {
         var stopped = new CompletableFuture<Done>();
         String actor = "troupe-" + name + "-task-" + ++started;
-        var parent = Actors.start(system, actor, parent(behavior, stopped));
+        var parent = Actors.start(system, actor, parent(behavior, props, stopped));
         var task = new Task(parent, drain, stopped);
         running.add(task);
         stopped.thenRun(() -> remove(task));
@@ -82,10 +88,11 @@ public final class Tasks {
     running.remove(task);
   }
 
-  private static Behavior<Done> parent(Behavior<?> child, CompletableFuture<Done> stopped) {
+  private static Behavior<Done> parent(
+      Behavior<?> child, Props props, CompletableFuture<Done> stopped) {
     return Behaviors.setup(
         context -> {
-          context.watch(context.spawn(child, "task"));
+          context.watch(context.spawn(child, "task", props));
           return Behaviors.receive(Done.class)
               .onAnyMessage(stop -> Behaviors.stopped())
               .onSignal(Terminated.class, signal -> Behaviors.stopped())

@@ -21,6 +21,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
 
@@ -203,7 +204,8 @@ public final class Forwarder {
                 } else {
                   // After an exception the request's timeout still answers the caller.
                   var forwarded = ForwardedRequest.create(request, frame, routing.on(request));
-                  context.spawnAnonymous(Actors.resuming(forwarded));
+                  context.spawnAnonymous(
+                      Actors.resuming(forwarded), DispatcherSelector.sameAsParent());
                 }
                 return Behaviors.same();
               });

@@ -6,6 +6,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Unknown;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
+import dev.troupe.core.live.transport.RaftStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -40,8 +41,8 @@ public record FrameLimit(long maxPayload, long maxLargePayload, List<Pattern> la
     }
     // The simulation needs no remoting module, so its settings may be absent.
     long frame = config.hasPath(FRAME_SIZE) ? config.getBytes(FRAME_SIZE) : DEFAULT_FRAME;
-    List<String> paths =
-        config.hasPath(LARGE_DESTINATIONS) ? config.getStringList(LARGE_DESTINATIONS) : List.of();
+    // Raft's own stream raises no limit, because another node may lack it.
+    List<String> paths = RaftStream.otherDestinations(config);
     long large = paths.isEmpty() ? frame : config.getBytes(LARGE_SIZE);
     return new FrameLimit(
         frame - ENVELOPE, large - ENVELOPE, paths.stream().map(FrameLimit::wildcards).toList());

@@ -88,7 +88,8 @@ public final class Replicator {
   /**
    * Creates this node's member of a group. It announces itself under {@link ReplicatedLog#key} once
    * it has recovered. If a write to its journal fails, it stops, because it cannot vote safely
-   * without durable state. Watch it, and stop the node when it terminates.
+   * without durable state. Watch it, and stop the node when it terminates. Spawn it on the
+   * dispatcher {@code troupe.dispatcher}, so that your actors cannot delay its heartbeats.
    *
    * @param group see {@link ReplicatedLog#key}
    * @param machine creates an empty state machine

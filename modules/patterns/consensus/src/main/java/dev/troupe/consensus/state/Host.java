@@ -7,6 +7,8 @@ import dev.troupe.consensus.replicatedlog.Replicator;
 import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.state.StateGroup.Hosting;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.OwnThreads;
+import dev.troupe.core.live.transport.RaftStream;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
@@ -36,7 +38,9 @@ public record Host<S extends ReplicatedState<S>>(
   Behavior<StateClient.Message> fixed(Optional<Hosting> hosting) {
     var member = hosting.map(this::member);
     var forwarder =
-        spawn(Forwarder.createWithFailover(node, group.name(), member, settings), "forwarder");
+        spawn(
+            Forwarder.createWithFailover(node, group.name(), member, settings),
+            onRaftStream("forwarder"));
     var contacts = member.isPresent() ? List.of(node.id()) : settings.founders().all();
     var keepers = node.discovery().peers(StateKeeper.key(group.name())).inTurn(contacts);
     node.discovery().announce(StateGroup.key(group.name()), context.getSelf());
@@ -55,7 +59,9 @@ public record Host<S extends ReplicatedState<S>>(
     var keepers = node.discovery().peers(StateKeeper.key(name)).inTurnOf(standby::contacts);
     node.discovery().announce(StateGroup.key(name), client);
     var forwarder =
-        spawn(Forwarder.createFollowing(node, name, standby::contacts, settings), "forwarder");
+        spawn(
+            Forwarder.createFollowing(node, name, standby::contacts, settings),
+            onRaftStream("forwarder"));
     // Its member may not be in the group, so no request skips the forwarder.
     return Behaviors.withTimers(
         timers -> new StateClient(this, timers, forwarder, Optional.empty(), keepers));
@@ -68,7 +74,7 @@ public record Host<S extends ReplicatedState<S>>(
     return spawn(
         Replicator.create(
             node, group.name(), () -> machine, limited, hosting.plugins(), hosting.incarnation()),
-        "member");
+        onRaftStream("member"));
   }
 
   private StateMachine machine(BooleanSupplier allowsBootstrap) {
@@ -87,6 +93,11 @@ public record Host<S extends ReplicatedState<S>>(
   /** If a child stops, the client stops and passes the cause on, so Pekko need not log it too. */
   private <M> ActorRef<M> spawn(Behavior<M> part, String name) {
     var silent = SupervisorStrategy.stop().withLoggingEnabled(false);
-    return Actors.spawnWatched(context, Behaviors.supervise(part).onFailure(silent), name);
+    return Actors.spawnWatched(
+        context, Behaviors.supervise(part).onFailure(silent), name, OwnThreads.DISPATCHER);
+  }
+
+  private String onRaftStream(String name) {
+    return RaftStream.actorName(context.getSystem(), name);
   }
 }

@@ -5,6 +5,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.Replicator;
 import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.state.Outcome.Unknown;
+import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
@@ -20,6 +21,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
@@ -130,12 +132,31 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
    */
   public static <R> CompletionStage<Outcome<R>> ask(
       ActorSystem<?> system, ActorRef<StateClient.Message> client, Ask<R> ask, Duration timeout) {
+    return ask(system, client, ask, timeout, Props.empty());
+  }
+
+  /**
+   * Sends a request that must not wait behind the application. It completes on {@link OwnThreads}.
+   */
+  @API(status = API.Status.INTERNAL)
+  public static <R> CompletionStage<Outcome<R>> askOnOwnThreads(
+      ActorSystem<?> system, ActorRef<StateClient.Message> client, Ask<R> ask, Duration timeout) {
+    return ask(system, client, ask, timeout, OwnThreads.DISPATCHER);
+  }
+
+  private static <R> CompletionStage<Outcome<R>> ask(
+      ActorSystem<?> system,
+      ActorRef<StateClient.Message> client,
+      Ask<R> ask,
+      Duration timeout,
+      Props dispatcher) {
     CompletionStage<Outcome<R>> outcome =
         Asks.get(system)
             .ask(
                 client,
                 replyTo -> new StateClient.Asked<>(ask, timeout, replyTo),
-                timeout.plusSeconds(5));
+                timeout.plusSeconds(5),
+                dispatcher);
     return outcome.exceptionally(silence -> new Unknown<>("this node did not answer in time"));
   }
 }

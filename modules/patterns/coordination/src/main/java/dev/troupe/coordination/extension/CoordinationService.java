@@ -11,7 +11,7 @@ import dev.troupe.coordination.jobs.WorkerSettings;
 import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.coordination.lock.Exclusive;
 import dev.troupe.coordination.ratelimit.RateLimiter;
-import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues;
@@ -89,7 +89,7 @@ public final class CoordinationService implements Extension {
     clockDrift = group.settings().timing().drift();
     // Its own lease holder, because singletons and shards need their leases in later phases.
     var holder = LeaseHolder.create(node, client, settings.lease(), clockDrift);
-    var leases = Actors.start(system, "troupe-extension-leases", holder);
+    var leases = OwnThreads.start(system, "troupe-extension-leases", holder);
     protocol = new Coordination(system, node, client, leases, settings.timeout());
     CoordinatedShutdown.get(system)
         .addTask(CoordinatedShutdown.PhaseServiceRequestsDone(), "troupe-jobs", workers::stopAll);

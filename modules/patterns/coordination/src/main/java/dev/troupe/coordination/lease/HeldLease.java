@@ -3,6 +3,7 @@ package dev.troupe.coordination.lease;
 import dev.troupe.core.node.MonotonicClock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.apache.pekko.Done;
 import org.apiguardian.api.API;
 
@@ -37,9 +38,13 @@ public final class HeldLease {
     until = Math.max(until, later);
   }
 
-  void end() {
+  /**
+   * @param callbacks runs the application's reactions, which must not delay the renewal of other
+   *     leases
+   */
+  void end(Executor callbacks) {
     until = Long.MIN_VALUE;
-    lost.complete(Done.done());
+    callbacks.execute(() -> lost.complete(Done.done()));
   }
 
   /** Completes when the lease has expired or was given up. */

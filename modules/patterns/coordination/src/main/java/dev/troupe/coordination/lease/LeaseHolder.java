@@ -277,7 +277,7 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
   private void lose(long number, long now) {
     HeldLease lease = leases.remove(number);
     if (lease != null) {
-      lease.end();
+      lease.end(getContext().getSystem().executionContext());
       var subscriber = subscribers.remove(number);
       leaseOf.remove(subscriber);
       node.trace().emit("lease-lost", "lease", number);
@@ -289,7 +289,8 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
 
   /** Revokes a lease, so that others need not wait for it to expire. */
   private void revoke(long lease) {
-    var outcome = StateGroup.ask(getContext().getSystem(), group, new Revoke(lease), ttl);
+    var outcome =
+        StateGroup.askOnOwnThreads(getContext().getSystem(), group, new Revoke(lease), ttl);
     getContext().pipeToSelf(outcome, (done, never) -> new Tick());
     revoked = CompletableFuture.allOf(revoked, outcome.toCompletableFuture());
   }
@@ -299,7 +300,7 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
     Long lease = leaseOf.remove(subscriber);
     if (lease != null) {
       subscribers.remove(lease);
-      leases.remove(lease).end();
+      leases.remove(lease).end(getContext().getSystem().executionContext());
       revoke(lease);
     }
   }
@@ -307,7 +308,7 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
   private <R> void ask(Ask<R> ask, Function<Outcome<R>, Message> then) {
     getContext()
         .pipeToSelf(
-            StateGroup.ask(getContext().getSystem(), group, ask, ttl),
+            StateGroup.askOnOwnThreads(getContext().getSystem(), group, ask, ttl),
             (outcome, never) -> then.apply(outcome));
   }
 }

@@ -16,6 +16,7 @@ import dev.troupe.coordination.lock.Lock.Acquire;
 import dev.troupe.coordination.lock.Lock.Acquired;
 import dev.troupe.coordination.lock.Lock.Busy;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.OwnThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -167,7 +168,7 @@ final class LeaseActor {
     Duration interval = Collections.min(List.of(timeouts.getHeartbeatInterval(), ttl.dividedBy(3)));
     double drift = RaftGroup.settings(coordination.system(), Coordination.GROUP).timing().drift();
     var own = LeaseHolder.create(coordination.node(), coordination.group(), ttl, interval, drift);
-    return context.spawn(Actors.resuming(own), "holder");
+    return context.spawn(Actors.resuming(own), "holder", OwnThreads.DISPATCHER);
   }
 
   /** Pekko requires defaults for these keys, so only the origin tells whether the user set one. */

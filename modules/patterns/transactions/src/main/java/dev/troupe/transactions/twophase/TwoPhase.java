@@ -5,6 +5,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.StateClient;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
@@ -141,7 +142,7 @@ public final class TwoPhase {
     system = context.getSystem();
     groupTimeout = settings.patience();
     timeout = settings.patience().multipliedBy(3);
-    group = Actors.spawnWatched(context, decisions, GROUP);
+    group = Actors.spawnWatched(context, decisions, GROUP, OwnThreads.DISPATCHER);
     var shared = new TwoPhaseContext(node, settings, group);
     participant =
         Actors.spawnWatched(

@@ -32,6 +32,10 @@ public final class Transport {
         && (bound.isUnresolved() || !bound.getAddress().isLoopbackAddress())) {
       trace.emit("port-unprotected", "host", bound.getHostString(), "port", bound.getPort());
     }
+    int lanes = config.getInt("pekko.remote.artery.advanced.inbound-lanes");
+    if (lanes > 1 && RaftStream.isUsed(config)) {
+      trace.emit("lanes-delay-death-watch", "lanes", lanes);
+    }
     if (config.getBoolean("troupe.cluster.reconnect")
         && system.classicSystem().settings().HasCluster()) {
       ((ExtendedActorSystem) system.classicSystem())

@@ -15,7 +15,7 @@ import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.replicatedlog.Taken;
 import dev.troupe.consensus.replicatedlog.Transcript;
 import dev.troupe.core.Bytes;
-import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
@@ -113,7 +113,7 @@ public record LogAccess(ActorSystem<?> system, ActorRef<ReplicatedLog.Command> m
                       state.holdCommits(holds, now);
                       if (holds) {
                         var release = new Run((later, time) -> later.holdCommits(false, time));
-                        Actors.schedule(system, MAX_HOLD, () -> member.tell(release));
+                        OwnThreads.schedule(system, MAX_HOLD, () -> member.tell(release));
                       }
                       return result;
                     }));

@@ -13,6 +13,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.Snapshot;
 import dev.troupe.consensus.replicatedlog.StoredLog;
 import dev.troupe.consensus.replicatedlog.Taken;
+import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.pekko.PluginAccess;
 import java.util.ArrayList;
 import java.util.List;
@@ -210,7 +211,11 @@ public final class LogStore {
     switch (PluginAccess.translate(message)) {
       case Store batch -> store(batch);
       case Read(var range, var replyTo) ->
-          context.watch(context.spawn(pages.reader(range, plugins, replyTo), READER + ++reads));
+          context.watch(
+              context.spawn(
+                  pages.reader(range, plugins, replyTo),
+                  READER + ++reads,
+                  DispatcherSelector.sameAsParent()));
       case Retain next -> {
         retain = next;
         deleteEvents();
@@ -301,7 +306,7 @@ public final class LogStore {
     ActorRef<Object> self = context.getSelf();
     Consumer<Snapshot> onSaved = saved -> self.tell(new Saved(covered, saved));
     var saving = SnapshotSaver.create(plugins, covered, log.image(), snapshot, onSaved, replicator);
-    context.watch(context.spawnAnonymous(saving, DispatcherSelector.blocking()));
+    context.watch(context.spawnAnonymous(saving, OwnThreads.FILES));
   }
 
   private Behavior<Object> childStopped(Terminated child) {
