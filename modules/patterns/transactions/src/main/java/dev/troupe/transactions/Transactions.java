@@ -1,6 +1,7 @@
 package dev.troupe.transactions;
 
 import dev.troupe.core.actor.PerSystem;
+import dev.troupe.transactions.calls.NodeCalls;
 import dev.troupe.transactions.cqrs.Projection;
 import dev.troupe.transactions.cqrs.ReadModel;
 import dev.troupe.transactions.cqrs.ViewBuilder;
@@ -11,6 +12,7 @@ import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaParticipant;
 import dev.troupe.transactions.typedsaga.SagaService;
 import dev.troupe.transactions.typedsaga.Sagas;
+import java.util.OptionalInt;
 import javax.sql.DataSource;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -30,6 +32,7 @@ public final class Transactions implements Extension {
   private static final PerSystem<Transactions> INSTANCE = new PerSystem<>(Transactions::new);
 
   private final Placement placement;
+  private NodeCalls calls;
 
   private Transactions(ActorSystem<?> system) {
     this.placement = new Placement(system);
@@ -45,7 +48,7 @@ public final class Transactions implements Extension {
    * @param older earlier versions of the definition, for the sagas that started with them
    */
   public <T> Sagas<T> sagas(Class<T> data, SagaDefinition definition, SagaDefinition... older) {
-    return Sagas.start(placement, data, definition, older);
+    return Sagas.start(placement, calls(), data, definition, older);
   }
 
   /** Starts the orchestrator of a flow, with earlier versions from {@link SagaFlow#build}. */
@@ -61,7 +64,23 @@ public final class Transactions implements Extension {
 
   /** Starts a participant that calls your own entities or another service. */
   public <T> void service(String name, Class<T> data, SagaService<T> service) {
-    SagaService.start(placement, name, data, service);
+    SagaService.start(placement.system(), calls(), name, data, OptionalInt.empty(), service);
+  }
+
+  /**
+   * Starts a service with at most this many open calls on this node, instead of {@code
+   * troupe.saga.concurrency}.
+   */
+  public <T> void service(String name, Class<T> data, int concurrency, SagaService<T> service) {
+    SagaService.start(
+        placement.system(), calls(), name, data, OptionalInt.of(concurrency), service);
+  }
+
+  private synchronized NodeCalls calls() {
+    if (calls == null) {
+      calls = new NodeCalls(placement, id -> Sagas.find(placement, id));
+    }
+    return calls;
   }
 
   /**

@@ -7,9 +7,9 @@ import org.apiguardian.api.API;
  * Limits the open calls of a {@link Runner}.
  *
  * <p>A few items that hang must not stop the others, so a <i>straggler</i> passes its permit on.
- * That is a call which has been open for {@code stragglerAfter}, if either a much later call has
- * succeeded, or none has for that long. A dependency that works through a queue therefore has no
- * stragglers, however long its queue is.
+ * That is a call during which none has succeeded for {@code stragglerAfter}, or which has been open
+ * for a tenth of that while a much later call has succeeded. A dependency that works through a
+ * queue therefore has no stragglers, however long its queue is.
  *
  * @param permits the number of open calls, apart from stragglers
  * @param maxStragglers further stragglers keep their permits. A quarter of this applies unless a

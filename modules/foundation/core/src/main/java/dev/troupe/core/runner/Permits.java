@@ -37,8 +37,9 @@ final class Permits<C> {
     if (stragglers.size() >= limit.maxStragglers() / (isOvertaken ? 1 : 4)) {
       return OptionalLong.empty();
     }
-    long elapsed = isOvertaken ? age : Math.min(age, now - lastSuccessAt);
-    return OptionalLong.of(Math.max(0, limit.stragglerAfter().toNanos() - elapsed));
+    long after = limit.stragglerAfter().toNanos();
+    long left = isOvertaken ? after / 10 - age : after - Math.min(age, now - lastSuccessAt);
+    return OptionalLong.of(Math.max(0, left));
   }
 
   /** Grants a permit, which must be available. */

@@ -7,7 +7,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -67,6 +70,7 @@ public final class Partitions {
   private final Instant began;
   private final long beganNanos;
 
+  final CompletableFuture<Done> left = new CompletableFuture<>();
   volatile ActorRef<Object> host;
   volatile Table table = Table.NONE;
   volatile long correctionMillis;
@@ -105,6 +109,22 @@ public final class Partitions {
   /** Returns the time on which most hosts agree, to within a minute. */
   public Instant now() {
     return ownTime().plusMillis(correctionMillis);
+  }
+
+  /** Drains and stops this node's partitions permanently. */
+  CompletionStage<Done> leave() {
+    if (!left.isDone()) {
+      host.tell(new PartitionHost.Leave(left));
+    }
+    return left;
+  }
+
+  List<Address> otherHosts() {
+    return table.hosts().stream()
+        .flatMap(Optional::stream)
+        .filter(it -> !it.equals(host))
+        .map(it -> it.path().address())
+        .toList();
   }
 
   boolean isMoving(ClusterEvent.CurrentClusterState cluster) {

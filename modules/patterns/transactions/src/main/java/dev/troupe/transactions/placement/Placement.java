@@ -8,6 +8,7 @@ import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.pekko.PluginAccess;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -79,7 +81,7 @@ public final class Placement {
         isCluster && !journal.matches("|troupe\\.journal|pekko\\.persistence\\.journal\\..*");
   }
 
-  private Props sagaDispatcher() {
+  public Props sagaDispatcher() {
     return DispatcherSelector.fromConfig(config.getString("troupe.saga.actor-dispatcher"));
   }
 
@@ -112,17 +114,15 @@ public final class Placement {
     var behavior = PartitionHost.create(partitions, work, it -> coordinator.get().tell(it));
     partitions.host =
         system.systemActorOf(resuming(behavior), Partitions.PREFIX + name, sagaDispatcher());
-    var left = new CompletableFuture<Done>();
+
     onShutdown(
-        CoordinatedShutdown.PhaseBeforeClusterShutdown(),
-        "partitions-" + name,
-        () -> {
-          partitions.host.tell(new PartitionHost.Leave(left));
-          return left;
-        });
+        CoordinatedShutdown.PhaseBeforeClusterShutdown(), "partitions-" + name, partitions::leave);
     coordinator.set(
         place(
-            name, host(name, PartitionCoordinator.create(name, partitions, work)), isShared, left));
+            name,
+            host(name, PartitionCoordinator.create(name, partitions, work)),
+            isShared,
+            partitions.left));
     spread.put(name, partitions);
     return new Placed(partitions.host, coordinator.get().location());
   }
@@ -141,14 +141,6 @@ public final class Placement {
 
   public <M> ActorRef<M> onThisNode(String name, Behavior<M> behavior) {
     return start(name, behavior, false);
-  }
-
-  /** Starts an actor on this node, on the dispatcher of the partitions. */
-  public synchronized void besidePartitions(String name, Behavior<?> behavior) {
-    actors.computeIfAbsent(
-        checked(name),
-        any ->
-            Placed.at(system.systemActorOf(host(name, behavior), PREFIX + name, sagaDispatcher())));
   }
 
   /** Returns the actor or its proxy; empty if no node that shares the journal can have it. */
@@ -189,6 +181,24 @@ public final class Placement {
     return isShared;
   }
 
+  /** Marks the start of a shutdown, from which on a failed call uses no attempt. */
+  public void startDraining() {
+    isDraining = true;
+  }
+
+  /**
+   * Moves the partitions of each name away early in a shutdown, if all its other hosts are among
+   * these members.
+   */
+  public void handOverTo(List<Address> members) {
+    for (Partitions name : spread.values()) {
+      var others = name.otherHosts();
+      if (!others.isEmpty() && members.containsAll(others)) {
+        name.leave();
+      }
+    }
+  }
+
   public boolean isDraining() {
     return isDraining;
   }
@@ -206,7 +216,8 @@ public final class Placement {
     return observed.computeIfAbsent(name, any -> locate("observer-", name, Optional.empty()));
   }
 
-  private static String checked(String name) {
+  /** Returns the name, if an actor can have it. */
+  public static String checked(String name) {
     if (!name.matches(NAME)) {
       throw new IllegalArgumentException(
           "'%s' is not a valid name: use up to 64 letters, digits, '-' and '_'".formatted(name));

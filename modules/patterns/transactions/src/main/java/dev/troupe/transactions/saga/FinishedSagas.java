@@ -56,7 +56,8 @@ final class FinishedSagas {
               saga.since().toEpochMilli(),
               last.name().equals(LocalStep.RESULT)
                   ? last.results().find(LocalStep.JSON).orElse(null)
-                  : null));
+                  : null,
+              DataDigest.of(saga.facts())));
     }
     while (!outcomes.isEmpty() && oldestAge(now) > ttlMillis || weight > capacity && !isFull(now)) {
       weight -= outcomes.pollFirstEntry().getValue().weight();
@@ -79,6 +80,10 @@ final class FinishedSagas {
 
   boolean contains(RequestKey id) {
     return covers(id) && outcomes.containsKey(id.client());
+  }
+
+  boolean hadOtherData(RequestKey id, Facts data) {
+    return contains(id) && DataDigest.contradicts(outcomes.get(id.client()).data(), data);
   }
 
   /** Returns the saga without its data and steps; empty also if only its key is known. */
@@ -135,8 +140,9 @@ final class FinishedSagas {
   void restore(SagaSnapshot snapshot, SagaTable table) {
     long newest =
         snapshot.sagas().stream().mapToLong(it -> it.since().toEpochMilli()).max().orElse(0);
-    var unknown = new Outcome(0, null, "", newest, newest, null);
-    var expired = new Outcome(0, null, "", 0, newest - window.toMillis() - 1, null);
+    var unknown = new Outcome(0, null, "", newest, newest, null, DataDigest.NONE);
+    var expired =
+        new Outcome(0, null, "", 0, newest - window.toMillis() - 1, null, DataDigest.NONE);
     var known = snapshot.outcomes().iterator();
     var keys = new ArrayList<>(snapshot.startFloors());
     snapshot.starts().forEach(it -> keys.add(it.key()));

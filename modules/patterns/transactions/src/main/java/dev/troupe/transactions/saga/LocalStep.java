@@ -1,6 +1,7 @@
 package dev.troupe.transactions.saga;
 
 import java.time.Duration;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -36,13 +37,14 @@ public sealed interface LocalStep extends Function<Known, Facts> {
 
   /** The application's function, with its conversions. */
   interface Code {
-    CompletionStage<Facts> call(ActorSystem<?> system, Known input, String stepId);
+    CompletionStage<CallOutcome> call(ActorSystem<?> system, StepCalls.Invocation invocation)
+        throws Exception;
   }
 
   /**
    * @param isCondition whether the next step is skipped if this one returns {@link #SKIPPED}
    */
-  record Call(Code code, boolean isCondition) implements LocalStep {}
+  record Call(Code code, boolean isCondition, OptionalInt concurrency) implements LocalStep {}
 
   /**
    * Ends with a signal, or when its time has passed.
@@ -50,9 +52,6 @@ public sealed interface LocalStep extends Function<Known, Facts> {
    * @param isRequired whether the step is refused in the second case
    */
   record Wait(Duration time, boolean isRequired) implements LocalStep {}
-
-  /** The request for a {@link Call}. It never leaves the node. */
-  record Invoke(Participant.Perform request, Code code, Known input) {}
 
   /** Returns the name of a step as an operator sees it. */
   static String label(String step) {

@@ -13,6 +13,8 @@ import java.util.Optional;
 /** A request whose reply still matters, with the events for its possible outcomes. */
 record PendingRequest(Progress saga, StepProgress step) {
 
+  static final String OVERDUE = "no answer before the deadline";
+
   RequestKey id() {
     return saga.id();
   }
@@ -54,6 +56,10 @@ record PendingRequest(Progress saga, StepProgress step) {
         Saga.cut("no answer to attempt %d, the last".formatted(step.attempts()) + cause),
         true,
         now);
+  }
+
+  Event overdue(Instant now) {
+    return lost(OVERDUE, true, now);
   }
 
   private Event lost(String reason, boolean keyLives, Instant now) {

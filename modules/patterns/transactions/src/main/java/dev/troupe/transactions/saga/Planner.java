@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -27,14 +28,22 @@ final class Planner {
 
   private final SagaDefinition definition;
   private final String client;
+  private final Predicate<Request> isCall;
   private final Instant now;
   private long sequence;
 
   /**
    * @param client the client name in new request keys
    * @param sequence the last sequence number used
+   * @param isCall whether a request goes to {@link StepCalls}, and so is certain to end
    */
-  Planner(SagaDefinition definition, String client, long sequence, Instant now) {
+  Planner(
+      SagaDefinition definition,
+      String client,
+      long sequence,
+      Predicate<Request> isCall,
+      Instant now) {
+    this.isCall = isCall;
     this.definition = definition;
     this.client = client;
     this.sequence = sequence;
@@ -70,7 +79,11 @@ final class Planner {
         return stage(saga, steps, i - definition.pivot());
       }
     }
-    return List.of(new SagaEnded(saga.id(), SagaStatus.COMPLETED, now));
+    boolean hasPivot = definition.pivot() < definition.stages().size();
+    return List.of(
+        saga.pastDeadline() && !hasPivot
+            ? overdue(saga)
+            : new SagaEnded(saga.id(), SagaStatus.COMPLETED, now));
   }
 
   /**
@@ -83,8 +96,8 @@ final class Planner {
       // Compensate as if they had succeeded. The pivot has no compensation, so its reply is
       // awaited.
       return all(
-          doing,
-          it -> new StepUnknown(saga.id(), it.name(), "no answer before the deadline", true, now));
+          doing.stream().filter(it -> !isAwaited(saga, it)).toList(),
+          it -> new StepUnknown(saga.id(), it.name(), PendingRequest.OVERDUE, true, now));
     }
     if (!failed.isEmpty()) {
       boolean cannotCompensate =
@@ -96,7 +109,7 @@ final class Planner {
     boolean untouched = steps.stream().allMatch(step -> step.request().isEmpty());
     boolean late = saga.pastDeadline() && place <= 0 && untouched;
     return late
-        ? List.of(turned(saga, "its deadline passed at " + saga.deadline().orElseThrow()))
+        ? List.of(overdue(saga))
         : all(having(steps, StepStatus.PENDING), step -> act(saga, step));
   }
 
@@ -104,10 +117,7 @@ final class Planner {
   private List<Event> backward(Progress saga) {
     List<StepProgress> cancelled = having(saga.steps(), StepStatus.DOING);
     if (!cancelled.isEmpty()) {
-      // A compensation needs the result of its step, so it awaits the attempt in flight.
-      var irrelevant =
-          cancelled.stream()
-              .filter(it -> definition.step(it.name()).undo().isEmpty() || saga.pastDeadline());
+      var irrelevant = cancelled.stream().filter(it -> !isAwaited(saga, it));
       return all(
           irrelevant.toList(),
           it -> new StepUnknown(saga.id(), it.name(), "cancelled", false, now));
@@ -131,6 +141,15 @@ final class Planner {
       }
     }
     return List.of(new SagaEnded(saga.id(), SagaStatus.COMPENSATED, now));
+  }
+
+  /**
+   * A compensation needs the result of its step, so it awaits the attempt in flight. A participant
+   * may never reply, so it is awaited only until the deadline.
+   */
+  private boolean isAwaited(Progress saga, StepProgress step) {
+    return definition.step(step.name()).undo().isPresent()
+        && (!saga.pastDeadline() || isCall.test(step.request().orElseThrow()));
   }
 
   private boolean isSkipped(Progress saga, StepProgress step) {
@@ -190,6 +209,10 @@ final class Planner {
             onFailure.apply(
                 Saga.cut(
                     "the request for '%s' could not be built: %s".formatted(action.what(), e))));
+  }
+
+  private Event overdue(Progress saga) {
+    return turned(saga, "its deadline passed at " + saga.deadline().orElseThrow());
   }
 
   private Event turned(Progress saga, String reason) {

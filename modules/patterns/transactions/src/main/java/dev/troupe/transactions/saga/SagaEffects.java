@@ -55,6 +55,7 @@ final class SagaEffects {
   private final SagaTimers<SagaShard.Message> timers;
   private final TreeMap<String, Peers<Participant.Perform>> participants = new TreeMap<>();
   private final Waiters waiting;
+  private final Optional<ShardCalls> calls;
 
   /** The requests whose current attempt has not ended. */
   private final Set<RequestKey> inFlight = new LinkedHashSet<>();
@@ -67,9 +68,11 @@ final class SagaEffects {
    */
   SagaEffects(
       SagaShard.Spec spec,
+      ActorRef<SagaShard.Message> self,
       ActorRef<Participant.Reply> replies,
       SagaTimers<SagaShard.Message> timers) {
     this.host = spec.host();
+    this.calls = host.map(it -> new ShardCalls(it.calls(), self));
     this.shard = spec.shard();
     this.trace = new SagaTrace(spec.node().trace());
     this.discovery = spec.node().discovery();
@@ -80,7 +83,10 @@ final class SagaEffects {
     this.waiting = new Waiters(settings.mostWaiting());
     // Start discovery now, or the first request would be lost.
     var names = spec.definitions().participants();
-    names.stream().filter(it -> !it.equals(LocalStep.WAITS)).forEach(this::participant);
+    names.stream()
+        .filter(it -> !LocalStep.isLocal(it))
+        .filter(name -> host.filter(it -> it.calls().serves(name)).isEmpty())
+        .forEach(this::participant);
   }
 
   /** A stored request can name a participant that no definition has any more. */
@@ -113,7 +119,10 @@ final class SagaEffects {
         case DeadlinePassed e -> {} // likewise
       }
     }
-    requests.forEach(key -> send(state, key, now));
+    boolean isResumed = events.stream().anyMatch(SagaResumed.class::isInstance);
+    requests.forEach(key -> send(state, key, isResumed, now));
+    calls.ifPresent(
+        it -> events.stream().map(Event::saga).distinct().forEach(id -> it.update(state, id)));
     measure(state);
     if (drained != null && inFlight.isEmpty()) {
       drained.run();
@@ -130,6 +139,11 @@ final class SagaEffects {
    */
   void drain(Runnable then) {
     drained = then;
+    withdrawCalls();
+  }
+
+  void withdrawCalls() {
+    calls.ifPresent(ShardCalls::withdrawAll);
   }
 
   /** Drops the timers and the waiters of a saga that leaves the heap. Those ask again. */
@@ -163,19 +177,26 @@ final class SagaEffects {
       return false;
     }
     List<RequestKey> awaited = state.table().awaited(saga);
-    awaited.forEach(key -> send(state, key, now));
+    awaited.forEach(key -> send(state, key, true, now));
     awaitDeadline(state, saga, now);
     return !awaited.isEmpty()
         && found.filter(s -> s.status() != SagaStatus.PARKED && !s.isWaiting()).isPresent();
   }
 
   /** Sends or resends a request, unless its saga is parked. */
-  void send(SagaState state, RequestKey key, Instant now) {
-    state
-        .table()
-        .asked(key)
-        .filter(asked -> drained == null)
-        .ifPresent(asked -> state.action(asked).ifPresent(it -> send(asked, it, now)));
+  void send(SagaState state, RequestKey key, boolean isResent, Instant now) {
+    var asked = state.table().asked(key).filter(it -> drained == null);
+    var action = asked.flatMap(state::action);
+    if (action.isEmpty()) {
+      return;
+    }
+    if (!state.isCall(asked.get().request())) {
+      send(asked.get(), action.get(), now);
+    } else if (inFlight.add(key)) {
+      timers.cancel(key);
+      Step step = state.definition(asked.get().saga()).orElseThrow().step(asked.get().name());
+      calls.orElseThrow().start(asked.get(), step, isResent);
+    }
   }
 
   private void send(PendingRequest asked, Step.Action action, Instant now) {
@@ -196,15 +217,55 @@ final class SagaEffects {
             request.facts(),
             replies);
     String to = request.participant();
-    if (action.request() instanceof LocalStep.Call call) {
-      var invoke = new LocalStep.Invoke(perform, call.code(), asked.saga().known());
-      participant(to).find(settings.home(to)).ifPresent(it -> it.unsafeUpcast().tell(invoke));
-    } else {
-      participant(to).tell(settings.home(to), perform);
-    }
+    participant(to).tell(settings.home(to), perform);
     inFlight.add(request.key());
     var timedOut = new AttemptTimedOut(request.key(), asked.step().attempts());
     timers.start(request.key(), timedOut, action.timeout());
+  }
+
+  /** Returns the events that the outcome of a call leads to, or schedules its retry. */
+  List<Event> called(SagaState state, RequestKey key, CallOutcome outcome, Instant now) {
+    var asked = state.table().asked(key).orElse(null);
+    String reason = outcome.reason();
+    if (outcome.kind() != CallOutcome.Kind.OPEN) {
+      replied(key);
+    }
+    if (asked == null) {
+      return List.of();
+    }
+    return switch (outcome.kind()) {
+      case OPEN -> {
+        state.table().setbacks().add(asked.saga(), new Setback(Setback.Kind.FAILED, reason));
+        yield List.of();
+      }
+      case DONE -> state.answered(new Participant.Done(key, outcome.result()), now);
+      case REFUSED -> state.answered(new Participant.Refused(key, reason), now);
+      case UNSTORABLE -> List.of(new SagaParked(asked.id(), reason, now));
+      case FAILED -> {
+        calls.orElseThrow().ended(asked, !host.orElseThrow().placement().isDraining());
+        yield setBack(state, key, new Setback(Setback.Kind.FAILED, reason), now);
+      }
+      case UNREADABLE -> {
+        calls.orElseThrow().ended(asked, false);
+        yield asked.saga().pastDeadline() && state.isCompensatedAnyway(asked)
+            ? state.giveUp(asked, now)
+            : setBack(state, key, new Setback(Setback.Kind.NOT_DEPLOYED, reason), now);
+      }
+      case NOT_STARTED -> notStarted(state, asked, reason, now);
+    };
+  }
+
+  private List<Event> notStarted(
+      SagaState state, PendingRequest asked, String reason, Instant now) {
+    RequestKey key = asked.request().key();
+    boolean wasResent = calls.orElseThrow().ended(asked, false);
+    if (wasResent || !state.isCompensatedAnyway(asked)) {
+      return setBack(state, key, new Setback(Setback.Kind.DRAINING, reason), now);
+    }
+    String cause = asked.saga().pastDeadline() ? "the deadline passed" : "the saga was cancelled";
+    return asked.step().attempts() > 1
+        ? state.giveUp(asked, now)
+        : state.answered(new Participant.Refused(key, cause + " before it was called"), now);
   }
 
   /** Cancels the timer of a request that has a final reply. */
@@ -259,9 +320,7 @@ final class SagaEffects {
       return new Setback(Setback.Kind.NOT_DEPLOYED, reason);
     }
     String reason =
-        LocalStep.isLocal(participant)
-            ? "'%s' did not complete in time".formatted(LocalStep.label(asked.request().what()))
-            : "'%s' did not reply to '%s' in time".formatted(participant, asked.request().what());
+        "'%s' did not reply to '%s' in time".formatted(participant, asked.request().what());
     node.failures().attemptFailed(asked.id(), new TimeoutException(reason));
     // The failure of a call that outlasted its attempt says more than this timeout.
     return state

@@ -29,6 +29,8 @@ public interface SagaHost extends NodeContext {
 
   Partitions partitions();
 
+  StepCalls calls();
+
   Placement placement();
 
   FailureReporter failures();

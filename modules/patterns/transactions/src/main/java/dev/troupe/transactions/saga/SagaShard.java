@@ -108,6 +108,8 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   /** A participant's reply. */
   record Replied(Participant.Reply reply) implements Message {}
 
+  record Called(RequestKey key, CallOutcome outcome) implements Message {}
+
   /** An attempt has timed out. */
   record AttemptTimedOut(RequestKey key, int attempt) implements Message {}
 
@@ -180,7 +182,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     this.recovery = new Recovery(spec.settings().mostRecovering());
     this.self = context.getSelf();
     var replies = context.messageAdapter(Participant.Reply.class, Replied::new);
-    this.effects = new SagaEffects(spec, replies, timers);
+    this.effects = new SagaEffects(spec, self, replies, timers);
     this.group = host.map(it -> new GroupCommit<>(context, Effect(), SagaState::apply));
     this.layout = host.map(it -> it.partitions().layout()).orElse(List.of());
     this.waiting =
@@ -216,14 +218,20 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   @Override
   protected SignalHandlerBuilder<SagaState> onSignals(SignalHandlerBuilder<SagaState> signals) {
     host.ifPresent(
-        it -> signals.onSignal(PostStop.instance(), state -> it.deadLetters(spec.shard(), 0)));
+        it ->
+            signals.onSignal(
+                PostStop.instance(),
+                state -> {
+                  it.deadLetters(spec.shard(), 0);
+                  effects.withdrawCalls();
+                }));
     return onChildTerminated(signals, state -> {}, this::failWithChild)
         .onSignal(
             RecoveryCompleted.instance(),
             state -> {
               effects.measure(state);
               effects.awaitFutureDeadlines(state, now());
-              recover(state.table());
+              recover(state);
               maintain(state);
               grantPermits();
             });
@@ -270,11 +278,19 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
         effects.replied(reply.key());
         yield endAttempt(state, reply.key(), state.answered(reply, now));
       }
+      case Called(var key, var outcome) ->
+          persistAndRun(effects.called(state, key, outcome, now))
+              .thenRun(
+                  s -> {
+                    if (outcome.settlesRequest()) {
+                      host.orElseThrow().calls().discard(key);
+                    }
+                  });
       case AttemptTimedOut(var key, var attempt) ->
           endAttempt(state, key, effects.attemptTimedOut(state, key, attempt, now));
       case SetBack(Setback.Of(var key, var setback)) ->
           endAttempt(state, key, effects.setBack(state, key, setback, now));
-      case ResendDue(var key) -> Effect().none().thenRun(s -> effects.send(s, key, now));
+      case ResendDue(var key) -> Effect().none().thenRun(s -> effects.send(s, key, true, now));
       case RetryDue(var key) -> persistAndRun(state.retry(key, now));
       case DeadlineDue(var saga) ->
           persistAndRun(state.deadline(saga, now))
@@ -345,10 +361,16 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
         : persistAndRun(decision.events()).thenRun(s -> effects.await(s, await));
   }
 
-  /** Waiting sagas need no permit: their timers must start, before they can be passivated. */
-  private void recover(SagaTable table) {
-    for (RequestKey saga : table.live()) {
-      if (table.find(saga).orElseThrow().isWaiting()) {
+  /**
+   * Waiting sagas need no permit: their timers must start, before they can be passivated. Nor do
+   * calls, which have their own limits, and which a leaving node may be waiting to hand over.
+   */
+  private void recover(SagaState state) {
+    for (RequestKey saga : state.table().live()) {
+      Progress progress = state.table().find(saga).orElseThrow();
+      if (progress.isWaiting()
+          || progress.inFlight().stream()
+              .anyMatch(it -> state.isCall(it.request().orElseThrow()))) {
         self.tell(new Recovered(saga));
       } else {
         recovery.enqueue(List.of(saga));

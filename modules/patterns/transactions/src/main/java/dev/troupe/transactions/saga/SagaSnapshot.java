@@ -30,6 +30,7 @@ public record SagaSnapshot(
    *
    * @param status null if an earlier build kept only the key
    * @param result the JSON of a flow's result, or null
+   * @param data a {@link DataDigest}; earlier builds ignore it
    */
   record Outcome(
       int version,
@@ -37,7 +38,8 @@ public record SagaSnapshot(
       String note,
       long started,
       long finished,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String result) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) String result,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long data) {
     Outcome {
       note = note.isEmpty() ? "" : note; // one instance for all
     }

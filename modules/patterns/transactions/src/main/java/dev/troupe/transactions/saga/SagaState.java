@@ -105,6 +105,9 @@ final class SagaState {
     if (known.isPresent()) {
       return Decision.of(again(command, known.get()));
     }
+    if (finished.hadOtherData(id, command.facts())) {
+      return Decision.of(new Conflict(id, command.definition(), Facts.NONE));
+    }
     return switch (lookUp(id, now)) {
       case Sessions.Answered<Integer>(var version) -> Decision.of(new AlreadyStarted(id, version));
       case Sessions.Expired<Integer>() -> Decision.of(new StartExpired(id));
@@ -208,8 +211,11 @@ final class SagaState {
         : new RetryDecision.Exhausted(giveUp(awaited.get(), now));
   }
 
-  private List<Event> giveUp(PendingRequest asked, Instant now) {
-    return follow(asked, asked.unanswered(table.setbacks().of(asked.id()), now));
+  List<Event> giveUp(PendingRequest asked, Instant now) {
+    boolean isOverdue = asked.saga().pastDeadline() && isCompensatedAnyway(asked);
+    return follow(
+        asked,
+        isOverdue ? asked.overdue(now) : asked.unanswered(table.setbacks().of(asked.id()), now));
   }
 
   /** Handles the end of a backoff, or of a wait. */
@@ -238,16 +244,29 @@ final class SagaState {
     return definition(asked.saga())
         .filter(definition -> asked.saga().status() != SagaStatus.PARKED)
         .map(definition -> definition.step(asked.name()))
-        .map(step -> asked.isAction() ? step.action() : step.undo().orElseThrow());
+        .map(step -> asked.isAction() ? step.action() : compensation(step, asked));
+  }
+
+  private Step.Action compensation(Step step, PendingRequest asked) {
+    return isCall(asked.request()) ? step.inheritingCompensation() : step.undo().orElseThrow();
+  }
+
+  /** Returns whether the request goes to a function or a service of this node. */
+  boolean isCall(Request request) {
+    String to = request.participant();
+    return host.filter(it -> it.id().equals(settings.homes().get(to)) && it.calls().serves(to))
+        .isPresent();
   }
 
   /**
-   * Returns whether the saga was cancelled or a parallel step has failed, so that the saga is
-   * compensated whatever the reply.
+   * Returns whether the saga was cancelled, is overdue, or a parallel step has failed, so that the
+   * saga is compensated whatever the reply.
    */
-  private boolean isCompensatedAnyway(PendingRequest asked) {
+  boolean isCompensatedAnyway(PendingRequest asked) {
     return asked.isAction()
-        && (asked.saga().turned() || asked.saga().steps().stream().anyMatch(StepProgress::failed))
+        && (asked.saga().turned()
+            || asked.saga().pastDeadline()
+            || asked.saga().steps().stream().anyMatch(StepProgress::failed))
         && definition(asked.saga()).filter(d -> d.place(asked.name()) < 0).isPresent();
   }
 
@@ -346,7 +365,7 @@ final class SagaState {
   }
 
   private Planner planner(SagaDefinition definition, Instant now) {
-    return new Planner(definition, client, table.sequence(), now);
+    return new Planner(definition, client, table.sequence(), this::isCall, now);
   }
 
   Optional<SagaDefinition> definition(Progress saga) {

@@ -61,9 +61,15 @@ public record Step(
     public Duration timeout() {
       return retry.timeout();
     }
+
+    boolean hasDefaultRetry() {
+      return retry == DEFAULT_RETRY;
+    }
   }
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  /** Recognized by its identity, since an action cannot have a further component. */
+  private static final Retry DEFAULT_RETRY =
+      new Action("default", Known::data, RetryPolicy.DEFAULT, Duration.ofSeconds(2)).retry();
 
   /**
    * @throws IllegalArgumentException if a name is invalid, or the step has a compensation although
@@ -88,12 +94,12 @@ public record Step(
   }
 
   /**
-   * Creates a step with {@link RetryPolicy#DEFAULT}, a timeout of 2 s per attempt, and no
-   * compensation.
+   * Creates a step with {@link RetryPolicy#DEFAULT} and no compensation. A request to a participant
+   * is resent after 2 s, and a call of a service has {@code troupe.saga.call-timeout}.
    */
   public static Step of(
       String name, String participant, String what, Function<Known, Facts> request) {
-    var action = new Action(what, request, RetryPolicy.DEFAULT, TIMEOUT);
+    var action = new Action(what, request, DEFAULT_RETRY);
     return new Step(name, participant, action, Optional.empty(), false);
   }
 
@@ -144,9 +150,26 @@ public record Step(
     return undoneBy(what, request, retry.policy(), retry.timeout());
   }
 
-  /** Returns this step with a compensation that has the default retry policy and timeout. */
+  /**
+   * Returns this step with a compensation. That of a service inherits the step's retry policy and
+   * timeout; any other has the defaults.
+   */
   public Step undoneBy(String what, Function<Known, Facts> request) {
-    return undoneBy(what, request, RetryPolicy.DEFAULT, TIMEOUT);
+    var other = new Action(what, request, DEFAULT_RETRY);
+    return new Step(name, participant, action, Optional.of(other), leavesNothing);
+  }
+
+  /** Returns the compensation, with the action's policy and timeout unless it has its own. */
+  Action inheritingCompensation() {
+    Action own = undo.orElseThrow();
+    if (!own.hasDefaultRetry() || action.hasDefaultRetry()) {
+      return own;
+    }
+    RetryPolicy policy = action.policy();
+    if (policy.maxAttempts() == Retry.UNTIL_DEADLINE) { // A compensation has no deadline.
+      policy = policy.withMaxAttempts(RetryPolicy.DEFAULT.maxAttempts());
+    }
+    return new Action(own.what(), own.request(), policy, action.timeout());
   }
 
   /** Returns this step, declared to need no compensation. */

@@ -4,18 +4,21 @@ import static dev.troupe.transactions.saga.LocalStep.CONDITION;
 
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Step;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.japi.function.Procedure2;
 import org.apiguardian.api.API;
 
 /**
@@ -47,21 +50,33 @@ public final class FlowStep<T, R> {
   }
 
   /**
-   * Sets the compensation of a function.
+   * Sets the compensation of a function. It has the step's retry policy and timeout, and starts
+   * only when the step's call has ended.
    *
-   * @param compensation receives the step's result. If that is empty, the step may or may not have
-   *     been performed, or may still be in flight: find and block it by {@link SagaContext#stepId}
+   * @param compensation receives the step's result. That is empty if the step has none, or if its
+   *     last attempt failed. The callee may then have performed it, or may yet do so: find and
+   *     block it by {@link SagaContext#stepId}
    */
+  public FlowStep<T, R> compensatedBy(Procedure2<SagaContext<T>, Optional<R>> compensation) {
+    return compensation(
+        it -> {
+          compensation.apply(it, it.find(this));
+          return CompletableFuture.completedStage(CallOutcome.done(Facts.NONE));
+        });
+  }
+
+  /** Like {@link #compensatedBy}, for a compensation that returns a stage. */
   public FlowStep<T, R> undoneBy(
       BiFunction<SagaContext<T>, Optional<R>, CompletionStage<?>> compensation) {
+    return compensation(
+        it -> compensation.apply(it, it.find(this)).thenApply(any -> CallOutcome.done(Facts.NONE)));
+  }
+
+  private FlowStep<T, R> compensation(SagaFlow.Code<T> code) {
     require(
         step.participant().equals(LocalStep.CALLS),
         "is not a function: use Step.undoneBy for a participant");
-    step =
-        step.undoneBy(
-            "undo " + name(),
-            flow.code(
-                it -> compensation.apply(it, it.find(this)).thenApply(any -> Facts.NONE), false));
+    step = step.undoneBy("undo " + name(), flow.code(code, false));
     return this;
   }
 
@@ -88,6 +103,30 @@ public final class FlowStep<T, R> {
     return this;
   }
 
+  /** Gives the compensation a retry policy and a timeout of its own, instead of the step's. */
+  public FlowStep<T, R> compensationRetried(RetryPolicy policy, Duration timeout) {
+    require(step.undo().isPresent(), "has no compensation: call compensatedBy first");
+    step = step.undoneBy(step.undo().get().what(), step.undo().get().request(), policy, timeout);
+    return this;
+  }
+
+  /**
+   * Limits the open calls of this function and its compensation on each node, instead of {@code
+   * troupe.saga.concurrency}. Further sagas wait, which uses no attempt and no timeout.
+   */
+  public FlowStep<T, R> withConcurrency(int calls) {
+    require(calls > 0, "has the concurrency %d: use 1 or more".formatted(calls));
+    require(
+        step.participant().equals(LocalStep.CALLS),
+        "is not a function: limit a service where you start it");
+    var code = ((LocalStep.Call) step.action().request()).code();
+    var limited =
+        new Step.Action(
+            name(), new LocalStep.Call(code, false, OptionalInt.of(calls)), step.action().retry());
+    step = new Step(name(), step.participant(), limited, step.undo(), step.leavesNothing());
+    return this;
+  }
+
   private void require(boolean holds, String problem) {
     if (!holds) {
       throw new IllegalArgumentException("The step '%s' %s".formatted(name(), problem));
@@ -107,7 +146,8 @@ public final class FlowStep<T, R> {
       var test =
           flow.code(
               it ->
-                  CompletableFuture.completedStage(holds.test(it) ? Facts.NONE : LocalStep.SKIPPED),
+                  CompletableFuture.completedStage(
+                      CallOutcome.done(holds.test(it) ? Facts.NONE : LocalStep.SKIPPED)),
               true);
       definition.step(
           Step.of(CONDITION + name(), LocalStep.CALLS, CONDITION + name(), test).leavingNothing());

@@ -26,7 +26,7 @@ record OutcomeExpiry(
     ActorContext<Object> context,
     TimerScheduler<Object> timers,
     SpreadParticipant participant,
-    Evaluator evaluator,
+    PendingChanges changes,
     Duration window,
     boolean passivatesOutcomes)
     implements Passivation.Items<PartitionState> {
@@ -67,7 +67,7 @@ record OutcomeExpiry(
         checkAfter(saga, window);
       }
       // An action that hangs needs the tombstone of its compensation when it returns.
-      case Evict it when evaluator.hasPending(saga) -> timers.startSingleTimer(saga, it, window);
+      case Evict it when changes.hasPending(saga) -> timers.startSingleTimer(saga, it, window);
       // Not persisted: outcomes that a replay restores are evicted again.
       case Evict it -> state.remove(item);
     }

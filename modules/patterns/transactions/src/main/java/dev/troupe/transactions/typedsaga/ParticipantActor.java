@@ -4,8 +4,6 @@ import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.extension.Callbacks;
-import dev.troupe.core.extension.JsonValues.UnreadableException;
-import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.transactions.passivation.Passivation;
@@ -52,7 +50,7 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
   private final TimerScheduler<Object> timers;
   private final SpreadParticipant participant;
   private final boolean isOriginal;
-  private final Evaluator evaluator;
+  private final PendingChanges changes;
   private final Failures failures;
   private final OutcomeExpiry expiry;
   private final Passivation<PartitionState> passivation;
@@ -81,11 +79,11 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
     this.timers = timers;
     this.participant = participant;
     this.isOriginal = partition == ParticipantProtocol.ORIGINAL;
-    this.evaluator = new Evaluator(context, timers);
+    this.changes = new PendingChanges(context.getSelf().narrow(), participant.calls());
     this.failures = participant.failures();
     this.expiry =
         new OutcomeExpiry(
-            context, timers, participant, evaluator, settings.sessions().window(), !isOriginal);
+            context, timers, participant, changes, settings.sessions().window(), !isOriginal);
     this.passivation =
         new Passivation<>(
             context,
@@ -147,13 +145,13 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
     return switch (message) {
       case ToPartition it -> withItems(state, it, later -> receive(later, it));
       case Continue it -> it.next().apply(state);
-      case Evaluator.Result it ->
+      case PendingChanges.Result it ->
           withItems(
               state,
               ToPartition.of(it.task().key(), it.task().request()),
               later -> evaluated(later, it));
-      case Evaluator.Message it -> {
-        evaluator.receive(it, state.resident.values());
+      case PendingChanges.NextBatch it -> {
+        changes.startBatch(state.resident.values());
         yield Effect().none();
       }
       case OutcomeExpiry.Message it -> {
@@ -162,7 +160,7 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
         boolean isEmptied = isOriginal && state.isSplit && state.resident.outcomes().isEmpty();
         yield isEmptied ? Effect().persist(new PartitionState.Split()) : Effect().none();
       }
-      case Drain it when evaluator.isBusy() -> then(() -> timers.startSingleTimer(it, DRAIN_POLL));
+      case Drain it when changes.isBusy() -> then(() -> timers.startSingleTimer(it, DRAIN_POLL));
       case Drain it -> then(it.drained());
       default -> Effect().unhandled();
     };
@@ -266,9 +264,7 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
     }
     Action action = participant.actions().get(request.what()).apply(key);
     if (state.resident.needsFunction(request, action)) {
-      evaluator.submit(
-          new Evaluator.Task(
-              request, key, states -> action.change().apply(request.facts(), states)));
+      changes.submit(new PendingChanges.Task(request, key, action));
       return Effect().none();
     }
     if (action.compensates() && !isOriginal && !state.resident.wasPerformed(request)) {
@@ -298,32 +294,30 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
             });
   }
 
-  private Effect<Wire, PartitionState> evaluated(PartitionState state, Evaluator.Result result) {
+  private Effect<Wire, PartitionState> evaluated(
+      PartitionState state, PendingChanges.Result result) {
     Perform request = result.task().request();
     String key = result.task().key();
-    if (!evaluator.accept(result, state.resident.values())) {
+    var failure = result.change().handle((change, e) -> Callbacks.cause(e)).getNow(null);
+    if (failure != null && !Failures.refuses(request, failure)) {
+      changes.remove(result);
+      failures.failed(request, failure);
+      return Effect().none();
+    }
+    if (!changes.accept(result, state.resident.values())) {
       return Effect().none();
     }
     if (isOriginal && state.isSplit) {
       return inherit(state, key, ToPartition.of(key, request));
     }
-    var failure = result.change().handle((change, e) -> Callbacks.cause(e)).getNow(null);
-    var action =
-        new Action(
-            participant.actions().get(request.what()).apply(key).compensates(),
-            (facts, stored) -> result.change().getNow(null));
-    try {
-      var effect = decide(state, request, action);
-      if (failure != null && !RetryPolicy.isFinal(failure)) {
-        failures.log(request, failure);
-      }
-      return effect;
-    } catch (UnreadableException e) {
-      failures.unreadable(request, e.getMessage());
-    } catch (RejectedException e) {
-      failures.failed(request, e);
+    if (failure != null && !RetryPolicy.isFinal(failure)) {
+      failures.log(request, failure);
     }
-    return Effect().none();
+    return decide(
+        state,
+        request,
+        new Action(
+            result.task().action().compensates(), (facts, stored) -> result.change().getNow(null)));
   }
 
   private Effect<Wire, PartitionState> decide(

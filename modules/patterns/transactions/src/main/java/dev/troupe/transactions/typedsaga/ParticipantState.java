@@ -2,10 +2,7 @@ package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.extension.Callbacks;
-import dev.troupe.core.extension.FailureReporter;
-import dev.troupe.core.extension.JsonValues.UnreadableException;
 import dev.troupe.core.extension.RejectedException;
-import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant;
@@ -22,7 +19,7 @@ import java.util.function.Function;
 /**
  * The state of a {@link SagaParticipant}, and the rules of {@link Participant}. Mutable.
  *
- * @param values the application's state per key, as JSON. The {@link Evaluator} reads it
+ * @param values the application's state per key, as JSON. {@link PendingChanges} reads it
  *     concurrently
  * @param outcomes per saga, its entries: {@code done:STEP} and {@code undone:STEP} with the
  *     action's name, {@code refused:REQUEST} with the reason, and those of {@link
@@ -48,10 +45,8 @@ record ParticipantState(
       implements Wire {}
 
   /**
-   * Returns the event to persist before the reply; empty for a duplicate.
-   *
-   * @throws UnreadableException if this build cannot decide
-   * @throws RejectedException if the new state of a step cannot be stored
+   * Returns the event to persist before the reply; empty for a duplicate. If the action throws, it
+   * refuses.
    */
   Optional<Decided> decide(Perform request, Action action) {
     var known = outcomesOf(request);
@@ -71,20 +66,10 @@ record ParticipantState(
     return Callbacks.call(
         () -> {
           Change change = action.change().apply(request.facts(), values::get);
-          checked(change.key(), change.json());
+
           return decided(request, entry, request.what(), Optional.of(change));
         },
-        failure ->
-            switch (Callbacks.cause(failure)) {
-              case UnreadableException e -> throw e;
-              case OutOfMemoryError e -> throw RejectedException.byTroupe(e.toString());
-              case RejectedException e
-                  when !RetryPolicy.isFinal(e)
-                      && !Failures.definitionOf(request.saga()).isEmpty() ->
-                  throw e;
-              case RejectedException e -> refuse(request, "" + e.getMessage());
-              default -> refuse(request, FailureReporter.reason(failure));
-            });
+        failure -> refuse(request, Failures.reasonOfRefusal(failure)));
   }
 
   /** Returns whether {@link #decide} would call the application's function. */

@@ -1,8 +1,13 @@
 package dev.troupe.transactions.typedsaga;
 
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.extension.JsonValues;
+import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Known;
+import dev.troupe.transactions.saga.LocalStep;
+import dev.troupe.transactions.saga.StepCalls;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -14,13 +19,13 @@ public final class SagaContext<T> {
 
   private final ActorSystem<?> system;
   private final Known known;
-  private final String stepId;
+  private final StepCalls.Invocation invocation;
   private final T data;
 
-  SagaContext(ActorSystem<?> system, Class<T> type, Known known, String stepId) {
+  SagaContext(ActorSystem<?> system, Class<T> type, StepCalls.Invocation invocation) {
     this.system = system;
-    this.known = known;
-    this.stepId = stepId;
+    this.known = invocation.input();
+    this.invocation = invocation;
     this.data = JsonValues.of(system, type).readOfAnyBuild(known.facts().text(Sagas.DATA));
   }
 
@@ -30,10 +35,19 @@ public final class SagaContext<T> {
   }
 
   /**
-   * Returns the idempotency key of this step: the same in every attempt, and in its compensation.
+   * Returns the key with which the callee recognizes a retry. It is the same in every attempt, and
+   * differs between a step and its compensation. In the step, it equals {@link #stepId}.
+   */
+  public String idempotencyKey() {
+    return invocation.isCompensation() ? stepId() + "/undo" : stepId();
+  }
+
+  /**
+   * Returns the id of this step, which is the same in its compensation. There it identifies what to
+   * undo.
    */
   public String stepId() {
-    return stepId;
+    return invocation.stepId();
   }
 
   /**
@@ -57,7 +71,18 @@ public final class SagaContext<T> {
     return step.result(system, known::of);
   }
 
-  <R> Facts encode(Class<R> type, R result) {
-    return Sagas.facts(JsonValues.of(system, type), result);
+  <R> CallOutcome outcome(Class<R> type, R result) {
+    if (type == Void.class) {
+      return CallOutcome.done(Facts.NONE);
+    }
+    String problem =
+        "'%s' has succeeded, but its result cannot be stored. Resuming calls it again: %s";
+    return Callbacks.call(
+        () -> CallOutcome.done(Facts.of(Sagas.DATA, JsonValues.of(system, type).write(result))),
+        e ->
+            CallOutcome.of(
+                CallOutcome.Kind.UNSTORABLE,
+                problem.formatted(
+                    LocalStep.label(invocation.step().name()), FailureReporter.reason(e))));
   }
 }

@@ -1,7 +1,7 @@
 package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.extension.RejectedException;
-import dev.troupe.transactions.saga.Facts;
+import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Step;
@@ -9,25 +9,32 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.apache.pekko.japi.function.Procedure;
 import org.apiguardian.api.API;
 
 /**
  * Builds a {@link SagaDefinition} whose steps are functions with typed results, conditions and
  * waits. The steps run in the order of the calls. Not thread-safe.
  *
- * <p>Each result is stored, as JSON of up to 4 kB, so a finished step never runs again. An
- * unfinished one can run several times, also concurrently, and so must deduplicate by {@link
- * SagaContext#stepId}. Your own {@link RejectedException} refuses a step and asserts that it had no
- * effect. Any other failure is retried.
+ * <p>Each attempt has its own thread, and may block. Its result is stored, as JSON of up to 4 kB,
+ * so a finished step never runs again. An unfinished one runs again after a failure or a crash, and
+ * so must deduplicate by {@link SagaContext#idempotencyKey}. Your own {@link RejectedException}
+ * refuses a step and asserts that it had no effect. Any other failure is retried. A result that is
+ * null or too large parks the saga.
  *
  * @param <T> the saga's data
  */
 @API(status = API.Status.EXPERIMENTAL)
 public final class SagaFlow<T> {
+
+  interface Code<T> {
+    CompletionStage<CallOutcome> call(SagaContext<T> context) throws Exception;
+  }
 
   private final String name;
   private final int version;
@@ -55,15 +62,38 @@ public final class SagaFlow<T> {
     return add(Void.class, step);
   }
 
-  /** Adds a function whose stage completes with the step's result once its effect is durable. */
-  public <R> FlowStep<T, R> call(
-      String step, Class<R> result, Function<SagaContext<T>, CompletionStage<R>> function) {
-    return add(result, step, it -> function.apply(it).thenApply(value -> it.encode(result, value)));
+  /** Adds a function that returns the step's result once its effect is durable. */
+  public <R> FlowStep<T, R> step(
+      String step,
+      Class<R> result,
+      org.apache.pekko.japi.function.Function<SagaContext<T>, R> function) {
+    return add(
+        result,
+        step,
+        it -> CompletableFuture.completedStage(it.outcome(result, function.apply(it))));
   }
 
   /** Adds a function without a result. */
+  public FlowStep<T, Void> step(String step, Procedure<SagaContext<T>> function) {
+    return step(
+        step,
+        Void.class,
+        it -> {
+          function.apply(it);
+          return null;
+        });
+  }
+
+  /** Adds a function whose stage completes with the step's result once its effect is durable. */
+  public <R> FlowStep<T, R> call(
+      String step, Class<R> result, Function<SagaContext<T>, CompletionStage<R>> function) {
+    return add(
+        result, step, it -> function.apply(it).thenApply(value -> it.outcome(result, value)));
+  }
+
+  /** Adds a function that returns a stage, and has no result. */
   public FlowStep<T, Void> run(String step, Function<SagaContext<T>, CompletionStage<?>> function) {
-    return add(Void.class, step, it -> function.apply(it).thenApply(any -> Facts.NONE));
+    return call(step, Void.class, it -> function.apply(it).thenApply(any -> null));
   }
 
   /** Adds a step that is refused unless the condition holds. */
@@ -127,15 +157,14 @@ public final class SagaFlow<T> {
         .leavingNothing();
   }
 
-  LocalStep.Call code(
-      Function<SagaContext<T>, CompletionStage<Facts>> function, boolean isCondition) {
+  LocalStep.Call code(Code<T> function, boolean isCondition) {
     return new LocalStep.Call(
-        (system, known, stepId) -> function.apply(new SagaContext<>(system, data, known, stepId)),
-        isCondition);
+        (system, invocation) -> function.call(new SagaContext<>(system, data, invocation)),
+        isCondition,
+        OptionalInt.empty());
   }
 
-  private <R> FlowStep<T, R> add(
-      Class<R> result, String step, Function<SagaContext<T>, CompletionStage<Facts>> function) {
+  private <R> FlowStep<T, R> add(Class<R> result, String step, Code<T> function) {
     return add(result, Step.of(step, LocalStep.CALLS, step, code(function, false)));
   }
 

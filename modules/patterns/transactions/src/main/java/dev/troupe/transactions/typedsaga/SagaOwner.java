@@ -14,6 +14,7 @@ import dev.troupe.core.settings.Keys;
 import dev.troupe.transactions.placement.Partitions;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.SagaHost;
+import dev.troupe.transactions.saga.StepCalls;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,6 +29,7 @@ record SagaOwner(
     NodeId id,
     Placement placement,
     Partitions partitions,
+    StepCalls calls,
     FailureReporter failures,
     Duration finishedTtl,
     int maxFailing,
@@ -35,7 +37,8 @@ record SagaOwner(
     Map<Integer, Long> deadLettersByShard)
     implements Delegated, Discovery, SagaHost {
 
-  static SagaOwner of(Placement placement, Partitions partitions, String definition) {
+  static SagaOwner of(
+      Placement placement, Partitions partitions, StepCalls calls, String definition) {
     var system = placement.system();
     var keys = new Keys(system.settings().config());
     return new SagaOwner(
@@ -43,6 +46,7 @@ record SagaOwner(
         new NodeId("saga-" + definition),
         placement,
         partitions,
+        calls,
         FailureReporter.of(system, FailureReporter.Kind.SAGA, definition),
         keys.duration("troupe.saga.finished-ttl", Duration.ZERO),
         keys.integer("troupe.saga.max-failing", 0, 1_000_000),

@@ -5,6 +5,7 @@ import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.settings.Keys;
+import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant;
@@ -29,8 +30,9 @@ import org.apiguardian.api.API;
 public final class SagaParticipant<T, S> {
 
   /**
-   * Builds a participant from pure functions. One that throws refuses its request. They can be
-   * called more than once for a request, and concurrently while one of them hangs.
+   * Builds a participant from pure functions. One that throws refuses its request, unless that is a
+   * programming error such as a {@link NullPointerException}, after which the step is retried. They
+   * can be called more than once for a request, and concurrently while one of them hangs.
    */
   public static final class Builder<T, S> {
     private final Placement placement;
@@ -100,7 +102,9 @@ public final class SagaParticipant<T, S> {
                   placement,
                   it,
                   name,
+                  new ParticipantCalls(placement.system(), name),
                   keyOf.compose(this::read),
+                  (first, other) -> data.fingerprint(read(first)) == data.fingerprint(read(other)),
                   new TreeMap<>(actions),
                   maxResident));
       return new SagaParticipant<>(this);
@@ -137,7 +141,8 @@ public final class SagaParticipant<T, S> {
    * Performs an action outside a saga, for example to restock an item.
    *
    * @param key an idempotency key, which is remembered for {@code troupe.saga.sessions.window}.
-   *     Until then, a call with this key and action gets the first outcome, whatever its data is
+   *     Until then, a call with this key and action gets the first outcome, or is rejected if it
+   *     has other data
    * @return fails with {@link RejectedException} if the action is refused, and with {@link
    *     OutcomeUnknownException} after a minute
    */
@@ -147,6 +152,7 @@ public final class SagaParticipant<T, S> {
 
   private CompletionStage<Done> perform(Resender actor, String key, String action, T data) {
     String what = "'%s' with the key '%s' at '%s'".formatted(action, key, built.name);
+    var firstAttempt = Deadline.in(built.placement.system(), Resender.INTERVAL);
     return CompletableFuture.completedStage(key)
         .thenCompose(
             unchecked -> {
@@ -165,7 +171,7 @@ public final class SagaParticipant<T, S> {
         .thenApply(
             reply -> {
               if (reply instanceof Participant.Refused refused) {
-                throw new RejectedException(what + " was refused: " + refused.reason());
+                throw Rejection.toException(what, refused, firstAttempt.hasPassed());
               }
               return Done.done();
             });

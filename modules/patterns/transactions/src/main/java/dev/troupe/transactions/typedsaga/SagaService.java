@@ -1,10 +1,15 @@
 package dev.troupe.transactions.typedsaga;
 
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
-import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.calls.NodeCalls;
 import dev.troupe.transactions.saga.Participant;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.japi.function.Procedure2;
 import org.apiguardian.api.API;
 
 /**
@@ -16,15 +21,35 @@ import org.apiguardian.api.API;
 public interface SagaService<T> {
 
   /**
-   * One request, which can be made several times, also concurrently.
+   * One request, which is made again after a failure or a crash.
    *
    * @param action the name of the action or compensation
    * @param stepId identifies the saga and the step; the same for an action and its compensation
    */
-  record Call(String action, String stepId) {}
+  record Call(String action, String stepId) {
+    /**
+     * Returns a key for the callee: the same in every attempt, and different for each action of
+     * each step.
+     */
+    public String idempotencyKey() {
+      return stepId + "/" + action;
+    }
+  }
 
   /**
-   * Performs an action or a compensation, without blocking.
+   * Returns a service whose function returns when its effect is durable. It may block and throw.
+   */
+  static <T> SagaService<T> blocking(Procedure2<Call, T> function) {
+    return (call, data) ->
+        Callbacks.stage(
+            () -> {
+              function.apply(call, data);
+              return CompletableFuture.completedStage(call);
+            });
+  }
+
+  /**
+   * Performs an action or a compensation, on a thread of its own.
    *
    * @return completes when that is durable. Your own {@link RejectedException} refuses the step,
    *     and asserts that it had no effect. After any other failure the outcome is unknown, and it
@@ -33,7 +58,18 @@ public interface SagaService<T> {
   CompletionStage<?> perform(Call call, T data);
 
   @API(status = API.Status.INTERNAL)
-  static <T> void start(Placement placement, String name, Class<T> type, SagaService<T> service) {
-    ServiceCalls.start(placement, name, JsonValues.of(placement.system(), type), service);
+  static <T> void start(
+      ActorSystem<?> system,
+      NodeCalls calls,
+      String name,
+      Class<T> type,
+      OptionalInt concurrency,
+      SagaService<T> service) {
+    var json = JsonValues.of(system, type);
+    calls.register(
+        name,
+        concurrency,
+        (action, stepId, facts) ->
+            service.perform(new Call(action, stepId), json.readOfAnyBuild(facts.text(Sagas.DATA))));
   }
 }

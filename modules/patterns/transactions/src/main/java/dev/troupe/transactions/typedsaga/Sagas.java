@@ -11,6 +11,7 @@ import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.text.Texts;
+import dev.troupe.transactions.calls.NodeCalls;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Definitions;
 import dev.troupe.transactions.saga.Facts;
@@ -60,7 +61,11 @@ public final class Sagas<T> {
 
   @API(status = API.Status.INTERNAL)
   public static <T> Sagas<T> start(
-      Placement placement, Class<T> data, SagaDefinition newest, SagaDefinition... older) {
+      Placement placement,
+      NodeCalls calls,
+      Class<T> data,
+      SagaDefinition newest,
+      SagaDefinition... older) {
     var system = placement.system();
     String name = "saga-" + newest.name();
     var all = Stream.concat(Stream.of(newest), Stream.of(older)).toArray(SagaDefinition[]::new);
@@ -70,9 +75,6 @@ public final class Sagas<T> {
       var here = ConfigValueFactory.fromAnyRef(name);
       config = config.withFallback(here.atPath("troupe.saga.owners." + it));
     }
-    if (participants.contains(LocalStep.CALLS)) {
-      ServiceCalls.startForFlows(placement);
-    }
     var settings = SagaSettings.from(config);
     var definitions = Definitions.of(all);
     ActorRef<Saga.Command> actor =
@@ -80,7 +82,7 @@ public final class Sagas<T> {
             name,
             it ->
                 new SpreadOrchestrator(
-                    SagaOwner.of(placement, it, newest.name()), settings, definitions));
+                    SagaOwner.of(placement, it, calls, newest.name()), settings, definitions));
     return new Sagas<>(newest.name(), JsonValues.of(system, data), placement, actor);
   }
 
@@ -140,6 +142,10 @@ public final class Sagas<T> {
                 reply instanceof Saga.StartReply it ? checked(it, key, data, firstAttempt) : reply);
   }
 
+  private boolean isSame(T first, T data) {
+    return first.equals(data) || json.fingerprint(first) == json.fingerprint(data);
+  }
+
   private static boolean hasOutcome(Saga.Standing saga) {
     return saga.status().ended() || saga.status() == SagaStatus.PARKED;
   }
@@ -150,7 +156,9 @@ public final class Sagas<T> {
       case Saga.Started it -> it;
       case Saga.AlreadyStarted it -> it;
       // Equal sets and maps can have different JSON.
-      case Saga.Conflict it when json.read(it.facts().text(DATA)).equals(data) -> it;
+      case Saga.Conflict it
+          when it.facts().find(DATA).filter(first -> isSame(json.read(first), data)).isPresent() ->
+          it;
       case Saga.Conflict it ->
           throw RejectedException.byTroupe(about(key, "exists with other data: use another key"));
       case Saga.StartExpired it -> throw unknown(key, "finished too long ago to be known");
@@ -193,6 +201,12 @@ public final class Sagas<T> {
    */
   public CompletionStage<Optional<Saga.Standing>> find(String key) {
     return call(it -> find(it, id(key)));
+  }
+
+  @API(status = API.Status.INTERNAL)
+  public static CompletionStage<Optional<Saga.Standing>> find(Placement placement, RequestKey id) {
+    return Resender.call(
+        placement, "saga-" + Failures.definitionOf(id.client()), it -> find(it, id));
   }
 
   static CompletionStage<Optional<Saga.Standing>> find(Resender actor, RequestKey id) {

@@ -1,8 +1,5 @@
 package dev.troupe.transactions.typedsaga;
 
-import dev.troupe.core.extension.Callbacks;
-import dev.troupe.core.extension.FailureReporter;
-import dev.troupe.core.extension.JsonValues.UnreadableException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.text.Texts;
@@ -16,12 +13,10 @@ import dev.troupe.transactions.typedsaga.ParticipantState.Action;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -36,7 +31,9 @@ record SpreadParticipant(
     Placement placement,
     Partitions partitions,
     String name,
+    ParticipantCalls calls,
     Function<Facts, String> keyOf,
+    BiPredicate<Facts, Facts> isSameData,
     Map<String, Function<String, Action>> actions,
     int maxResident)
     implements Partitions.Work {
@@ -78,18 +75,6 @@ record SpreadParticipant(
       }
       return;
     }
-    ActorRef<Object> keys =
-        host.getChild("keys")
-            .orElseGet(
-                () ->
-                    host.spawn(
-                            Placement.resuming(
-                                Evaluator.stateless(
-                                    it -> Evaluator.Task.of((Perform) it, this::locate))),
-                            "keys",
-                            DispatcherSelector.sameAsParent())
-                        .unsafeUpcast())
-            .unsafeUpcast();
     var request = (Perform) message;
     if (!actions.containsKey(request.what())) {
       failures().unreadable(request, "it has no such action");
@@ -99,52 +84,50 @@ record SpreadParticipant(
               partitions,
               ParticipantProtocol.partitionOf(request.saga()),
               it -> new ParticipantProtocol.Pin(request, it))
-          .thenAccept(
-              first ->
-                  keys.tell(
-                      new Perform(
-                          request.key(),
-                          request.saga(),
-                          request.step(),
-                          request.what(),
-                          first,
-                          request.replyTo())));
+          .thenAccept(first -> locate(request, first));
     } else {
-      keys.tell(request);
+      locate(request, request.facts());
     }
   }
 
-  private void locate(Perform request) {
-    CompletableFuture.completedStage(request.facts())
-        .thenApply(keyOf)
-        .thenApply(key -> ParticipantState.checked(key, ""))
-        .whenComplete(
-            (key, failure) -> {
-              if (failure == null) {
-                partitions.tell(ToPartition.of(key, request));
-              } else {
-                withoutKey(request, Callbacks.cause(failure));
-              }
-            });
+  /**
+   * @param first the data with which the request's key was first used
+   */
+  private void locate(Perform request, Facts first) {
+    var pinned =
+        new Perform(
+            request.key(),
+            request.saga(),
+            request.step(),
+            request.what(),
+            first,
+            request.replyTo());
+    calls.route(
+        request,
+        () -> {
+          if (first.equals(request.facts()) || isSameData.test(first, request.facts())) {
+            partitions.tell(
+                ToPartition.of(ParticipantState.checked(keyOf.apply(first), ""), pinned));
+          } else {
+            Rejection.KEY_REUSED.send(
+                request, "the key was first used with other data: use another key");
+          }
+        },
+        failure -> withoutKey(pinned, failure));
   }
 
   /** Another build may have found a key, so only all partitions together know the outcome. */
   private void withoutKey(Perform request, Throwable failure) {
     boolean compensates = actions.get(request.what()).apply("").compensates();
-    Runnable waitForDeploy = () -> failures().unreadable(request, failure.getMessage());
-    if (failure instanceof UnreadableException && !compensates) {
-      waitForDeploy.run();
+    boolean refuses = Failures.refuses(request, failure) || failure instanceof RejectedException;
+    if (!refuses && !compensates) {
+      failures().failed(request, failure);
       return;
     }
-    if (!RetryPolicy.isFinal(failure)) {
+    if (refuses && !RetryPolicy.isFinal(failure)) {
       failures().log(request, failure);
     }
-    var refused =
-        new Participant.Refused(
-            request.key(),
-            failure instanceof RejectedException
-                ? "" + failure.getMessage()
-                : FailureReporter.reason(failure));
+    var refused = new Participant.Refused(request.key(), Failures.reasonOfRefusal(failure));
     String entry =
         compensates ? ParticipantState.sealed(request) : ParticipantState.refusal(request);
     ParticipantProtocol.seal(placement.system(), partitions, request, entry, refused.reason())
@@ -152,8 +135,8 @@ record SpreadParticipant(
             wasPerformed -> {
               if (wasPerformed != compensates) {
                 request.replyTo().tell(new Participant.Done(request.key(), Facts.NONE));
-              } else if (failure instanceof UnreadableException) {
-                waitForDeploy.run();
+              } else if (!refuses) {
+                failures().failed(request, failure);
               } else {
                 request.replyTo().tell(refused);
               }

@@ -9,6 +9,7 @@ import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.Delegated;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
 import dev.troupe.transactions.placement.Partitions;
 import dev.troupe.transactions.placement.Placement;
 import java.time.Duration;
@@ -32,8 +33,14 @@ class FinishedSagasTest {
       int maxFailing,
       Placement placement,
       int maxResident,
-      Partitions partitions)
+      Partitions partitions,
+      StepCalls calls)
       implements Delegated, SagaHost {
+    @Override
+    public NodeId id() {
+      return new NodeId("saga-order");
+    }
+
     @Override
     public boolean isKey(RequestKey id) {
       return true;
@@ -44,7 +51,7 @@ class FinishedSagasTest {
   }
 
   private static final Optional<SagaHost> HOST =
-      Optional.of(new Host(null, null, ofDays(1), 0, null, 0, null));
+      Optional.of(new Host(null, null, ofDays(1), 0, null, 0, null, null));
   private static final Definitions ORDER =
       Definitions.of(SagaDefinition.named("order", 1).pivot(Step.of("shop", "ship")).build());
 

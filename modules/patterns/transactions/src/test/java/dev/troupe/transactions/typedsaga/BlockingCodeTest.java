@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The simulation has one thread, so code that blocks needs a real actor system. */
+/** Participants and services that block real threads. */
 class BlockingCodeTest {
 
   private final CompletableFuture<Integer> released = new CompletableFuture<>();

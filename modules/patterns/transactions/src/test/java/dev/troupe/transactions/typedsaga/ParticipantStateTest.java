@@ -1,7 +1,6 @@
 package dev.troupe.transactions.typedsaga;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.saga.Facts;
@@ -29,7 +28,10 @@ class ParticipantStateTest {
             what.equals("undo"),
             (facts, stored) -> {
               calls++;
-              return new Change("key", newState.strip());
+              if (newState == null) {
+                throw new IllegalStateException("sold out");
+              }
+              return new Change("key", newState);
             });
     var decided = state.decide(request, action);
     var reply = state.reply(request, decided);
@@ -59,17 +61,10 @@ class ParticipantStateTest {
 
   @Test
   void refusalIsFinalForItsRequestKeyOnly() {
-    assertThat(send(1, "do", null)).asString().contains("Refused", "NullPointerException");
+    assertThat(send(1, "do", null)).asString().contains("Refused", "sold out");
     assertThat(send(1, "do", "done")).isInstanceOf(Refused.class);
     assertThat(state.values()).isEmpty();
     assertThat(send(2, "do", "done")).isInstanceOf(Done.class);
     assertThat(send(1, "do", "done")).isInstanceOf(Refused.class);
-  }
-
-  @Test
-  void oversizedStateFailsWithoutARefusal() {
-    assertThatThrownBy(() -> send(1, "do", "x".repeat(70_000)))
-        .hasMessageContaining("exceeds 65536 bytes");
-    assertThat(state.values()).isEmpty();
   }
 }

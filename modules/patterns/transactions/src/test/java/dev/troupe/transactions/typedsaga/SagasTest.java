@@ -53,7 +53,7 @@ class SagasTest {
         .statePer(Payment::account, 1_000)
         .action("debit", (balance, it) -> balance - positive(it.cents()))
         .action("credit", (balance, it) -> balance + it.cents())
-        .compensation("refund", (balance, it) -> refundsFail ? null : balance + it.cents())
+        .compensation("refund", (balance, it) -> balance + positive(refundsFail ? 0 : it.cents()))
         .start();
   }
 

@@ -1,0 +1,295 @@
+package dev.troupe.transactions.calls;
+
+import dev.troupe.core.actor.Actors;
+import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.node.MonotonicClock;
+import dev.troupe.core.runner.Call;
+import dev.troupe.transactions.calls.CallProtocol.Discard;
+import dev.troupe.transactions.calls.CallProtocol.Drain;
+import dev.troupe.transactions.calls.CallProtocol.Found;
+import dev.troupe.transactions.calls.CallProtocol.Message;
+import dev.troupe.transactions.calls.CallProtocol.Queried;
+import dev.troupe.transactions.calls.CallProtocol.Query;
+import dev.troupe.transactions.calls.CallProtocol.QueryReply;
+import dev.troupe.transactions.calls.CallProtocol.Reported;
+import dev.troupe.transactions.calls.CallProtocol.Start;
+import dev.troupe.transactions.calls.CallProtocol.SucceededAfterAbandonment;
+import dev.troupe.transactions.calls.CallProtocol.Tick;
+import dev.troupe.transactions.calls.CallProtocol.Withdraw;
+import dev.troupe.transactions.saga.CallOutcome;
+import dev.troupe.transactions.saga.CallOutcome.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/** The actor that holds a node's calls, as the package describes. */
+final class CallTracker {
+  private static final Duration TICK = Duration.ofMillis(500);
+
+  /** How long an outcome is kept for a shard that is recovering, here or elsewhere. */
+  private static final Duration OUTCOME_TTL = Duration.ofHours(1);
+
+  /** How long an outcome delays a shutdown. Its shard may have stopped just after storing it. */
+  private static final Duration STORE_TIMEOUT = Duration.ofSeconds(10);
+
+  /** How long a member that has an open call may fail to reply, unless it is downed earlier. */
+  private static final Duration SILENCE_TIMEOUT = Duration.ofMinutes(1);
+
+  private static final CallOutcome OPEN = CallOutcome.of(Kind.OPEN, "");
+  private static final CallOutcome NOT_STARTED =
+      CallOutcome.of(Kind.NOT_STARTED, "it is moving to another node");
+
+  private sealed interface State {}
+
+  /** Another node may have the call. The holder has reported it as open at the given time. */
+  private record Searching(Start start, Optional<ActorRef<Message>> holder, long at)
+      implements State {}
+
+  /** The call is open here, or waits for a permit. */
+  private record Calling(Start start, Call<CallOutcome> call) implements State {}
+
+  private record Settled(CallOutcome outcome, Optional<ActorRef<Message>> holder, long at)
+      implements State {}
+
+  private final ActorRef<Message> self;
+  private final TimerScheduler<Message> timers;
+  private final StepRunners runners;
+  private final LateCompensation lateCompensation;
+  private final Consumer<List<Address>> handOverTo;
+  private final OtherTrackers others;
+  private final MonotonicClock clock;
+  private final Map<RequestKey, State> requests = new LinkedHashMap<>();
+  private final Set<RequestKey> toQuery = new LinkedHashSet<>();
+  private final List<CompletableFuture<Done>> drains = new ArrayList<>();
+  private boolean isQuerying;
+
+  /**
+   * @param handOverTo moves this node's shards away, given the members that can adopt its calls
+   */
+  static Behavior<Message> create(
+      StepRunners runners, LateCompensation late, Consumer<List<Address>> handOverTo) {
+    return Actors.withTimers(
+        (context, timers) ->
+            Behaviors.receiveMessage(
+                new CallTracker(context, timers, runners, late, handOverTo)::receive));
+  }
+
+  private CallTracker(
+      ActorContext<Message> context,
+      TimerScheduler<Message> timers,
+      StepRunners runners,
+      LateCompensation lateCompensation,
+      Consumer<List<Address>> handOverTo) {
+    this.self = context.getSelf();
+    this.timers = timers;
+    this.runners = runners;
+    this.lateCompensation = lateCompensation;
+    this.handOverTo = handOverTo;
+    this.others = new OtherTrackers(context.getSystem());
+    this.clock = Troupe.get(context.getSystem()).node().monotonic();
+  }
+
+  private Behavior<Message> receive(Message message) {
+    switch (message) {
+      case Start it -> start(it);
+      case Withdraw it -> withdraw(it.request());
+      case Discard it -> discard(it.request());
+      case Reported it -> reported(it);
+      case SucceededAfterAbandonment it -> succeededLate(it.start(), it.outcome());
+      case Query it -> it.replyTo().tell(new QueryReply(self, isDraining(), find(it.requests())));
+      case Queried it -> queried(it);
+      case Drain it -> {
+        drains.add(it.drained());
+        List.copyOf(requests.keySet()).forEach(this::withdraw);
+      }
+      case Tick it -> tick();
+    }
+    if (!toQuery.isEmpty()) {
+      query();
+    }
+    if (isDraining()
+        && requests.values().stream().allMatch(it -> isSettledFor(it, STORE_TIMEOUT))) {
+      drains.forEach(it -> it.complete(Done.done()));
+    } else if (!requests.isEmpty() && !timers.isTimerActive(new Tick())) {
+      timers.startSingleTimer(new Tick(), TICK);
+    }
+    return Behaviors.same();
+  }
+
+  private static RequestKey keyOf(Start start) {
+    return start.invocation().request().key();
+  }
+
+  private void start(Start start) {
+    RequestKey key = keyOf(start);
+    State state = requests.get(key);
+    if (state instanceof Settled it) {
+      start.listener().accept(it.outcome());
+    } else if (state instanceof Calling it) {
+      requests.put(key, new Calling(start, it.call()));
+    } else if (isDraining()) {
+      end(start, NOT_STARTED, Optional.empty());
+    } else if (start.invocation().isResent()) {
+      requests.put(key, new Searching(start, Optional.empty(), 0));
+      toQuery.add(key);
+    } else {
+      call(start);
+    }
+  }
+
+  private void call(Start start) {
+    Call<CallOutcome> call = runners.call(start.invocation());
+    requests.put(keyOf(start), new Calling(start, call));
+    runners.observe(
+        start.invocation(), call, outcome -> self.tell(new Reported(keyOf(start), call, outcome)));
+    call.onSuccessAfterAbandonment(it -> self.tell(new SucceededAfterAbandonment(start, it)));
+  }
+
+  private void reported(Reported report) {
+    if (requests.get(report.request()) instanceof Calling it && it.call().equals(report.call())) {
+      if (report.outcome().kind() == Kind.OPEN) {
+        it.start().listener().accept(report.outcome());
+      } else {
+        end(it.start(), report.outcome(), Optional.empty());
+      }
+    }
+  }
+
+  private void end(Start start, CallOutcome outcome, Optional<ActorRef<Message>> holder) {
+    if (outcome.settlesRequest()) {
+      requests.put(keyOf(start), new Settled(outcome, holder, clock.nanos()));
+    } else {
+      requests.remove(keyOf(start));
+    }
+    start.listener().accept(outcome);
+  }
+
+  /** The success also stands for a later attempt, which has the same idempotency key. */
+  private void succeededLate(Start start, CallOutcome outcome) {
+    Start latest = start;
+    if (requests.get(keyOf(start)) instanceof Calling it) {
+      it.call().withdraw();
+      latest = it.start();
+    } else if (requests.get(keyOf(start)) instanceof Searching it) {
+      latest = it.start();
+    }
+    end(latest, outcome, Optional.empty());
+    lateCompensation.ifNeeded(start.invocation(), outcome.result());
+  }
+
+  private void withdraw(RequestKey key) {
+    if (requests.get(key) instanceof Searching it) {
+      end(it.start(), NOT_STARTED, Optional.empty());
+    } else if (requests.get(key) instanceof Calling it && it.call().withdraw()) {
+      end(it.start(), NOT_STARTED, Optional.empty());
+    }
+  }
+
+  /** An open call stays, so that a shutdown awaits it, and its shard learns of its end. */
+  private void discard(RequestKey key) {
+    withdraw(key);
+    if (requests.get(key) instanceof Settled it) {
+      requests.remove(key);
+      it.holder().ifPresent(holder -> holder.tell(new Discard(key)));
+    }
+  }
+
+  private List<Found> find(List<RequestKey> keys) {
+    var found = new ArrayList<Found>();
+    for (RequestKey key : keys) {
+      if (requests.get(key) instanceof Calling) {
+        found.add(new Found(key, OPEN));
+      } else if (requests.get(key) instanceof Settled it) {
+        found.add(new Found(key, it.outcome()));
+      }
+    }
+    return found;
+  }
+
+  private void tick() {
+    requests.values().removeIf(it -> isSettledFor(it, OUTCOME_TTL));
+    requests.keySet().stream()
+        .filter(it -> requests.get(it) instanceof Searching)
+        .forEach(toQuery::add);
+    if (isDraining()) {
+      query(); // Finds out who can adopt the open calls.
+    }
+  }
+
+  private void query() {
+    if (!isQuerying) {
+      isQuerying = true;
+      var keys = toQuery.stream().limit(CallProtocol.MAX_KEYS).toList();
+      keys.forEach(toQuery::remove);
+      others.query(keys).thenAccept(replies -> self.tell(new Queried(keys, replies)));
+    }
+  }
+
+  private void queried(Queried query) {
+    isQuerying = false;
+    for (RequestKey key : query.requests()) {
+      if (requests.get(key) instanceof Searching it) {
+        adoptOrCall(it, query.replies());
+      }
+    }
+    if (isDraining()) {
+      handOverTo.accept(
+          query.replies().stream()
+              .filter(it -> !it.draining())
+              .map(it -> it.tracker().path().address())
+              .toList());
+    }
+  }
+
+  private void adoptOrCall(Searching search, List<QueryReply> replies) {
+    RequestKey key = keyOf(search.start());
+    for (QueryReply reply : replies) {
+      var found = reply.calls().stream().filter(it -> it.request().equals(key)).findAny();
+      if (found.isPresent() && found.get().outcome().settlesRequest()) {
+        end(search.start(), found.get().outcome(), Optional.of(reply.tracker()));
+        return;
+      } else if (found.isPresent()) {
+        requests.put(
+            key, new Searching(search.start(), Optional.of(reply.tracker()), clock.nanos()));
+        return;
+      }
+    }
+    boolean isHolderSilent =
+        search.holder().filter(it -> isSilent(it.path().address(), replies)).isPresent();
+    if (!isHolderSilent || hasElapsed(search.at(), SILENCE_TIMEOUT)) {
+      call(search.start());
+    }
+  }
+
+  private boolean isSilent(Address node, List<QueryReply> replies) {
+    return others.members().stream().anyMatch(it -> it.address().equals(node))
+        && replies.stream().noneMatch(it -> it.tracker().path().address().equals(node));
+  }
+
+  private boolean isDraining() {
+    return !drains.isEmpty();
+  }
+
+  private boolean isSettledFor(State state, Duration time) {
+    return state instanceof Settled it && hasElapsed(it.at(), time);
+  }
+
+  private boolean hasElapsed(long since, Duration time) {
+    return clock.nanos() - since >= time.toNanos();
+  }
+}

@@ -1,0 +1,85 @@
+package dev.troupe.transactions.calls;
+
+import dev.troupe.core.actor.Actors;
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.runner.ShutdownDrain;
+import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.saga.CallOutcome;
+import dev.troupe.transactions.saga.Facts;
+import dev.troupe.transactions.saga.Participant;
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.StepCalls;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apiguardian.api.API;
+
+/** The {@link StepCalls} of one node, for all of its definitions. Thread-safe. */
+@API(status = API.Status.INTERNAL)
+public final class NodeCalls implements StepCalls {
+  /** A service, with the conversion of its data. */
+  public interface Service {
+    CompletionStage<?> perform(String action, String stepId, Facts data);
+  }
+
+  private final Placement placement;
+  private final StepRunners runners;
+  private final ActorRef<CallProtocol.Message> tracker;
+
+  /**
+   * @param findSaga reads a saga by its id, wherever it runs
+   */
+  public NodeCalls(
+      Placement placement,
+      Function<RequestKey, CompletionStage<Optional<Saga.Standing>>> findSaga) {
+    var system = placement.system();
+    this.placement = placement;
+    this.runners = new StepRunners(system);
+    var behavior =
+        CallTracker.create(
+            runners, new LateCompensation(system, runners, findSaga), placement::handOverTo);
+    this.tracker =
+        system.systemActorOf(
+            Actors.resuming(behavior), CallProtocol.ACTOR, placement.sagaDispatcher());
+    ShutdownDrain.whenPlanned(system, CallProtocol.ACTOR, this::drain);
+    placement.drainOnShutdown("saga-calls", this::drain);
+  }
+
+  private CompletionStage<Done> drain() {
+    var drained = new CompletableFuture<Done>();
+    placement.startDraining();
+    tracker.tell(new CallProtocol.Drain(drained));
+    return drained;
+  }
+
+  /** Adds a service, unless one has that name. */
+  public void register(String name, OptionalInt concurrency, Service service) {
+    Placement.checked(Participant.key(name).name());
+    runners.register(name, concurrency, service);
+  }
+
+  @Override
+  public boolean serves(String participant) {
+    return runners.serves(participant);
+  }
+
+  @Override
+  public void start(Invocation invocation, Consumer<CallOutcome> listener) {
+    tracker.tell(new CallProtocol.Start(invocation, listener));
+  }
+
+  @Override
+  public void withdraw(RequestKey request) {
+    tracker.tell(new CallProtocol.Withdraw(request));
+  }
+
+  @Override
+  public void discard(RequestKey request) {
+    tracker.tell(new CallProtocol.Discard(request));
+  }
+}

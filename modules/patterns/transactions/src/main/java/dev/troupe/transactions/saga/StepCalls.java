@@ -1,0 +1,71 @@
+package dev.troupe.transactions.saga;
+
+import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.core.idempotent.RequestKey;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apiguardian.api.API;
+
+/**
+ * Calls the functions and services of this node for its shards. Unlike a request to a participant,
+ * a call cannot be lost, so a shard sets no timer: it awaits the {@link CallOutcome}. Thread-safe.
+ */
+@API(status = API.Status.INTERNAL)
+public interface StepCalls {
+  /**
+   * One attempt of a step or of its compensation.
+   *
+   * @param isResent whether this attempt may have started before, possibly on another node
+   */
+  record Invocation(
+      Progress saga,
+      Step step,
+      boolean isCompensation,
+      Request request,
+      int attempt,
+      boolean isResent) {
+    public Known input() {
+      return saga.known();
+    }
+
+    public String stepId() {
+      return saga.id() + "/" + step.name();
+    }
+
+    public Step.Action action() {
+      return isCompensation ? step.inheritingCompensation() : step.action();
+    }
+
+    public RetryPolicy policy() {
+      return action().policy();
+    }
+
+    /** Returns the timeout, unless the step leaves it to {@code troupe.saga.call-timeout}. */
+    public Optional<Duration> timeout() {
+      return action().hasDefaultRetry() ? Optional.empty() : Optional.of(action().timeout());
+    }
+
+    /** Returns an attempt to compensate this step, which has had the given result. */
+    public Invocation compensation(Facts result, int number) {
+      Progress done = saga.apply(new Saga.StepDone(saga.id(), step.name(), result, saga.since()));
+      Step.Action undo = step.undo().orElseThrow();
+      var undoing =
+          new Request(
+              request.key(), step.participant(), undo.what(), undo.request().apply(done.known()));
+      return new Invocation(done, step, true, undoing, number, false);
+    }
+  }
+
+  /** Returns whether the participant's name stands for functions, or for a service of this node. */
+  boolean serves(String participant);
+
+  /** Makes the call, or adopts the one with its request's key that is open or has settled it. */
+  void start(Invocation invocation, Consumer<CallOutcome> listener);
+
+  /** Prevents the call if it has not started. */
+  void withdraw(RequestKey request);
+
+  /** Withdraws the call and drops its outcome, which is stored or no longer matters. */
+  void discard(RequestKey request);
+}

@@ -1,0 +1,100 @@
+package com.example;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.junit.SimulationTest;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.typedsaga.SagaFlow;
+import dev.troupe.transactions.typedsaga.Sagas;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** The shards of sagas move while their calls are open. */
+class MovingCallsTest {
+  private static final int WAVE = 30;
+
+  private final List<String> charges = new ArrayList<>();
+  private final List<Optional<String>> refunds = new ArrayList<>();
+
+  /** An order's data is the duration of its charge, in seconds. */
+  private Sagas<Integer> orders(ActorSystem<?> system) {
+    var flow = new SagaFlow<>("order", 1, Integer.class);
+    flow.step(
+            "charge",
+            String.class,
+            it -> {
+              charges.add(it.idempotencyKey());
+              Thread.sleep(ofSeconds(it.data()));
+              return "payment";
+            })
+        .compensatedBy((it, payment) -> refunds.add(payment));
+    return Transactions.get(system).sagas(flow);
+  }
+
+  private List<SagaStatus> place(Simulation sim, String prefix, int seconds) {
+    var outcomes = new ArrayList<SagaStatus>();
+    for (int i = 0; i < WAVE; i++) {
+      String key = prefix + i;
+      sim.node("n3")
+          .call(
+              "order",
+              it ->
+                  orders(it)
+                      .run(key, seconds, ofMinutes(5))
+                      .thenAccept(saga -> outcomes.add(saga.status())));
+    }
+    sim.runFor(ofSeconds(1));
+    return outcomes;
+  }
+
+  @SimulationTest(seeds = 2)
+  void restartRepeatsNoCallAndHoldsUpNoOtherSaga(long seed) {
+    charges.clear();
+    refunds.clear();
+    String settings =
+        """
+        include required(classpath("troupe.conf"))
+        troupe.voters = [n1, n2, n3]
+        troupe.cluster-journal.nodes = [n1, n2, n3]
+        """;
+    try (var sim =
+        Simulation.seeded(seed)
+            .config(settings)
+            .nodes(
+                3,
+                node ->
+                    Behaviors.setup(
+                        context -> {
+                          orders(context.getSystem());
+                          return Behaviors.empty();
+                        }))
+            .start()) {
+      sim.eventually(ofMinutes(1), "a cluster", sim.cluster()::isWhole);
+      var node = sim.runFor(ofSeconds(10)).node(seed % 2 == 0 ? "n1" : "n2");
+
+      var duringShutdown = place(sim, "a", 35);
+      node.stop();
+      var quick = place(sim, "b", 0);
+      sim.eventually(ofSeconds(6), "other orders finish", () -> quick.size() == WAVE);
+      sim.eventually(ofMinutes(1), "the node exits", () -> !node.isUp());
+      assertThat(duringShutdown).hasSize(WAVE).containsOnly(SagaStatus.COMPLETED);
+
+      var duringRebalancing = place(sim, "c", 60);
+      for (int i = 0; i < WAVE; i++) {
+        String key = "c" + i;
+        sim.node("n3").call("cancel", it -> orders(it).cancel(key, "test"));
+      }
+      node.restart();
+      sim.eventually(ofSeconds(65), "all are refunded", () -> duringRebalancing.size() == WAVE);
+      assertThat(charges).hasSize(3 * WAVE).doesNotHaveDuplicates();
+      assertThat(refunds).hasSize(WAVE).containsOnly(Optional.of("payment"));
+    }
+  }
+}
