@@ -107,10 +107,11 @@ public final class Call<T extends @Nullable Object> {
     return true;
   }
 
-  void start() {
+  /** Returns false if the call was withdrawn. */
+  boolean start() {
     synchronized (this) {
       if (!advance(Phase.WAITING, Phase.OPEN)) {
-        return;
+        return false;
       }
       timer = environment.schedule(attempt.timeout(), this::timeOut);
     }
@@ -120,6 +121,7 @@ public final class Call<T extends @Nullable Object> {
       // Failing at once would start the next waiting call on this stack, and so on.
       environment.schedule(Duration.ofSeconds(1), () -> failed(noThread));
     }
+    return true;
   }
 
   private void run() {
@@ -137,6 +139,7 @@ public final class Call<T extends @Nullable Object> {
       setInterrupter(() -> {});
       Thread.interrupted(); // The listeners must not see an interrupt.
     }
+    runner.turns.end(this);
     stage.whenComplete(
         (value, failure) -> {
           if (failure == null) {

@@ -1,10 +1,9 @@
 package dev.troupe.core.runner;
 
+import dev.troupe.core.actor.Actors;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
@@ -25,6 +24,7 @@ public final class Runner {
   final CallEnvironment environment;
   final String kind;
   final String name;
+  final Turns turns;
   private final Permits<Call<?>> permits;
   private final Gauges.Part open;
   private final Gauges.Part waiting;
@@ -40,12 +40,56 @@ public final class Runner {
    * @param kind such as {@code job}. With the name, it tags the metrics, so use few combinations
    */
   public Runner(ActorSystem<?> system, String kind, String name, CallLimit limit) {
+    this(system, kind, name, limit, Duration.ZERO);
+  }
+
+  /**
+   * Creates a runner for functions that expect to be called one at a time. Their stages still
+   * overlap.
+   *
+   * @param turn once a function has blocked for this long, the next one starts beside it
+   */
+  public Runner(ActorSystem<?> system, String kind, String name, CallLimit limit, Duration turn) {
     this.environment = CallEnvironment.INSTANCE.in(system);
     this.kind = kind;
     this.name = name;
+    this.turns = new Turns(environment, turn);
     this.open = environment.gauges.part("calls-open", kind, name);
     this.waiting = environment.gauges.part("calls-waiting", kind, name);
     this.permits = new Permits<>(limit, environment.clock.nanos());
+  }
+
+  /** Makes a call that waits for no other and has no timeout, because its caller awaits it. */
+  public static <T extends @Nullable Object> Call<T> callAlone(
+      ActorSystem<?> system,
+      String kind,
+      String step,
+      String item,
+      Callable<? extends CompletionStage<T>> code) {
+    return new Runner(system, kind, step, CallLimit.NONE)
+        .callAsync(new Attempt(item, step, 1, Actors.MAX_DELAY), code);
+  }
+
+  /** Returns a copy of a notification, such as of a lost lock, whose listeners may block. */
+  public static CompletionStage<Done> notification(
+      ActorSystem<?> system, String kind, String item, CompletionStage<Done> source) {
+    var copy = new CompletableFuture<Done>();
+    if (source.toCompletableFuture().isDone()) {
+      copy.complete(Done.done());
+    } else {
+      source
+          .thenCompose(
+              done ->
+                  callAlone(
+                          system,
+                          kind,
+                          "notify",
+                          item,
+                          () -> CompletableFuture.completedStage(copy.complete(done)))
+                      .result())
+          .exceptionally(terminated -> copy.complete(Done.done()));
+    }
+    return copy;
   }
 
   /** Calls a function that returns its result, once its item and a permit are free. */
@@ -106,13 +150,14 @@ public final class Runner {
 
   /** Starts the calls that can start. No other code runs while the lock is held. */
   void dispatch() {
-    List<Call<?>> starting = new ArrayList<>();
+
     CompletableFuture<Done> notified = null;
     synchronized (this) {
       long now = environment.clock.nanos();
       while (!awaitingPermit.isEmpty() && permits.isAvailable(now)) {
-        starting.add(awaitingPermit.removeFirst());
-        permits.acquire(starting.getLast(), now);
+        Call<?> call = awaitingPermit.removeFirst();
+        permits.acquire(call, now);
+        turns.add(call);
       }
       if (permits.isAvailable(now)) {
         notified = available;
@@ -123,7 +168,7 @@ public final class Runner {
       open.set(permits.open());
       waiting.set(awaitingPermit.size());
     }
-    starting.forEach(Call::start);
+    turns.startNext();
     if (notified != null) {
       notified.complete(Done.done());
     }

@@ -75,6 +75,11 @@ public final class Keys {
     return List.copyOf(read(key, config::getStringList));
   }
 
+  /** Returns whether the application sets a key, even if to its default. */
+  public boolean isSet(String key) {
+    return !"reference.conf".equals(config.getValue(key).origin().resource());
+  }
+
   public boolean flag(String key) {
     return read(key, config::getBoolean);
   }
