@@ -15,6 +15,7 @@ import dev.troupe.coordination.lock.Lock;
 import dev.troupe.coordination.ratelimit.Limit;
 import dev.troupe.coordination.ratelimit.RateLimiter;
 import dev.troupe.coordination.registry.Election;
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.UserCode;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -136,7 +138,15 @@ class RecoveryTest {
   @Test
   void hangingJobTimesOutAndIsRetried() {
     try (var sim = start("troupe.coordination.job-timeout = 5s")) {
-      spawn(sim, "n2", it -> Worker.create(it, "mails", job -> new CompletableFuture<>()));
+      spawn(
+          sim,
+          "n2",
+          it ->
+              Worker.create(
+                  it,
+                  "mails",
+                  job ->
+                      Callbacks.stage(() -> new CompletableFuture<CompletionStage<Void>>().get())));
       ask(sim, new Job.Enqueue("mails", "Ada", 5, 0, 2));
       sim.runFor(Duration.ofSeconds(20));
       assertThat(ask(sim, new Job.Browse("mails", true, 0, 10)).jobs())

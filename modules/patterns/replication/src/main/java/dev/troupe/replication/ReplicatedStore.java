@@ -6,6 +6,7 @@ import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.runner.Runner;
 import dev.troupe.replication.store.Level;
 import dev.troupe.replication.store.Store;
 import dev.troupe.time.version.VersionVector;
@@ -106,7 +107,16 @@ public final class ReplicatedStore<V> {
 
   /** Reads a key, and replaces its values with the function's result. It is not atomic. */
   public CompletionStage<Done> update(String key, Function<List<V>, V> merge) {
-    return get(key).thenCompose(read -> put(read, merge.apply(read.values())));
+    return get(key)
+        .thenCompose(
+            read ->
+                Runner.callAlone(
+                        node.system,
+                        "store",
+                        "update",
+                        prefix + key,
+                        () -> put(read, merge.apply(read.values())))
+                    .result());
   }
 
   private CompletionStage<Done> write(

@@ -37,7 +37,7 @@ public final class Replication implements Extension {
 
   private static final PerSystem<Replication> INSTANCE = new PerSystem<>(Replication::new);
 
-  private final ActorSystem<?> system;
+  final ActorSystem<?> system;
   private final ActorRef<Store.Command> store;
   private final Ring ring;
   private final Duration timeout;

@@ -16,6 +16,7 @@ import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.runner.ShutdownDrain;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -33,7 +34,7 @@ import org.apiguardian.api.API;
 /**
  * The Pekko extension for locks, keys, job queues and rate limits. Thread-safe. Its stages fail
  * with a {@link dev.troupe.core.extension.TroupeException}. Cancelling one withdraws a change that
- * has not been sent yet. The functions that you pass run in actors, so they must not block.
+ * has not been sent yet. The functions that you pass may block, unless they create an actor.
  *
  * <p>Every voter must start it, by a call or by listing {@link Id} in {@code
  * pekko.actor.typed.library-extensions}. Coordinated shutdown releases what it holds.
@@ -95,6 +96,10 @@ public final class CoordinationService implements Extension {
         .addTask(CoordinatedShutdown.PhaseServiceRequestsDone(), "troupe-jobs", workers::stopAll);
     CoordinatedShutdown.get(system)
         .addTask(CoordinatedShutdown.PhaseServiceStop(), "troupe-coordination", this::shutDown);
+    ShutdownDrain.whenPlanned(
+        system,
+        "troupe-coordination",
+        () -> workers.stopAll().thenCompose(jobs -> tasks.stopAll()));
   }
 
   /** Returns the extension, and starts it on first use. */
@@ -103,8 +108,21 @@ public final class CoordinationService implements Extension {
   }
 
   /**
-   * Acquires a lock, starts the work, and releases the lock when the work's stage completes. Each
-   * call is a holder of its own, so calls on one node exclude each other, and are not reentrant.
+   * Like {@link #withLock}, for work that blocks and returns its result, which may be null. The
+   * lock is held until the work returns or throws. The work is interrupted if the lock is lost.
+   */
+  public <T> CompletionStage<T> callWithLock(
+      String name, Duration timeout, org.apache.pekko.japi.function.Function<HeldLock, T> work) {
+    return withLock(
+        name,
+        timeout,
+        lock -> Callbacks.stage(() -> CompletableFuture.completedStage(work.apply(lock))));
+  }
+
+  /**
+   * Acquires a lock, starts the work on its own thread, and releases the lock when the work's stage
+   * completes. Each call is a holder of its own, so calls on one node exclude each other, and are
+   * not reentrant.
    *
    * @param timeout how long to wait for the lock, or zero to take it only if it is free; finding
    *     the cause of a failure takes up to two seconds more

@@ -5,6 +5,7 @@ import dev.troupe.coordination.Requests;
 import dev.troupe.coordination.jobs.Job;
 import dev.troupe.coordination.jobs.Worker;
 import dev.troupe.coordination.jobs.WorkerSettings;
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.Ownership;
 import dev.troupe.core.extension.RejectedException;
@@ -22,6 +23,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.japi.function.Procedure;
 import org.apiguardian.api.API;
 
 /** A queue of jobs with payloads of one type. Each job runs at least once. Immutable. */
@@ -77,14 +79,17 @@ public final class JobQueue<T> {
   }
 
   /**
-   * Returns a view whose workers each run this many jobs at once, from 1 to 1,000. The default is
-   * 1. Retries of jobs that have timed out run in addition, up to the same number.
+   * Returns a view whose workers each run this many jobs at once, from 1 to 1,000, and never more.
+   * By default a worker runs one at a time, apart from up to four jobs that have taken more than 25
+   * seconds.
    */
   public JobQueue<T> withConcurrency(int concurrency) {
     return with(worker.withConcurrency(concurrency));
   }
 
-  /** Returns a view whose workers abandon an attempt after this time. The default is 15 minutes. */
+  /**
+   * Returns a view whose workers interrupt an attempt after this time. The default is 15 minutes.
+   */
   public JobQueue<T> withTimeout(Duration timeout) {
     return with(worker.withTimeout(timeout));
   }
@@ -171,18 +176,40 @@ public final class JobQueue<T> {
   }
 
   /**
-   * Starts a worker. An attempt fails if the work throws, fails or times out, or if the worker is
-   * cancelled. The job is then retried with backoff, unless the work threw its own {@link
-   * RejectedException}. A job whose payload this node cannot read is left to other workers.
+   * Starts a worker, whose function may block. If it throws, the job is retried with backoff,
+   * unless it threw its own {@link RejectedException}. A job whose payload this node cannot read is
+   * left to other workers.
    *
-   * <p>At shutdown the worker takes no further job, and the phase {@code service-requests-done}
-   * waits for those that run. It then returns the rest, at no cost in attempts.
+   * <p>The function is interrupted at the timeout. The worker keeps its claim until the call has
+   * ended, and a late success completes the job.
+   *
+   * <p>At shutdown the worker takes no further job, and waits for those that run: 45 seconds with
+   * {@code troupe.conf}, and otherwise 5. It then interrupts and returns the rest, at no cost in
+   * attempts.
+   *
+   * @return stops the worker once its running jobs have ended
    */
+  public Cancellable handle(Procedure<Attempt<T>> work) {
+    return process(
+        attempt ->
+            Callbacks.stage(
+                () -> {
+                  work.apply(attempt);
+                  return CompletableFuture.completedStage(Done.done());
+                }));
+  }
+
+  /** Like {@link #handle}, for work that returns a stage. */
   public Cancellable process(Function<Attempt<T>, ? extends CompletionStage<?>> work) {
     return process((attempt, claim) -> work.apply(attempt));
   }
 
-  /** Like {@link #process(Function)}, for work that stops when its claim on the job is lost. */
+  /**
+   * Like {@link #process(Function)}, for work that stops when its claim on the job is lost. The
+   * claim also reports a timeout or a cancelled worker as a loss. Work that has seen the loss,
+   * through {@code isValid} or {@code lost}, may have stopped halfway, so its job is retried even
+   * if its stage succeeds.
+   */
   public Cancellable process(BiFunction<Attempt<T>, Ownership, ? extends CompletionStage<?>> work) {
     Worker.Reader reader =
         job -> {
@@ -192,15 +219,31 @@ public final class JobQueue<T> {
           return claim -> work.apply(attempt, claim);
         };
     var shutdown = new CompletableFuture<CompletionStage<Done>>();
+    var cancelled = new CompletableFuture<Done>();
     var task =
         service.workers.start(
             Worker.until(
                 shutdown,
+                cancelled,
                 Worker.create(service.protocol(), name, worker, service.clockDrift, reader)),
             () -> {
               shutdown.complete(service.drained);
               return new CompletableFuture<>(); // The worker stops by itself.
             });
-    return service.workers.listed(task, String.valueOf(name), this);
+    return new WorkerHandle(service.workers.listed(task, String.valueOf(name), this), cancelled);
+  }
+
+  /** Cancelling the task itself would end the claims of the jobs that still run. */
+  private record WorkerHandle(Cancellable task, CompletableFuture<Done> cancelled)
+      implements Cancellable {
+    @Override
+    public boolean cancel() {
+      return !task.isCancelled() && cancelled.complete(Done.done());
+    }
+
+    @Override
+    public boolean isCancelled() {
+      return task.isCancelled() || cancelled.isDone();
+    }
   }
 }

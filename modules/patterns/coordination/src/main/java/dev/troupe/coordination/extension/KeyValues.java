@@ -7,6 +7,7 @@ import dev.troupe.coordination.config.Key.Operation;
 import dev.troupe.coordination.config.Watcher;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.runner.Runner;
 import dev.troupe.text.Texts;
 import java.util.Collections;
 import java.util.List;
@@ -111,7 +112,15 @@ public final class KeyValues<T> {
             });
     return service
         .ask(new Key.Get(key))
-        .thenCompose(read -> replace(call, key, read, recording))
+        .thenCompose(
+            read ->
+                Runner.callAlone(
+                        service.protocol().system(),
+                        "key",
+                        "update",
+                        key,
+                        () -> replace(call, key, read, recording))
+                    .result())
         .thenCompose(written -> written ? result : update(call, key, change, attempts - 1));
   }
 

@@ -7,6 +7,8 @@ import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.runner.Call;
+import dev.troupe.core.runner.Runner;
 import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,6 +33,9 @@ final class LockedCall implements HeldLock {
 
   private final CompletableFuture<Done> lost = new CompletableFuture<>();
 
+  /** Unlike {@link #lost}, it does not complete while a shutdown still holds the lock. */
+  private final CompletableFuture<Done> expired = new CompletableFuture<>();
+
   /** Completes when the lock is no longer needed. */
   private final CompletableFuture<Done> finished = new CompletableFuture<>();
 
@@ -50,7 +55,7 @@ final class LockedCall implements HeldLock {
             .thenCompose(
                 held ->
                     held.isPresent()
-                        ? Stages.<T>work(() -> work.apply(this)).thenApply(this::ifStillHeld)
+                        ? Stages.<T>work(() -> call(work)).thenApply(this::ifStillHeld)
                         : timedOut(timeout))
             .whenComplete((value, failure) -> finished.complete(Done.done()));
     var system = service.protocol().system();
@@ -63,6 +68,13 @@ final class LockedCall implements HeldLock {
     acquired.handle((held, failure) -> timer.cancel());
     finished.thenRun(task::cancel);
     return result;
+  }
+
+  private <T> CompletionStage<T> call(Function<HeldLock, ? extends CompletionStage<T>> work) {
+    Call<T> call =
+        Runner.callAlone(service.protocol().system(), "lock", "work", name, () -> work.apply(this));
+    expired.thenRun(call::interrupt);
+    return call.result();
   }
 
   /** Leaves the queue, unless the work has started. */
@@ -80,6 +92,7 @@ final class LockedCall implements HeldLock {
   private Behavior<Void> stopped() {
     if (!finished.isDone()) {
       lost.complete(Done.done());
+      expired.complete(Done.done());
     }
     return Behaviors.same();
   }
@@ -131,6 +144,6 @@ final class LockedCall implements HeldLock {
 
   @Override
   public CompletionStage<Done> lost() {
-    return lost.copy();
+    return Runner.notification(service.protocol().system(), "lock", name, lost);
   }
 }

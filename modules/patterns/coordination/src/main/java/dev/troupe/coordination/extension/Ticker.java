@@ -7,6 +7,9 @@ import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.runner.Attempt;
+import dev.troupe.core.runner.CallLimit;
+import dev.troupe.core.runner.Runner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -34,6 +37,7 @@ final class Ticker {
   private final Function<Instant, Job.Enqueue> job;
   private final JsonValues<TickHistory> json;
   private final FailureReporter failures;
+  private final Runner runner;
 
   // One check runs at a time, and its stage may change these.
   private volatile Instant since;
@@ -56,6 +60,8 @@ final class Ticker {
     this.json = JsonValues.of(service.protocol().system(), TickHistory.class);
     this.failures =
         FailureReporter.of(service.protocol().system(), FailureReporter.Kind.JOB, queue);
+    this.runner =
+        new Runner(service.protocol().system(), "schedule", queue + "/" + name, CallLimit.NONE);
     this.since = node.wall().now();
     this.origin = since.minusNanos(node.monotonic().nanos());
   }
@@ -127,8 +133,15 @@ final class Ticker {
     }
     var unchanged = List.of(Key.Condition.revision(key, entry.revision()));
     var write = new Key.Write(0, unchanged, List.of(Key.Operation.put(key, json.write(history))));
-    return service
-        .ask(isDue ? new Requests.WriteAndEnqueue(write, job.apply(tick)) : write)
+    if (!isDue) {
+      return service.ask(write).thenApply(Key.Written.class::isInstance);
+    }
+    return runner
+        .call(
+            new Attempt(tick.toString(), "payload", 1, service.settings.jobTimeout()),
+            () -> job.apply(tick))
+        .result()
+        .thenCompose(enqueue -> service.ask(new Requests.WriteAndEnqueue(write, enqueue)))
         .thenApply(Key.Written.class::isInstance);
   }
 }

@@ -21,6 +21,7 @@ record QueueClient(Coordination coordination, String queue, WorkerSettings setti
   static final Duration VISIBILITY_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Duration POLL_TIMEOUT = Duration.ofMinutes(10);
+  private static final int MAX_COMPLETE_REQUESTS = 6;
 
   /** The reply is a {@link Claims.Claimed} or a {@link Job.TakeReply}. */
   CompletionStage<Outcome<?>> claim(HeldLease lease, List<Lane> lanes) {
@@ -39,6 +40,27 @@ record QueueClient(Coordination coordination, String queue, WorkerSettings setti
 
   CompletionStage<Outcome<Job.Reply>> extend(Job.Taken job) {
     return coordination.ask(new Job.Extend(job.job(), job.token(), VISIBILITY_TIMEOUT.toMillis()));
+  }
+
+  /** Deletes a job that has succeeded, even if its claim has ended, unless it is claimed again. */
+  CompletionStage<Outcome<Job.Reply>> complete(Job.Taken job) {
+    return askUntilAnswered(new Job.Complete(job.job(), job.token()), MAX_COMPLETE_REQUESTS)
+        .thenCompose(
+            outcome ->
+                outcome instanceof Outcome.Answered<?>(Job.Lost lost)
+                    ? askUntilAnswered(new Job.Discard(job.job()), MAX_COMPLETE_REQUESTS)
+                    : CompletableFuture.completedStage(outcome));
+  }
+
+  private CompletionStage<Outcome<Job.Reply>> askUntilAnswered(
+      Ask<Job.Reply> request, int maxRequests) {
+    return coordination
+        .ask(request)
+        .thenCompose(
+            outcome ->
+                outcome instanceof Outcome.Answered || maxRequests == 1
+                    ? CompletableFuture.completedStage(outcome)
+                    : askUntilAnswered(request, maxRequests - 1));
   }
 
   CompletionStage<Outcome<?>> giveBack(Job.Taken job, Cause cause, String reason, Duration delay) {

@@ -1,8 +1,13 @@
 package dev.troupe.coordination.jobs;
 
+import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.lease.HeldLease;
 import dev.troupe.core.extension.Ownership;
-import dev.troupe.core.node.MonotonicClock;
+import dev.troupe.core.runner.Call;
+import dev.troupe.core.runner.Runner;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -16,18 +21,25 @@ final class RunningJob implements Ownership {
   final long claimedAt;
 
   volatile long validUntil = Long.MIN_VALUE;
+  volatile boolean isRead;
+  volatile boolean hasTimedOut;
+
+  /** Empty if the attempt has adopted the call of an earlier one. */
+  Optional<Call<?>> call = Optional.empty();
+
+  private volatile boolean hasSeenLoss;
   private volatile boolean hasEnded;
   private final HeldLease lease;
-  private final MonotonicClock clock;
+  private final Coordination coordination;
   private final CompletableFuture<Done> lost = new CompletableFuture<>();
 
   RunningJob(
-      Job.Taken job, Claims.Lane lane, long claimedAt, HeldLease lease, MonotonicClock clock) {
+      Job.Taken job, Claims.Lane lane, long claimedAt, HeldLease lease, Coordination coordination) {
     this.job = job;
     this.lane = lane;
     this.claimedAt = claimedAt;
     this.lease = lease;
-    this.clock = clock;
+    this.coordination = coordination;
   }
 
   void end() {
@@ -35,8 +47,37 @@ final class RunningJob implements Ownership {
   }
 
   void lose() {
-    end();
-    lost.complete(Done.done());
+    if (!hasEnded) {
+      end();
+      lost.complete(Done.done());
+    }
+  }
+
+  /** Asks the work to stop in every way that there is. */
+  void interrupt() {
+    call.ifPresent(Call::withdraw);
+    lose();
+    call.ifPresent(Call::interrupt);
+  }
+
+  boolean isHeld() {
+    return !hasEnded && lease.isValid() && coordination.node().monotonic().nanos() < validUntil;
+  }
+
+  /** Runs the application's code. */
+  CompletionStage<Done> run(Worker.Reader reader) {
+    var work = reader.read(job);
+    isRead = true;
+    return Objects.requireNonNull(work.apply(this), "the job's function returned null")
+        .thenApply(result -> requireComplete());
+  }
+
+  /** Work that returns after it was told to stop may have done only a part of the job. */
+  private Done requireComplete() {
+    if (hasSeenLoss) {
+      throw new CancellationException("the job's function stopped because its claim was lost");
+    }
+    return Done.done();
   }
 
   @Override
@@ -46,11 +87,19 @@ final class RunningJob implements Ownership {
 
   @Override
   public boolean isValid() {
-    return !hasEnded && lease.isValid() && clock.nanos() < validUntil;
+    boolean isValid = isHeld();
+    if (!isValid) {
+      hasSeenLoss = true;
+    }
+    return isValid;
   }
 
   @Override
   public CompletionStage<Done> lost() {
-    return lost.copy();
+    return Runner.notification(
+        coordination.system(),
+        "job",
+        Long.toString(job.job()),
+        lost.whenComplete((done, never) -> hasSeenLoss = true));
   }
 }

@@ -7,7 +7,6 @@ import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.CoordinationSettings;
 import dev.troupe.coordination.jobs.Claims.Cause;
 import dev.troupe.coordination.jobs.Claims.Lane;
-import dev.troupe.coordination.jobs.Job.Complete;
 import dev.troupe.coordination.jobs.Job.Lost;
 import dev.troupe.coordination.jobs.Job.Taken;
 import dev.troupe.coordination.lease.HeldLease;
@@ -15,18 +14,19 @@ import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.coordination.lease.LeaseHolder.News;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.FailureKind;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.extension.Ownership;
-import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.core.runner.Call;
 import dev.troupe.core.trace.Trace;
 import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -45,15 +45,18 @@ import org.apiguardian.api.API;
  * Runs the jobs of a queue, with the concurrency and the backoff of {@code
  * troupe.coordination.jobs}.
  *
- * <p>While a job runs, the worker extends its claim. An attempt that exceeds the job timeout counts
- * as failed: the worker takes the next job, but cannot stop the abandoned work. A worker that is
- * paused can also lose its job, so send the attempt's token with every write.
+ * <p>Each attempt has a thread, so the work may block. It is interrupted at the job timeout. The
+ * worker extends its claim until the call has ended, and a late success completes the job. A worker
+ * that is paused can lose its job, so send the attempt's token with every write.
  */
 public final class Worker extends AbstractBehavior<Worker.Message> {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   /** A lagging member reports work that is gone, and each attempt to claim it is a log entry. */
   private static final Duration MIN_CLAIM_INTERVAL = Duration.ofMillis(100);
+
+  /** How long interrupted work gets to end before a shutdown returns its job. */
+  private static final Duration INTERRUPT_TIMEOUT = Duration.ofMillis(500);
 
   private static final Duration RETURN_TIMEOUT = Duration.ofSeconds(2);
 
@@ -76,9 +79,9 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   private record ExtendReply(RunningJob attempt, long sentAt, Outcome<?> outcome)
       implements Message {}
 
-  private record Finished(RunningJob attempt, Optional<Throwable> failure) implements Message {}
+  private record Completed(RunningJob attempt, Outcome<?> outcome) implements Message {}
 
-  private record TimedOut(long token) implements Message {}
+  private record Failed(RunningJob attempt, Throwable failure) implements Message {}
 
   private record Expired(long token) implements Message {}
 
@@ -89,8 +92,11 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
     RETRY,
     RESUME,
     LANE_OPENS,
+    PERMIT,
     REPORTED,
     DRAIN,
+    CANCEL,
+    INTERRUPT,
     ABANDON,
     STOP
   }
@@ -99,9 +105,9 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   private final Coordination coordination;
   private final Trace trace;
   private final QueueClient client;
-  private final Reader reader;
+  private final JobCalls calls;
   private final FailureReporter failures;
-  private final Permits permits;
+  private final Lanes laneLimits;
   private final RandomGenerator jitter;
 
   /** For how long after its request a claim is certain to be valid. */
@@ -119,6 +125,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   private boolean rejected;
 
   private boolean isClaiming;
+  private boolean awaitsPermit;
   private int reportsInFlight;
   private boolean isDraining;
 
@@ -164,20 +171,24 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   }
 
   /**
-   * Makes a worker take no further job once the stage completes, and stop when it has none. When
-   * the inner stage completes too, the worker returns the jobs that still run.
+   * Makes a worker take no further job once either stage completes, and stop when it has none. When
+   * the inner stage of the shutdown completes too, the worker interrupts and returns the jobs that
+   * still run.
    */
   @API(status = API.Status.INTERNAL)
   public static Behavior<Message> until(
-      CompletionStage<CompletionStage<Done>> shutdown, Behavior<Message> worker) {
+      CompletionStage<CompletionStage<Done>> shutdown,
+      CompletionStage<Done> cancelled,
+      Behavior<Message> worker) {
     return Behaviors.setup(
         context -> {
           var self = context.getSelf();
           shutdown.thenAccept(
               timeIsUp -> {
                 self.tell(Signal.DRAIN);
-                timeIsUp.thenRun(() -> self.tell(Signal.ABANDON));
+                timeIsUp.thenRun(() -> self.tell(Signal.INTERRUPT));
               });
+          cancelled.thenRun(() -> self.tell(Signal.CANCEL));
           return worker;
         });
   }
@@ -193,10 +204,10 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
     this.coordination = client.coordination();
     this.trace = coordination.node().trace();
     this.client = client;
-    this.reader = reader;
+    this.calls = new JobCalls(client, reader);
     this.failures =
         FailureReporter.of(context.getSystem(), FailureReporter.Kind.JOB, client.queue());
-    this.permits = new Permits(client.settings().concurrency());
+    this.laneLimits = new Lanes(client.settings().limit().permits());
     this.jitter = coordination.node().random("job-backoff");
     this.validityNanos = (long) (QueueClient.VISIBILITY_TIMEOUT.toNanos() * (1 - drift));
     var news = context.messageAdapter(News.class, LeaseNews::new);
@@ -228,7 +239,8 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
         awaited.remove(lanes);
         if (outcome instanceof Answered) {
           poll(
-              false, lanes.stream().anyMatch(permits.openLanes(running.values(), now())::contains));
+              false,
+              lanes.stream().anyMatch(laneLimits.openLanes(running.values(), now())::contains));
         } else if (outcome instanceof Refused) {
           timers.startSingleTimer(Signal.RETRY, RETRY_DELAY);
         } else {
@@ -236,18 +248,35 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
         }
       }
       case ExtendReply(var attempt, long sentAt, Answered<?>(Job.Done done))
-          when attempt.isValid() ->
+          when attempt.isHeld() ->
           extend(attempt, sentAt);
-      case Finished(var attempt, var failure) when running.containsKey(attempt.token()) ->
-          finish(attempt, failure);
-      case TimedOut(long token) -> timeOut(running.get(token));
+      case Completed(var attempt, var outcome) -> {
+        report(attempt, CompletableFuture.completedStage(outcome));
+        poll(false, false);
+      }
+      case Failed(var attempt, var failure) when running.containsKey(attempt.token()) -> {
+        fail(attempt, failure);
+        poll(true, false);
+      }
       case Expired(long token) -> running.get(token).lose();
       case Counted(Answered<?>(Claims.Usage usage)) -> failures.deadLetters(usage.deadLetters());
       case Signal.TICK -> tick();
       case Signal.RETRY -> poll(true, false);
       case Signal.RESUME, Signal.LANE_OPENS -> poll(false, false);
       case Signal.REPORTED -> reportsInFlight--;
-      case Signal.DRAIN -> isDraining = true;
+      case Signal.PERMIT -> {
+        awaitsPermit = false;
+        poll(true, false);
+      }
+      case Signal.DRAIN -> drain();
+      case Signal.CANCEL -> {
+        drain();
+        running.values().forEach(RunningJob::lose);
+      }
+      case Signal.INTERRUPT -> {
+        running.values().forEach(RunningJob::interrupt);
+        timers.startSingleTimer(Signal.ABANDON, INTERRUPT_TIMEOUT);
+      }
       case Signal.ABANDON -> {
         List.copyOf(running.values()).forEach(this::abandon);
         timers.startSingleTimer(Signal.STOP, RETURN_TIMEOUT);
@@ -260,8 +289,13 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
     return message == Signal.STOP || isDraining && !isBusy ? Behaviors.stopped() : this;
   }
 
+  private void drain() {
+    isDraining = true;
+    running.values().forEach(it -> it.call.ifPresent(Call::withdraw));
+  }
+
   private Behavior<Message> stopped() {
-    running.values().forEach(RunningJob::lose);
+    running.values().forEach(RunningJob::interrupt);
     failures.stopped();
     return this;
   }
@@ -281,12 +315,21 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
    * @param isWoken whether a member has reported a ready job
    */
   private void poll(boolean isEager, boolean isWoken) {
-    if (isClaiming || isDraining || lease.isEmpty() || timers.isTimerActive(Signal.RESUME)) {
+    if (isClaiming
+        || awaitsPermit
+        || isDraining
+        || lease.isEmpty()
+        || timers.isTimerActive(Signal.RESUME)) {
+      return;
+    }
+    if (!calls.runner.isAvailable()) {
+      awaitsPermit = true;
+      getContext().pipeToSelf(calls.runner.whenAvailable(), (done, never) -> Signal.PERMIT);
       return;
     }
     long now = now();
-    List<Lane> lanes = permits.openLanes(running.values(), now);
-    permits
+    List<Lane> lanes = laneLimits.openLanes(running.values(), now);
+    laneLimits
         .nextOpening()
         .ifPresent(at -> timers.startSingleTimer(Signal.LANE_OPENS, Duration.ofNanos(at - now)));
     if (isWoken || isEager && lanes.contains(Lane.NEW)) {
@@ -324,34 +367,22 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   }
 
   private void start(Taken job, Lane lane, ClaimReply claim) {
-    var attempt =
-        new RunningJob(job, lane, claim.sentAt(), claim.lease(), coordination.node().monotonic());
+    var attempt = new RunningJob(job, lane, claim.sentAt(), claim.lease(), coordination);
     if (isDraining) {
       abandon(attempt);
       return;
     }
-    Callbacks.<Optional<Function<Ownership, CompletionStage<?>>>>call(
-            () -> Optional.of(reader.read(job)),
-            unreadable -> {
-              fail(attempt, Cause.UNREADABLE, unreadable);
-              return Optional.empty();
-            })
-        .ifPresent(work -> run(attempt, work));
-    poll(true, false);
-  }
-
-  private void run(RunningJob attempt, Function<Ownership, CompletionStage<?>> work) {
     running.put(attempt.token(), attempt);
     extend(attempt, attempt.claimedAt);
     trace.emit("job-taken", "job", attempt.job.job(), "token", attempt.token());
-    timers.startSingleTimer(new TimedOut(attempt.token()), client.settings().timeout());
-    var self = getContext().getSelf();
-    Callbacks.stage(
-            () ->
-                Objects.requireNonNull(work.apply(attempt), "the job's function returned null")
-                    .thenApply(result -> attempt))
-        .whenComplete(
-            (done, failure) -> self.tell(new Finished(attempt, Optional.ofNullable(failure))));
+    getContext()
+        .pipeToSelf(
+            calls.run(attempt),
+            (outcome, failure) ->
+                failure == null
+                    ? new Completed(attempt, outcome)
+                    : new Failed(attempt, Callbacks.cause(failure)));
+    poll(true, false);
   }
 
   private void extend(RunningJob attempt, long sentAt) {
@@ -360,34 +391,25 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
         new Expired(attempt.token()), Duration.ofNanos(Math.max(0, attempt.validUntil - now())));
   }
 
-  private void timeOut(RunningJob attempt) {
-    attempt.lose();
-    String reason =
-        "the attempt exceeded the job timeout of %d ms, and may still be running. If jobs take longer, raise troupe.coordination.job-timeout";
-    fail(
-        attempt,
-        Cause.TIMED_OUT,
-        new TimeoutException(reason.formatted(client.settings().timeout().toMillis())));
-    poll(true, false);
-  }
-
-  private void finish(RunningJob attempt, Optional<Throwable> failure) {
-    attempt.end();
-    if (failure.isEmpty()) {
-      trace.measure("job-finished", "outcome", "completed");
-      report(attempt, coordination.ask(new Complete(attempt.job.job(), attempt.token())));
-    } else if (RetryPolicy.isFinal(failure.get())) {
-      fail(attempt, Cause.REJECTED, failure.get());
+  private void fail(RunningJob attempt, Throwable failure) {
+    if (attempt.hasTimedOut && failure instanceof TimeoutException) {
+      String reason =
+          "the attempt exceeded the job timeout of %d ms. If jobs take longer, raise troupe.coordination.job-timeout"
+              .formatted(client.settings().timeout().toMillis());
+      fail(attempt, Cause.TIMED_OUT, new TimeoutException(reason).initCause(failure));
+    } else if (attempt.call.isPresent() && !attempt.isRead) {
+      fail(attempt, isDraining ? Cause.SHUTDOWN : Cause.UNREADABLE, failure);
+    } else if (FailureKind.of(failure) == FailureKind.REFUSAL) {
+      fail(attempt, Cause.REJECTED, failure);
     } else { // A shutdown may have closed what the job needs.
-      fail(attempt, isDraining ? Cause.SHUTDOWN : Cause.FAILED, failure.get());
+      fail(attempt, isDraining ? Cause.SHUTDOWN : Cause.FAILED, failure);
     }
-    poll(true, false);
   }
 
   private void fail(RunningJob attempt, Cause cause, Throwable failure) {
     trace.measure("job-finished", "outcome", "failed");
     failures.attemptFailed(attempt.job.job(), failure);
-    permits.returned(attempt, cause, now());
+    laneLimits.returned(attempt, cause, now());
     Duration delay = client.settings().retry().delay(attempt.job.attempt(), jitter);
     report(attempt, client.giveBack(attempt.job, cause, FailureReporter.reason(failure), delay));
   }
@@ -401,7 +423,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
 
   private void report(RunningJob attempt, CompletionStage<? extends Outcome<?>> reply) {
     running.remove(attempt.token());
-    timers.cancel(new TimedOut(attempt.token()));
+
     timers.cancel(new Expired(attempt.token()));
     reportsInFlight++;
     pipe(

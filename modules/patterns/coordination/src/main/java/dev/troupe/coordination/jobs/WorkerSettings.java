@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import dev.troupe.coordination.CoordinationSettings;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.core.runner.CallLimit;
 import dev.troupe.core.settings.Keys;
 import java.time.Duration;
 import org.apiguardian.api.API;
@@ -16,40 +17,45 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record WorkerSettings(
-    RetryPolicy retry, int concurrency, Duration timeout, Duration retention) {
+    RetryPolicy retry, CallLimit limit, Duration timeout, Duration retention) {
   private static final String PATH = "troupe.coordination.jobs";
   private static final int MAX_CONCURRENCY = 1_000;
+
+  /** One job at a time, and up to four stragglers: a single permit is never overtaken. */
+  private static final CallLimit DEFAULT_LIMIT = new CallLimit(1, 16, Duration.ofSeconds(25));
 
   public WorkerSettings {
     if (!timeout.isPositive()) {
       throw new IllegalArgumentException(
           "invalid job timeout %s: use a positive duration".formatted(timeout));
     }
-    if (concurrency < 1 || concurrency > MAX_CONCURRENCY) {
-      throw new IllegalArgumentException(
-          "invalid concurrency %d: use 1 to %d".formatted(concurrency, MAX_CONCURRENCY));
-    }
     timeout = Actors.capped(timeout);
   }
 
   public static WorkerSettings from(Config config) {
     var keys = new Keys(config);
+    int concurrency = keys.integer(PATH + ".concurrency", 1, MAX_CONCURRENCY);
+    boolean isChosen = keys.isSet(PATH + ".concurrency") || concurrency != DEFAULT_LIMIT.permits();
     return new WorkerSettings(
         RetryPolicy.from(config, PATH),
-        keys.integer(PATH + ".concurrency", 1, MAX_CONCURRENCY),
+        isChosen ? CallLimit.strict(concurrency) : DEFAULT_LIMIT,
         CoordinationSettings.from(config).jobTimeout(),
         keys.duration(PATH + ".dead-letter-retention", Duration.ZERO));
   }
 
   public WorkerSettings withRetry(RetryPolicy other) {
-    return new WorkerSettings(other, concurrency, timeout, retention);
+    return new WorkerSettings(other, limit, timeout, retention);
   }
 
   public WorkerSettings withConcurrency(int other) {
-    return new WorkerSettings(retry, other, timeout, retention);
+    if (other < 1 || other > MAX_CONCURRENCY) {
+      throw new IllegalArgumentException(
+          "invalid concurrency %d: use 1 to %d".formatted(other, MAX_CONCURRENCY));
+    }
+    return new WorkerSettings(retry, CallLimit.strict(other), timeout, retention);
   }
 
   public WorkerSettings withTimeout(Duration other) {
-    return new WorkerSettings(retry, concurrency, other, retention);
+    return new WorkerSettings(retry, limit, other, retention);
   }
 }

@@ -3,6 +3,7 @@ package dev.troupe.coordination.ratelimit;
 import dev.troupe.consensus.extension.Stages;
 import dev.troupe.coordination.Coordination;
 import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.runner.Runner;
 import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -85,8 +86,18 @@ public final class RateLimiter {
   @API(status = API.Status.EXPERIMENTAL)
   public <T> CompletionStage<T> call(Supplier<? extends CompletionStage<T>> call) {
     return Stages.cancellable(
-        result ->
-            acquire(result).thenCompose(admitted -> admitted ? Stages.<T>work(call) : rejected()));
+        result -> {
+          var permit = acquire(result).toCompletableFuture();
+          // A permit that was awaited arrives on a dispatcher, which the call must not block.
+          Supplier<CompletionStage<T>> work =
+              permit.isDone()
+                  ? call::get
+                  : () ->
+                      Runner.<T>callAlone(
+                              coordination.system(), "rate-limit", "call", name, call::get)
+                          .result();
+          return permit.thenCompose(admitted -> admitted ? Stages.<T>work(work) : rejected());
+        });
   }
 
   private <T> CompletionStage<T> rejected() {

@@ -29,7 +29,7 @@ record Shop(ActorSystem<?> system, CoordinationService coordination, Consumer<St
 
   CompletionStage<String> billOnce() {
     var timeout = Duration.ofSeconds(30); // how long to wait for the lock
-    return coordination.withLock("billing", timeout, lock -> bill(lock.token(), lock.lost()));
+    return coordination.callWithLock("billing", timeout, lock -> bill(lock.token(), lock.lost()));
   }
 
   CompletionStage<Long> countVisit() {
@@ -80,7 +80,7 @@ record Shop(ActorSystem<?> system, CoordinationService coordination, Consumer<St
 
   void work() {
     var mails = coordination.jobQueue("mails", Mail.class).withTimeout(Duration.ofSeconds(5));
-    mails.withConcurrency(4).process(job -> send(job.payload()));
+    mails.withConcurrency(4).handle(job -> send(job.payload()));
   }
 
   CompletionStage<String> pay() {
@@ -88,9 +88,10 @@ record Shop(ActorSystem<?> system, CoordinationService coordination, Consumer<St
     return bank.call(() -> charge());
   }
 
-  private CompletionStage<String> bill(long token, CompletionStage<?> lost) {
+  private String bill(long token, CompletionStage<?> lost) {
     lost.thenRun(() -> log.accept("lost"));
-    return done("billed");
+    log.accept("billed");
+    return "billed";
   }
 
   private Behavior<Void> mailer(long token) {
@@ -98,8 +99,8 @@ record Shop(ActorSystem<?> system, CoordinationService coordination, Consumer<St
     return Behaviors.empty();
   }
 
-  private CompletionStage<String> send(Mail mail) {
-    return done("mailed " + mail.customer());
+  private void send(Mail mail) {
+    log.accept("mailed " + mail.customer());
   }
 
   private CompletionStage<String> charge() {

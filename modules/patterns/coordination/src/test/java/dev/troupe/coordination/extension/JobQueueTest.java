@@ -1,7 +1,6 @@
 package dev.troupe.coordination.extension;
 
 import static dev.troupe.coordination.extension.Nodes.assertFails;
-import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static java.util.concurrent.CompletableFuture.completedStage;
@@ -158,16 +157,16 @@ class JobQueueTest {
   }
 
   @Test
-  void hangingJobLosesItsClaimAndItsRetriesHoldUpNoOtherJob() {
-    start(3, "");
+  void hangingJobLosesItsClaimAndIsRetriedOnceItIsAbandoned() {
+    start(3, "troupe.calls.abandon-after = 40s");
     enqueue("hang");
     on("n2", it -> it.withTimeout(ofSeconds(3)).process(this::work));
-    sim.eventually(ofSeconds(5), "it is retried", () -> seen.contains("hang 2"));
     enqueue("good");
-
-    sim.eventually(ofMillis(200), "the good job runs", () -> seen.contains("good 1"));
+    sim.runFor(ofSeconds(30));
+    assertThat(seen).containsExactly("hang 1", "good 1");
+    sim.eventually(ofSeconds(20), "it is retried", () -> seen.contains("hang 2"));
     assertThat(claims.get(0).lost()).isCompleted();
-    assertThat(claims.subList(0, 2)).extracting(Ownership::isValid).containsExactly(false, true);
+    assertThat(claims).extracting(Ownership::isValid).containsExactly(false, false, true);
   }
 
   @Test

@@ -1,8 +1,6 @@
 package dev.troupe.coordination.extension;
 
-import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
-import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,7 +20,6 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.pattern.Patterns;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,17 +78,14 @@ class RandomLoadTest {
             it ->
                 queue
                     .apply(it)
-                    .process(
-                        job ->
-                            Patterns.after(
-                                    ofMillis(100),
-                                    it.protocol().system(),
-                                    () -> completedStage(job.payload()))
-                                .thenCompose(
-                                    i ->
-                                        i % 11 == 0
-                                            ? poison.orElseThrow()
-                                            : completedStage(i).thenRun(enqueued.get(i)))))) {
+                    .handle(
+                        job -> {
+                          Thread.sleep(100);
+                          if (job.payload() % 11 == 0) {
+                            poison.orElseThrow().toCompletableFuture().get();
+                          }
+                          enqueued.get(job.payload()).run();
+                        }))) {
       arrive(
           sim,
           NODES,

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.outbox;
 
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
@@ -8,9 +9,12 @@ import dev.troupe.transactions.placement.Workers;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.japi.function.Procedure2;
 import org.apiguardian.api.API;
 
 /** Builds an {@link Outbox} whose payloads are values of type {@code P}, as JSON. Immutable. */
@@ -101,9 +105,24 @@ public final class OutboxBuilder<P> {
   }
 
   /**
-   * Starts the outbox, which calls the handler at least once per message. The handler should not
-   * block: after 500 ms, it is called for other keys in parallel. A {@link RejectedException}
-   * dead-letters the message; other failures are retried.
+   * Starts the outbox, which calls the handler at least once per message, in order per key. The
+   * handler may block, and must be thread-safe: it is called for {@code
+   * troupe.outbox.max-in-flight} keys at once. A {@link RejectedException} dead-letters the
+   * message; other failures are retried.
+   */
+  public Outbox handle(Procedure2<Message, P> handler) {
+    return forEach(
+        (message, value) ->
+            Callbacks.stage(
+                () -> {
+                  handler.apply(message, value);
+                  return CompletableFuture.completedStage(Done.done());
+                }));
+  }
+
+  /**
+   * Like {@link #handle}, for a handler that returns a stage. It is called for one message at a
+   * time. If it blocks for 500 ms, it is called for other keys in parallel.
    */
   public Outbox forEach(BiFunction<Message, P, CompletionStage<?>> handler) {
     return to(

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Decides from which lanes a worker may claim, so that failing jobs cannot crowd out new ones. */
-final class Permits {
+final class Lanes {
   /** Retries that fail again get a fifth of the worker's time. */
   private static final int PAUSE_PER_FAILED_RETRY = 4;
 
@@ -23,17 +23,16 @@ final class Permits {
   private final int concurrency;
   private final Map<Lane, Long> pausedUntil = new EnumMap<>(Lane.class);
 
-  Permits(int concurrency) {
+  Lanes(int concurrency) {
     this.concurrency = concurrency;
   }
 
-  /** A job that has timed out will probably hang again, so that lane has permits of its own. */
+  /** A job that has timed out will probably hang again, so that lane gets half of the permits. */
   List<Lane> openLanes(Collection<RunningJob> running, long now) {
     pausedUntil.values().removeIf(until -> until <= now);
     long suspects = running.stream().filter(it -> it.lane == Lane.TIMED_OUT).count();
     return Stream.of(Lane.values())
-        .filter(
-            lane -> (lane == Lane.TIMED_OUT ? suspects : running.size() - suspects) < concurrency)
+        .filter(lane -> lane != Lane.TIMED_OUT || suspects < Math.ceilDiv(concurrency, 2))
         .filter(lane -> !pausedUntil.containsKey(lane))
         .toList();
   }
@@ -46,10 +45,11 @@ final class Permits {
   void returned(RunningJob attempt, Cause cause, long now) {
     if (cause == Cause.UNREADABLE) {
       pausedUntil.put(Lane.UNREADABLE, now + UNREADABLE_PAUSE);
-    } else if (cause == Cause.FAILED && attempt.lane == Lane.FAILED) {
+    } else if ((cause == Cause.FAILED && attempt.lane == Lane.FAILED)
+        || (cause == Cause.TIMED_OUT && attempt.lane == Lane.TIMED_OUT)) {
       long pause = PAUSE_PER_FAILED_RETRY * (now - attempt.claimedAt) / concurrency;
-      long from = Math.max(now, pausedUntil.getOrDefault(Lane.FAILED, now));
-      pausedUntil.put(Lane.FAILED, Math.min(from + pause, now + MAX_PAUSE));
+      long from = Math.max(now, pausedUntil.getOrDefault(attempt.lane, now));
+      pausedUntil.put(attempt.lane, Math.min(from + pause, now + MAX_PAUSE));
     }
   }
 }

@@ -1,0 +1,78 @@
+package dev.troupe.coordination.jobs;
+
+import dev.troupe.consensus.state.Outcome;
+import dev.troupe.core.actor.PerSystem;
+import dev.troupe.core.runner.Attempt;
+import dev.troupe.core.runner.Runner;
+import dev.troupe.core.runner.UnsavedCalls;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+
+/**
+ * Makes the calls of one worker, and completes the jobs that succeed, even after the worker has
+ * stopped.
+ */
+final class JobCalls {
+  private record JobKey(String queue, long id, int payloadHash) {}
+
+  /** A job can return to any worker of the node. */
+  private static final PerSystem<UnsavedCalls<JobKey>> UNSAVED =
+      new PerSystem<>(system -> new UnsavedCalls<>());
+
+  final Runner runner;
+  private final QueueClient client;
+  private final Worker.Reader reader;
+  private final UnsavedCalls<JobKey> unsaved;
+
+  JobCalls(QueueClient client, Worker.Reader reader) {
+    var system = client.coordination().system();
+    this.runner =
+        new Runner(system, "job", String.valueOf(client.queue()), client.settings().limit());
+    this.client = client;
+    this.reader = reader;
+    this.unsaved = UNSAVED.in(system);
+  }
+
+  /**
+   * Starts or adopts the job's call.
+   *
+   * @return the reply to the job's completion; fails if the call does
+   */
+  CompletionStage<Outcome<Job.Reply>> run(RunningJob attempt) {
+    var key = new JobKey(client.queue(), attempt.job.job(), attempt.job.payload().hashCode());
+    return unsaved
+        .find(key)
+        .orElseGet(() -> start(key, attempt))
+        .whenComplete((done, failure) -> attempt.end())
+        .thenCompose(done -> complete(key, attempt.job));
+  }
+
+  private CompletionStage<Done> start(JobKey key, RunningJob attempt) {
+    Job.Taken job = attempt.job;
+    var call =
+        runner.callAsync(
+            new Attempt(
+                Long.toString(job.job()), "run", job.attempt(), client.settings().timeout()),
+            () -> attempt.run(reader));
+    attempt.call = Optional.of(call);
+    call.onTimeout(
+        () -> {
+          attempt.hasTimedOut = true;
+          attempt.lose();
+        });
+    return unsaved.add(key, call, () -> complete(key, job));
+  }
+
+  private CompletionStage<Outcome<Job.Reply>> complete(JobKey key, Job.Taken job) {
+    client.coordination().node().trace().measure("job-finished", "outcome", "completed");
+    return client
+        .complete(job)
+        .whenComplete(
+            (outcome, never) -> {
+              if (new Outcome.Answered<>(new Job.Done()).equals(outcome)) {
+                unsaved.saved(key);
+              }
+            });
+  }
+}
