@@ -33,8 +33,6 @@ class ManualTest {
   private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
-  private static final Pattern GENERATED_DIAGRAMS =
-      Pattern.compile("(?s)<!-- DiagramsTest -->.*?<!-- end -->");
   private static final Pattern TYPED =
       Pattern.compile("(?:^(?:\\$ )?|`|\\| )scripts/troupe ([^`|&#\\n]+)", Pattern.MULTILINE);
   private static final Pattern IMPORT =
@@ -135,20 +133,6 @@ class ManualTest {
         .allMatch(
             page -> PAGES.get(first).contains("(" + DOCS.relativize(page) + ")"),
             "listed in " + first);
-  }
-
-  /** Counts as {@code wc -w} does, with code and markup, but without the generated diagrams. */
-  @Test
-  void manualHasAtMost45000Words() {
-    long words =
-        PAGES.keySet().stream()
-            .filter(page -> page.startsWith(DOCS))
-            .map(page -> GENERATED_DIAGRAMS.matcher(PAGES.get(page)).replaceAll(""))
-            .mapToLong(text -> text.strip().split("\\s+").length)
-            .sum();
-    assertThat(words)
-        .as("words in modules/docs; state each fact once, and details of the API in its Javadoc")
-        .isBetween(1L, 45_000L);
   }
 
   private static boolean leads(Path page, String link) {

@@ -58,6 +58,12 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
+  /** Shuts a node down gracefully, as a deploy does. */
+  synchronized void stop(String host) {
+    nodes.get(host).toHandle().destroy();
+    nodes.get(host).onExit().join();
+  }
+
   /** Kills a node like {@code kill -9}. */
   synchronized void kill(String host) {
     nodes.get(host).toHandle().destroyForcibly();

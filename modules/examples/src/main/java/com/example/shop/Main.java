@@ -1,9 +1,10 @@
 package com.example.shop;
 
 import dev.troupe.core.extension.RejectedException;
+import java.net.URI;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.http.javadsl.Http;
@@ -24,11 +25,15 @@ public final class Main {
             throw new RejectedException("the mail account is suspended");
           }
           log.info("Mail: {}", text);
-          return CompletableFuture.completedStage(id);
         };
     var database = JdbcConnectionPool.create("jdbc:h2:mem:sales;DB_CLOSE_DELAY=-1", "", "");
     var shop = new Shop(system, database, mailer);
-    var wholesale = new Wholesale(system, new LoggedCards(log), mailer);
+    String provider = system.settings().config().getString("shop.provider-url");
+    Wholesale.Cards cards =
+        provider.isEmpty()
+            ? new LoggedCards(log)
+            : new HttpCards(HttpClient.newHttpClient(), URI.create(provider));
+    var wholesale = new Wholesale(system, cards, mailer);
 
     String host = system.address().getHost().orElseThrow();
     int port = system.settings().config().getInt("shop.http-port");

@@ -6,6 +6,7 @@ import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.typedsaga.SagaService;
 import dev.troupe.transactions.typedsaga.Sagas;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -24,14 +25,16 @@ final class Returns {
 
   Returns(ActorSystem<?> system, Mailer mailer) {
     var pickups = CoordinationService.get(system).jobQueue("pickups", String.class);
-    pickups.process(job -> mailer.send("pickup-" + job.payload(), "Pick up " + job.payload()));
+    pickups.handle(job -> mailer.send("pickup-" + job.payload(), "Pick up " + job.payload()));
 
     var transactions = Transactions.get(system);
-    transactions.service("carrier", String.class, (call, order) -> pickups.enqueue(order, order));
+    transactions.service(
+        "carrier", String.class, (call, order) -> pickups.enqueue(call.idempotencyKey(), order));
     transactions.service(
         "mail",
         String.class,
-        (call, order) -> mailer.send("return-" + order, "We will pick up " + order));
+        SagaService.blocking(
+            (call, order) -> mailer.send(call.idempotencyKey(), "We will pick up " + order)));
     returns = transactions.sagas(String.class, RETURN);
   }
 

@@ -54,7 +54,7 @@ final class Shop {
     transactions
         .outbox("receipts", Charged.class)
         .tag("sales")
-        .forEach((message, it) -> mailer.send(message.uniqueId(), "Receipt for " + it.order()));
+        .handle((message, it) -> mailer.send(message.uniqueId(), "Receipt for " + it.order()));
 
     sales =
         transactions

@@ -7,6 +7,7 @@ import dev.troupe.transactions.typedsaga.FlowStep;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Sagas;
 import dev.troupe.transactions.typedsaga.Signal;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -19,10 +20,11 @@ final class Wholesale {
   /** A payment provider, which performs each request once per key. */
   interface Cards {
     /** Returns the id of the payment. */
-    CompletionStage<String> charge(String key, long cents);
+    String charge(String key, long cents) throws IOException, InterruptedException;
 
-    /** Without the id of a payment, it refunds or blocks the charge with this key. */
-    CompletionStage<?> refund(String key, Optional<String> payment);
+    /** Without the id of a payment, it refunds or blocks the charge with {@code chargeKey}. */
+    void refund(String key, String chargeKey, Optional<String> payment)
+        throws IOException, InterruptedException;
   }
 
   record Receipt(String order, String payment) {}
@@ -36,11 +38,12 @@ final class Wholesale {
     var flow = new SagaFlow<>("wholesale", 1, Order.class);
     flow.step(Step.of("stock", "reserve").undoneBy("release"));
     var payment =
-        flow.call("charge", String.class, it -> cards.charge(it.stepId(), it.data().cents()))
-            .undoneBy((it, paid) -> cards.refund(it.stepId(), paid));
+        flow.step(
+                "charge", String.class, it -> cards.charge(it.idempotencyKey(), it.data().cents()))
+            .compensatedBy((it, paid) -> cards.refund(it.idempotencyKey(), it.stepId(), paid));
     var approval = flow.await(APPROVAL, Duration.ofDays(30)).onlyIf(it -> it.data().cents() > 2000);
     flow.check("approved", it -> it.find(approval).orElse(true));
-    flow.run("ship", it -> mailer.send(it.stepId(), "Ship " + it.data().id())).asPivot();
+    flow.step("ship", it -> mailer.send(it.idempotencyKey(), "Ship " + it.data().id())).asPivot();
     receipt = flow.returns(Receipt.class, it -> new Receipt(it.data().id(), it.get(payment)));
     orders = Transactions.get(system).sagas(flow);
   }

@@ -45,7 +45,7 @@ class ShopSimulationTest {
   private Behavior<Void> shop(String node) {
     var database = new JdbcDataSource();
     database.setURL("jdbc:h2:mem:%s-%s;DB_CLOSE_DELAY=-1".formatted(node, run));
-    Mailer mailer = (id, text) -> CompletableFuture.completedStage(mails.put(id, text));
+    Mailer mailer = mails::put;
     return Behaviors.setup(
         context -> {
           shops.put(context.getSystem(), new Shop(context.getSystem(), database, mailer));

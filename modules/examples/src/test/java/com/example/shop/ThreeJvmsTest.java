@@ -11,8 +11,11 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Follows the manual's "Getting started" on three real JVMs. */
 @Tag("cluster")
 class ThreeJvmsTest {
+
+  private static final int BURST = 1_000;
 
   private final HttpClient client = HttpClient.newHttpClient();
   private int port;
@@ -58,6 +63,68 @@ class ThreeJvmsTest {
     }
   }
 
+  /** {@code -Dshop.slowest=PT5M} adds calls that outlast their timeouts and their nodes. */
+  @Test
+  void ledgerIsCleanAfterABurstAndARollingRestart(@TempDir Path data) throws Exception {
+    port = freePort();
+    var slowest = Duration.parse(System.getProperty("shop.slowest", "PT10S"));
+    try (var provider = new SlowProvider(slowest);
+        var cluster =
+            new LocalCluster(
+                data,
+                List.of(
+                    "-Dpekko.management.http.port=" + freePort(),
+                    "-Dshop.http-port=" + port,
+                    "-Dshop.provider-url=" + provider.url(),
+                    "-Dpekko.remote.artery.canonical.port=" + freePort()))) {
+      IntStream.rangeClosed(1, 3).forEach(node -> send(node, "GET", "/stock/anvil"));
+      try (var clients = Executors.newFixedThreadPool(50)) {
+        IntStream.range(0, BURST).forEach(i -> clients.execute(() -> placeAndDeny(i)));
+      }
+      for (int node = 1; node <= 3; node++) {
+        System.out.printf("Restarting node %d after %s requests%n", node, provider.requests);
+        cluster.stop("127.0.0." + node);
+        send(node, "GET", "/stock/anvil");
+      }
+
+      var paid = new TreeMap<String, Long>();
+      for (int i = 0; i < BURST; i++) {
+        String path = "/wholesale/w" + i;
+        String[] outcome =
+            retry(
+                    slowest.plusMinutes(2),
+                    () -> send(1, "GET", path),
+                    it -> it.matches("(COMPLETED|COMPENSATED) .*"))
+                .split(" ", 2);
+        long cents = 100L * quantity(i);
+        boolean isSold = cents <= 2000 && cents != SlowProvider.DECLINED_CENTS;
+        assertEquals(isSold ? "COMPLETED" : "COMPENSATED", outcome[0], path);
+        if (isSold) {
+          paid.put(outcome[1], cents);
+        }
+      }
+      System.out.printf("%s requests with %d keys%n", provider.requests, provider.keys());
+      assertEquals(paid, provider.ledger);
+      assertEquals(BURST + BURST / 5, provider.keys(), "charges and refunds");
+    }
+  }
+
+  /** One order in five needs an approval, and one in 25 is declined. */
+  private static int quantity(int order) {
+    return 1 + order % 25;
+  }
+
+  private void placeAndDeny(int order) {
+    String path = "/wholesale/w" + order;
+    send(
+        1 + order % 3,
+        "PUT",
+        "%s?customer=ada&item=i%d&quantity=%d".formatted(path, order, quantity(order)));
+    if (quantity(order) > 20) {
+      send(1 + order % 3, "POST", path + "/deny");
+    }
+  }
+
   private String order(int node, String id, int quantity) {
     return send(
         node, "PUT", "/orders/%s?customer=ada&item=anvil&quantity=%d".formatted(id, quantity));
@@ -77,8 +144,13 @@ class ThreeJvmsTest {
   }
 
   private static <T> T retry(Callable<T> attempt, Predicate<T> isDone) {
+    return retry(Duration.ofMinutes(2), attempt, isDone);
+  }
+
+  private static <T> T retry(Duration timeout, Callable<T> attempt, Predicate<T> isDone) {
     return Awaitility.await()
-        .atMost(Duration.ofMinutes(2))
+        .pollDelay(Duration.ZERO)
+        .atMost(timeout)
         .ignoreExceptions()
         .until(attempt, isDone);
   }
