@@ -2,6 +2,7 @@ package dev.troupe.resilience;
 
 import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.FailureKind;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.resilience.Guard.Call;
 import dev.troupe.resilience.breaker.CircuitBreaker;
@@ -125,6 +126,7 @@ public final class Dependency implements Guard {
           case null -> "success";
           case CallNotPermittedException it -> it.by().name().toLowerCase(Locale.ROOT);
           case TimeoutException it -> "timeout";
+          case Throwable it when FailureKind.of(it).isRejection() -> "success";
           default -> "failure";
         };
     node.trace()

@@ -10,6 +10,7 @@ import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodySubscribers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -62,8 +63,12 @@ public final class HttpCall {
    */
   public static <T> Call<HttpResponse<T>> of(
       ActorSystem<?> system, HttpClient client, HttpRequest request, BodyHandler<T> body) {
+    // The caller never gets an error page, so it could not close a streamed one.
+    BodyHandler<T> unlessError =
+        head ->
+            head.statusCode() < SERVER_ERROR ? body.apply(head) : BodySubscribers.replacing(null);
     return deadline -> {
-      var sent = client.sendAsync(timed(request, deadline), body);
+      var sent = client.sendAsync(timed(request, deadline), unlessError);
       // The HTTP client's own timeout covers only the headers, and the body may never arrive.
       return new TimeLimiter(system, deadline.left(), 0)
           .call(deadline, left -> sent.copy())

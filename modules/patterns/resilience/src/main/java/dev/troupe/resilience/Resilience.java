@@ -1,6 +1,7 @@
 package dev.troupe.resilience;
 
 import dev.troupe.core.actor.PerSystem;
+import dev.troupe.core.extension.FailureKind;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.Troupe;
@@ -48,37 +49,30 @@ public final class Resilience implements Extension {
    */
   public <T> CompletionStage<T> call(String dependency, Duration timeout, Guard.Call<T> call) {
     var inDoubt = new AtomicInteger(); // the attempts that may have had an effect
-    Guard.Call<CompletionStage<T>> attempt =
+    Guard.Call<T> attempt =
         deadline -> {
           inDoubt.incrementAndGet();
-          var result = call.tried(deadline);
-          return result
-              .handle((value, failure) -> Guard.cause(failure))
-              .thenCompose(
-                  failure -> {
-                    if (hadNoEffect(failure)) {
+          return call.tried(deadline)
+              .whenComplete(
+                  (value, failure) -> {
+                    if (failure != null && hadNoEffect(Guard.cause(failure))) {
                       inDoubt.decrementAndGet();
                     }
-                    return failure == null || failure instanceof RejectedException
-                        ? CompletableFuture.completedStage(result)
-                        : CompletableFuture.failedStage(failure);
                   });
         };
     var guarded =
         dependency(dependency).call(Deadline.in(system, timeout), attempt).toCompletableFuture();
     var result =
-        guarded
-            .thenCompose(outcome -> outcome)
-            .exceptionallyCompose(
-                failure ->
-                    CompletableFuture.failedStage(
-                        translate(dependency, Guard.cause(failure), inDoubt.get() > 0)));
+        guarded.exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedStage(
+                    translate(dependency, Guard.cause(failure), inDoubt.get() > 0)));
     result.whenComplete((value, failure) -> guarded.cancel(false));
     return result;
   }
 
   private static boolean hadNoEffect(Throwable failure) {
-    return failure instanceof RejectedException || failure instanceof UnavailableException;
+    return FailureKind.of(failure).isRejection() || failure instanceof UnavailableException;
   }
 
   private static Throwable translate(String dependency, Throwable failure, boolean isInDoubt) {

@@ -1,16 +1,19 @@
 package dev.troupe.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.simulation.Simulation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -125,5 +128,28 @@ class ResilienceTest {
     assertThat(failureOf(begin(unavailable)))
         .as("the circuit opens")
         .isInstanceOf(UnavailableException.class);
+  }
+
+  @Test
+  void rejectionsThroughTheDependencyLeaveItsCircuitClosed() {
+    Supplier<CompletionStage<String>> declined =
+        () -> {
+          attempts++;
+          throw new RejectedException("card declined");
+        };
+    sim.node("n1")
+        .call(
+            "declined cards",
+            system -> {
+              var bank = Resilience.get(system).dependency("bank");
+              for (int i = 0; i < 10; i++) {
+                bank.call(Deadline.in(system, Duration.ofSeconds(5)), deadline -> declined.get());
+                catchThrowable(() -> bank.circuitBreaker().executeSupplier(declined));
+              }
+            });
+    sim.runFor(Duration.ofSeconds(5));
+
+    assertThat(attempts).isEqualTo(20);
+    assertThat(begin(CompletableFuture.completedStage("paid"))).isCompletedWithValue("paid");
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.resilience.breaker;
 
+import dev.troupe.core.extension.FailureKind;
 import dev.troupe.core.node.MonotonicClock;
 import dev.troupe.core.trace.Trace;
 import dev.troupe.resilience.CallNotPermittedException;
@@ -148,10 +149,15 @@ public final class CircuitBreaker implements Guard {
               } else if (isInconclusive(Guard.cause(failure), isHurried)) {
                 releasePermission(permission);
               } else {
-                onError(permission, begun);
+                onFailure(permission, begun, failure);
               }
             })
         .thenApply(Function.identity());
+  }
+
+  /** A dependency that rejects a request is healthy. */
+  private void onFailure(long permission, long begun, Throwable failure) {
+    record(permission, begun, !FailureKind.of(failure).isRejection());
   }
 
   /** The call was not made, or had too little time to succeed. */
@@ -178,7 +184,7 @@ public final class CircuitBreaker implements Guard {
       releasePermission(permission);
       throw e;
     } catch (Throwable e) { // also the undeclared checked exceptions of Scala and Kotlin
-      onError(permission, begun);
+      onFailure(permission, begun, e);
       throw e;
     }
     onSuccess(permission, begun);

@@ -5,6 +5,7 @@ import dev.troupe.resilience.CallNotPermittedException;
 import dev.troupe.resilience.CallNotPermittedException.By;
 import dev.troupe.resilience.Guard;
 import dev.troupe.resilience.Guard.Call;
+import dev.troupe.resilience.Results;
 import dev.troupe.resilience.deadline.Deadline;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -96,7 +97,7 @@ public final class Bulkhead implements Guard {
 
   private static <T> void pass(T value, Throwable failure, CompletableFuture<T> answer) {
     if (failure == null) {
-      answer.complete(value);
+      Results.deliver(answer, value);
     } else {
       answer.completeExceptionally(Guard.cause(failure));
     }

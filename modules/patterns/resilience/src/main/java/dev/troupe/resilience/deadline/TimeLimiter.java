@@ -4,6 +4,7 @@ import dev.troupe.core.actor.Actors;
 import dev.troupe.resilience.CallNotPermittedException;
 import dev.troupe.resilience.CallNotPermittedException.By;
 import dev.troupe.resilience.Guard;
+import dev.troupe.resilience.Results;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -56,7 +57,7 @@ public final class TimeLimiter implements Guard {
             (value, failure) -> {
               alarm.cancel();
               if (failure == null) {
-                answer.complete(value);
+                Results.deliver(answer, value);
               } else {
                 answer.completeExceptionally(Guard.cause(failure));
               }

@@ -1,10 +1,12 @@
 package dev.troupe.resilience.retry;
 
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.extension.FailureKind;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.resilience.CallNotPermittedException;
 import dev.troupe.resilience.Guard;
 import dev.troupe.resilience.Guard.Call;
+import dev.troupe.resilience.Results;
 import dev.troupe.resilience.deadline.Deadline;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -55,7 +57,7 @@ public final class Retry implements Guard {
       return;
     }
     call.tried(deadline)
-        .thenAccept(result::complete)
+        .thenAccept(value -> Results.deliver(result, value))
         .exceptionallyCompose(
             failure ->
                 result.isDone()
@@ -93,7 +95,9 @@ public final class Retry implements Guard {
   }
 
   private static boolean isFinal(Throwable failure) {
-    return failure instanceof CallNotPermittedException || failure instanceof FinalFailure;
+    return failure instanceof CallNotPermittedException
+        || failure instanceof FinalFailure
+        || FailureKind.of(failure).isRejection();
   }
 
   private <T> CompletionStage<T> givenUp(String reason, Throwable failure) {
