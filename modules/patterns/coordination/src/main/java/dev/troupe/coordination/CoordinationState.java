@@ -210,9 +210,7 @@ public record CoordinationState(
     if (first != null) {
       return Step.of(
           this,
-          first.isFor(once.command())
-              ? CODEC.message(first.reply().array())
-              : new Requests.KeyReused());
+          first.isFor(once) ? CODEC.message(first.reply().array()) : new Requests.KeyReused());
     }
     var step = apply(command.get(), time);
     if (step.reply() instanceof Ask.Refusal) {

@@ -1,7 +1,9 @@
 package dev.troupe.coordination;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.core.Bytes;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import org.apiguardian.api.API;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -19,16 +21,20 @@ public record IdempotencyKeys(PSortedMap<String, Entry> entries, Timetable expir
 
   private static final int ENTRY_BYTES = 200;
 
-  /** The first reply under a key, with a hash of its command. */
-  public record Entry(long fingerprint, Bytes reply) {
+  /** The first reply under a key, with the hashes of its command. */
+  public record Entry(
+      long fingerprint,
+      Bytes reply,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> content) {
 
-    boolean isFor(Bytes command) {
-      return fingerprint == hash(command);
+    boolean isFor(Requests.Once request) {
+      return fingerprint == hash(request.command())
+          || content.isPresent() && content.equals(request.content());
     }
   }
 
   IdempotencyKeys plus(Requests.Once request, Bytes reply, long time) {
-    var entry = new Entry(hash(request.command()), reply);
+    var entry = new Entry(hash(request.command()), reply, request.content());
     long expiry = Math.ceilDiv(time + TTL_MILLIS, BATCH_MILLIS) * BATCH_MILLIS;
     return new IdempotencyKeys(
         entries.plus(request.key(), entry),
@@ -58,7 +64,7 @@ public record IdempotencyKeys(PSortedMap<String, Entry> entries, Timetable expir
     return ENTRY_BYTES + Sizes.of(key) + entry.reply().length();
   }
 
-  private static long hash(Bytes command) {
+  static long hash(Bytes command) {
     return ByteBuffer.wrap(command.sha256()).getLong();
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.coordination;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Ask.Change;
@@ -24,12 +25,24 @@ public final class Requests {
   /**
    * Applies a command once per idempotency key. A retry gets the first reply, and another command
    * under the same key gets {@link KeyReused}.
+   *
+   * @param content also identifies a retry whose bytes differ. A member of an earlier release
+   *     ignores it, and rejects that retry. Neither reply changes the state
    */
-  public record Once(String key, Bytes command) implements Change<Object> {
+  public record Once(
+      String key,
+      Bytes command,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> content)
+      implements Change<Object> {
 
     /** Wraps a command. */
     public static Once of(String key, Change<?> command) {
-      return new Once(key, new Bytes(CoordinationState.CODEC.bytes(command)));
+      return new Once(key, new Bytes(CoordinationState.CODEC.bytes(command)), Optional.empty());
+    }
+
+    /** Returns a copy that matches every command with the same canonical form. */
+    public Once identifiedBy(Change<?> canonical) {
+      return new Once(key, command, Optional.of(IdempotencyKeys.hash(of(key, canonical).command)));
     }
 
     @Override

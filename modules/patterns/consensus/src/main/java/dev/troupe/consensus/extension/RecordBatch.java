@@ -173,7 +173,7 @@ final class RecordBatch<S extends Record> {
     var byKey = view.state().replies().byKey();
     var first = key.flatMap(byKey::find).or(() -> key.map(keys::get));
     if (first.isPresent()) {
-      return answered(item, Optional.empty(), first.get());
+      return repeated(item, (Submit) call, first.get());
     } else if (key.isPresent() && byKey.bytes() >= view.sizes().sessionBytes()) {
       return failure(
           item,
@@ -219,6 +219,22 @@ final class RecordBatch<S extends Record> {
     return answered(item, key, reply);
   }
 
+  private Optional<RecordCalls.Fingerprint> fingerprint() {
+    return call instanceof Submit it ? it.fingerprint() : Optional.empty();
+  }
+
+  private Answered repeated(Item item, Submit command, Bytes firstReply) {
+    var first = (Answer) RecordCodec.ENVELOPES.message(firstReply.array());
+    if (command.fingerprint().stream().allMatch(first::isFor)) {
+      return answered(item, Optional.empty(), firstReply);
+    }
+    return failure(
+        item,
+        Kind.INVALID,
+        "A different %s was already applied with the idempotency key '%s', so nothing was changed: use one key per command"
+            .formatted(command.name(), command.key().orElseThrow()));
+  }
+
   private Object decode() {
     try {
       return switch (call) {
@@ -244,7 +260,10 @@ final class RecordBatch<S extends Record> {
         codec.bytes(
             call instanceof RecordCodec.Call
                 ? RecordCodec.Reply.of(value)
-                : new Answer(Kind.VALUE, codec.types.named(name).reply().encode(value).json()));
+                : new Answer(
+                    Kind.VALUE,
+                    codec.types.named(name).reply().encode(value).json(),
+                    fingerprint()));
     int max = writes() ? view.sizes().replyBytes() : view.sizes().readBytes();
     if (reply.length > max) {
       throw new IllegalArgumentException(

@@ -1,5 +1,6 @@
 package dev.troupe.consensus.extension;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.core.Bytes;
@@ -11,22 +12,36 @@ final class RecordCalls {
   private RecordCalls() {}
 
   /** A command, by the simple name of its class. It never enters the log. */
-  record Submit(String name, String json, Optional<String> key) implements Ask.Change<Answer> {
+  record Submit(String name, String json, Optional<String> key, Optional<Fingerprint> fingerprint)
+      implements Ask.Change<Answer> {
     @Override
     public int requiredFeatureLevel() {
       return FeatureLevel.LEVEL_3;
     }
   }
 
+  /** Identifies a command, with the version of its class. */
+  record Fingerprint(int version, long hash) {}
+
   record Query(String name, String json) implements Ask<Answer> {}
 
   /**
    * @param text the reply as JSON, or the reason
+   * @param command what it answers, if that had an idempotency key. Earlier releases store none
    */
-  record Answer(Kind kind, String text) {
+  record Answer(
+      Kind kind,
+      String text,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Fingerprint> command) {
+
+    /** A migration changes the hash of a retry, so only equal versions prove a difference. */
+    boolean isFor(Fingerprint other) {
+      return command.stream().allMatch(it -> it.version != other.version || it.hash == other.hash);
+    }
+
     static Answer failure(Kind kind, String reason) {
       // An exception's message may have unpaired surrogates, which cannot be encoded.
-      return new Answer(kind, Bytes.of(Texts.cut(reason, 1_000)).text());
+      return new Answer(kind, Bytes.of(Texts.cut(reason, 1_000)).text(), Optional.empty());
     }
   }
 

@@ -74,13 +74,14 @@ public final class RecordMachine<S extends Record> {
   public <R> CompletionStage<R> submit(Command<S, R> command) {
     return send(
         command,
-        (name, json) -> new Submit(name, json, Optional.empty()),
+        (name, json) -> new Submit(name, json, Optional.empty(), Optional.empty()),
         new RecordState.Write<>(command));
   }
 
   /**
    * Applies a command unless one of its class was applied with this key, and returns the first
-   * reply. After {@link OutcomeUnknownException}, call it again with the same key, on any node.
+   * reply. After {@link OutcomeUnknownException}, call it again with the same key, on any node. If
+   * the first command had other values, it fails with {@link RejectedException}.
    *
    * @param key 1 to 200 characters. It is kept for {@code troupe.replicated-log.idempotency-window}
    */
@@ -90,7 +91,10 @@ public final class RecordMachine<S extends Record> {
           RejectedException.byTroupe(
               "an idempotency key needs 1 to %d characters".formatted(MAX_KEY_LENGTH)));
     }
-    return send(command, (name, json) -> new Submit(name, json, Optional.of(key)), null);
+    return send(
+        command,
+        (name, json) -> new Submit(name, json, Optional.of(key), Optional.of(fingerprint(command))),
+        null);
   }
 
   /** Answers a query from a state that has every command that was acknowledged before. */
@@ -128,6 +132,11 @@ public final class RecordMachine<S extends Record> {
                   })
               .thenCompose(stage -> stage);
         });
+  }
+
+  private RecordCalls.Fingerprint fingerprint(Command<S, ?> command) {
+    var type = codec.types.of(command).request();
+    return new RecordCalls.Fingerprint(type.version(), type.fingerprint(command));
   }
 
   private String encode(Request<S, ?> request) {

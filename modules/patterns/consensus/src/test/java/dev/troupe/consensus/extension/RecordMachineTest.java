@@ -9,6 +9,7 @@ import dev.troupe.consensus.extension.RecordMachine.Command;
 import dev.troupe.consensus.extension.RecordMachine.Query;
 import dev.troupe.consensus.extension.RecordMachine.Result;
 import dev.troupe.consensus.replicatedlog.StateMachine;
+import dev.troupe.consensus.state.CborRecords;
 import dev.troupe.consensus.state.Host;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.core.codec.Codecs;
@@ -29,6 +30,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -43,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.MDC;
 
 class RecordMachineTest {
   private static final List<String> VOTERS = List.of("n1", "n2", "n3");
@@ -219,12 +223,18 @@ class RecordMachineTest {
   void idempotencyKeyReturnsTheFirstReplyOnAnyNodeAndAfterRestarts() {
     start(release(false, 3));
     var racing =
-        VOTERS.stream().map(node -> send(node, it -> it.submit("key", new Join(node, 1)))).toList();
+        VOTERS.stream()
+            .map(node -> send(node, it -> it.submit("key", new Join("ada", 1))))
+            .toList();
     sim.runFor(ofSeconds(1));
     VOTERS.forEach(node -> deploy(node, release(false, 3)));
 
     assertThat(racing).allMatch(it -> it.getNow(0).equals(1));
-    assertThat(await("n2", it -> it.submit("key", new Join("late", 1)))).isEqualTo(1);
+    assertThat(await("n2", it -> it.submit("key", new Join("ada", 1)))).isEqualTo(1);
+    assertThat(await("n2", it -> it.submit("key", new Join("late", 1))))
+        .isInstanceOf(RejectedException.class)
+        .asString()
+        .contains("A different Join", "'key'");
     assertThat(await("n2", it -> it.submit("other", new Join("bob", 1)))).isEqualTo(2);
     assertThat(await("n2", it -> it.submit("", new Join("bob", 1))))
         .isInstanceOf(RejectedException.class);
@@ -273,6 +283,70 @@ class RecordMachineTest {
     } finally {
       kit.shutdownTestKit();
     }
+  }
+
+  @Test
+  void ofDifferentCommandsThatRaceForAKeyOnlyOneSucceeds() {
+    start(release(false, 3));
+    var racing =
+        Stream.of("a", "b", "c")
+            .map(name -> send("n1", it -> it.submit("key", new Join(name, 1))))
+            .toList();
+    sim.runFor(ofSeconds(1));
+
+    assertThat(racing)
+        .map(it -> it.getNow(0))
+        .containsOnlyOnce(1)
+        .filteredOn(RejectedException.class::isInstance)
+        .hasSize(2);
+  }
+
+  @Test
+  void keyWithoutAFingerprintOrOfAnotherVersionStillAnswers() {
+    var first = new RecordCalls.Fingerprint(1, 7);
+    var answer = new RecordCalls.Answer(RecordCalls.Kind.VALUE, "1", Optional.of(first));
+    var released =
+        (RecordCalls.Answer)
+            RecordCodec.ENVELOPES.message(
+                new CborRecords(Released.class).bytes(new Released.Answer("VALUE", "1")));
+
+    assertThat(released.isFor(first)).isTrue();
+    assertThat(answer.isFor(new RecordCalls.Fingerprint(2, 8))).isTrue();
+    assertThat(answer.isFor(new RecordCalls.Fingerprint(1, 8))).isFalse();
+    assertThat(new CborRecords(Released.class).message(RecordCodec.ENVELOPES.bytes(answer)))
+        .isEqualTo(new Released.Answer("VALUE", "1"));
+  }
+
+  /** The stored form of commit 2bfd4384. */
+  interface Released {
+    @CborRecords.StoredAs("record-calls.answer")
+    record Answer(String kind, String text) {}
+  }
+
+  @Test
+  void eachCommandOfABatchHasItsOwnTimeoutAndMdc() {
+    start(release(false, 3).withSettings("troupe.replicated-log.timeout = 30s"));
+    code =
+        name -> {
+          Callbacks.call(
+              () -> new CountDownLatch(1).await(name.equals("hangs") ? 999 : 2, TimeUnit.SECONDS),
+              e -> false);
+          return name + " " + MDC.get("troupeStep");
+        };
+    var calls =
+        Stream.of("a", "b", "c", "hangs")
+            .map(name -> send("n1", it -> it.submit(new Join(name, 1))))
+            .toList();
+    sim.runFor(ofSeconds(20));
+
+    assertThat(calls.getLast().getNow(0))
+        .isInstanceOf(RejectedException.class)
+        .asString()
+        .contains("did not return");
+    assertThat(await("n1", it -> it.query(new All())))
+        .asString()
+        .contains("a Join", "b Join", "c Join")
+        .doesNotContain("hangs");
   }
 
   /** Gives the test the replicas, to damage them. */

@@ -158,15 +158,20 @@ public final class JobQueue<T> {
       throw RejectedException.byTroupe("The queue's name or the idempotency key is missing");
     }
     try {
-      return Requests.Once.of("job/" + name.length() + "/" + name + "/" + key, request(payload));
+      return Requests.Once.of("job/" + name.length() + "/" + name + "/" + key, request(payload))
+          .identifiedBy(requestOf(Long.toString(payloads.json().fingerprint(payload))));
     } catch (IllegalArgumentException unencodable) {
       throw RejectedException.byTroupe(unencodable.getMessage());
     }
   }
 
   private Job.Enqueue request(T payload) {
+    return requestOf(payloads.write(payload));
+  }
+
+  private Job.Enqueue requestOf(String payload) {
     return new Job.Enqueue(
-        name, payloads.write(payload), priority, TimeUnit.MILLISECONDS.convert(delay), maxAttempts);
+        name, payload, priority, TimeUnit.MILLISECONDS.convert(delay), maxAttempts);
   }
 
   /** Returns the jobs that were rejected or have used up their attempts. An id is the job's id. */

@@ -16,7 +16,10 @@ import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.simulation.Simulation;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -217,6 +220,32 @@ class JobQueueTest {
 
     assertThat(jobs()).containsExactly("hang ready 0");
     assertThat(lost).isCompleted();
+  }
+
+  record Parcel(Set<String> items) {}
+
+  record LaterParcel(Set<String> items, Optional<String> note) {}
+
+  @Test
+  void retryIsRecognizedInAnotherOrderAndWithANewOptionalField() {
+    start(3, "");
+    var items = new LinkedHashSet<>(List.of("anvil", "rope"));
+    var retry = new LaterParcel(items.reversed(), Optional.empty());
+    Object first =
+        Nodes.await(
+            sim, "n1", it -> it.jobQueue("post", Parcel.class).enqueue("key", new Parcel(items)));
+
+    assertThat(
+            Nodes.await(
+                sim, "n2", it -> it.jobQueue("post", LaterParcel.class).enqueue("key", retry)))
+        .isEqualTo(first);
+    assertFails(
+        Nodes.await(
+            sim,
+            "n2",
+            it -> it.jobQueue("post", LaterParcel.class).withPriority(9).enqueue("key", retry)),
+        RejectedException.class,
+        "different job");
   }
 
   @Test
