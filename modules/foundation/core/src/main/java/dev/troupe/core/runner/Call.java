@@ -6,7 +6,6 @@ import dev.troupe.core.extension.FailureKind;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,6 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.japi.function.Function;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
@@ -36,7 +36,8 @@ public final class Call<T extends @Nullable Object> {
   private final Runner runner;
   private final CallEnvironment environment;
   private final Attempt attempt;
-  private final Callable<? extends CompletionStage<T>> code;
+  private final boolean isComputation;
+  private final Function<Steps, CompletionStage<T>> code;
   private final CompletableFuture<T> result = new CompletableFuture<>();
   private final CompletableFuture<T> successAfterAbandonment = new CompletableFuture<>();
   private final CompletableFuture<Done> timedOut = new CompletableFuture<>();
@@ -44,11 +45,17 @@ public final class Call<T extends @Nullable Object> {
   private Cancellable timer = Cancellable.alreadyCancelled();
   private Runnable interrupter = () -> {};
   private boolean isInterrupted;
+  private int stepNumber;
 
-  Call(Runner runner, Attempt attempt, Callable<? extends CompletionStage<T>> code) {
+  Call(
+      Runner runner,
+      Attempt attempt,
+      boolean isComputation,
+      Function<Steps, CompletionStage<T>> code) {
     this.runner = runner;
     this.environment = runner.environment;
     this.attempt = attempt;
+    this.isComputation = isComputation;
     this.code = code;
   }
 
@@ -113,7 +120,7 @@ public final class Call<T extends @Nullable Object> {
       if (!advance(Phase.WAITING, Phase.OPEN)) {
         return false;
       }
-      timer = environment.schedule(attempt.timeout(), this::timeOut);
+      startTimer(attempt.timeout());
     }
     try {
       environment.threads.start("troupe-" + runner.kind + "-" + runner.name, this::run);
@@ -133,7 +140,7 @@ public final class Call<T extends @Nullable Object> {
       MDC.put("troupeItem", attempt.item());
       MDC.put("troupeStep", attempt.step());
       MDC.put("troupeAttempt", Integer.toString(attempt.number()));
-      stage = Callbacks.stage(code);
+      stage = Callbacks.stage(() -> code.apply(this::beginStep));
     } finally {
       MDC.clear();
       setInterrupter(() -> {});
@@ -150,6 +157,22 @@ public final class Call<T extends @Nullable Object> {
         });
   }
 
+  private synchronized void beginStep(String step, Duration timeout) {
+    if (phase != Phase.OPEN) {
+      throw new CancellationException("An earlier step has timed out");
+    }
+    MDC.put("troupeStep", step);
+    timer.cancel();
+    startTimer(timeout);
+  }
+
+  private synchronized void startTimer(Duration timeout) {
+    int step = ++stepNumber;
+    timer =
+        environment.schedule(
+            timeout, isComputation ? () -> abandonStep(step, timeout) : this::timeOut);
+  }
+
   private synchronized void setInterrupter(Runnable next) {
     interrupter = next;
     if (isInterrupted) {
@@ -162,7 +185,7 @@ public final class Call<T extends @Nullable Object> {
       runner.release(this, true);
       result.complete(value);
       runner.dispatch();
-    } else {
+    } else if (!isComputation) {
       report("abandoned-call-succeeded");
       successAfterAbandonment.complete(value);
     }
@@ -200,6 +223,17 @@ public final class Call<T extends @Nullable Object> {
       interrupt();
       fail(timeout(", and was abandoned while it may still be running"));
     }
+  }
+
+  private void abandonStep(int step, Duration timeout) {
+    synchronized (this) {
+      if (step != stepNumber || !advance(Phase.OPEN, Phase.ABANDONED)) {
+        return;
+      }
+    }
+    interrupt();
+    fail(
+        new TimeoutException("its code did not return within %d ms".formatted(timeout.toMillis())));
   }
 
   private TimeoutException timeout(String consequence) {

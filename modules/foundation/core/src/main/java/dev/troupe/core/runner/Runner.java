@@ -10,6 +10,7 @@ import java.util.SequencedSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
@@ -100,9 +101,22 @@ public final class Runner {
   /** Like {@link #call}, for a function that returns a stage. It may block too. */
   public <T extends @Nullable Object> Call<T> callAsync(
       Attempt attempt, Callable<? extends CompletionStage<T>> code) {
-    var call = new Call<T>(this, attempt, code);
+    return submit(new Call<T>(this, attempt, false, steps -> code.call()));
+  }
+
+  /**
+   * Calls a function without side effects. Its late result would be of no use, so it is interrupted
+   * and abandoned as soon as a step times out. The caller reports that.
+   */
+  public <T> Call<T> compute(Attempt attempt, Function<Steps, T> code) {
+    return submit(
+        new Call<T>(
+            this, attempt, true, steps -> CompletableFuture.completedStage(code.apply(steps))));
+  }
+
+  private <T extends @Nullable Object> Call<T> submit(Call<T> call) {
     synchronized (this) {
-      var calls = byItem.computeIfAbsent(attempt.item(), any -> new LinkedHashSet<>());
+      var calls = byItem.computeIfAbsent(call.attempt().item(), any -> new LinkedHashSet<>());
       calls.add(call);
       if (calls.size() == 1) {
         awaitingPermit.add(call);

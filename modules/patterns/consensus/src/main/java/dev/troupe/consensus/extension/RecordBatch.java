@@ -14,7 +14,9 @@ import dev.troupe.core.codec.Codec;
 import dev.troupe.core.codec.Decoded;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.runner.Steps;
 import java.io.Serial;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +28,14 @@ import java.util.regex.Pattern;
 
 /**
  * Runs the application's commands and queries on one revision of the state. It has no effect but
- * its result, so it may be abandoned at any time. It runs outside the actors.
+ * its result, so it may be abandoned at any time. It runs in the runner.
  */
 final class RecordBatch<S extends Record> {
+  /** For the work between the requests, such as decoding and encoding the state. */
+  static final Duration STATE_TIMEOUT = Duration.ofMinutes(1);
+
+  static final String STATE_STEP = "state";
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
   private static final int MAX_SUSPECTS = 16;
 
   /**
@@ -55,7 +62,7 @@ final class RecordBatch<S extends Record> {
   final View<S> view;
   private List<Item> items;
 
-  /** The item whose code is running, or null. */
+  /** The item whose code is running or has timed out, or null. */
   volatile Item running;
 
   // The result
@@ -70,6 +77,7 @@ final class RecordBatch<S extends Record> {
   private final Optional<Bytes> document;
   private final List<String> discovered;
   private final Map<String, Bytes> keys = new TreeMap<>();
+  private Steps steps;
   private Decoded<S> stored;
   private S state;
   private boolean hasChanged;
@@ -101,7 +109,8 @@ final class RecordBatch<S extends Record> {
     return items.isEmpty() ? view.state().needsWhole() : items.getFirst().request.writes();
   }
 
-  RecordBatch<S> run() {
+  RecordBatch<S> run(Steps ofCall) {
+    steps = ofCall;
     // Encoding the state is the expensive part, so do it for each command only to find a culprit.
     while (!Callbacks.call(() -> runAll(false), failure -> false)) {
       cache = Optional.empty();
@@ -198,8 +207,10 @@ final class RecordBatch<S extends Record> {
       requireReadable(
           build -> stored.version() <= build.maxVersion() && build.maxVersion() < version);
     }
+    steps.begin(name, REQUEST_TIMEOUT);
     running = item;
     Object result = Callbacks.call(() -> execute(request), thrown -> thrown);
+    steps.begin(STATE_STEP, STATE_TIMEOUT);
     running = null;
     if (result instanceof Throwable thrown) {
       boolean isMeant = thrown instanceof RejectedException;

@@ -22,6 +22,9 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.node.ProtocolKey;
+import dev.troupe.core.runner.Attempt;
+import dev.troupe.core.runner.CallLimit;
+import dev.troupe.core.runner.Runner;
 import dev.troupe.core.settings.Keys;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -31,7 +34,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -39,7 +41,6 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -57,12 +58,10 @@ final class RecordExecutor<S extends Record> {
 
   private static final Duration TICK = Duration.ofSeconds(1);
   private static final Duration PAUSE = Duration.ofMillis(50);
-  private static final int MAX_REQUEST_TICKS = 3;
-  private static final int MAX_BATCH_TICKS = 60;
   private static final int MAX_BATCH_SIZE = 256;
   private static final int PART_OVERHEAD = 100;
 
-  sealed interface Message permits RecordRequest, Signal, Finished, Replied {}
+  sealed interface Message permits RecordRequest, Signal, Finished, Failed, Replied {}
 
   private enum Signal implements Message {
     CHANGED,
@@ -72,6 +71,8 @@ final class RecordExecutor<S extends Record> {
 
   private record Finished(RecordBatch<?> batch) implements Message {}
 
+  private record Failed(RecordBatch<?> batch, Throwable cause) implements Message {}
+
   private record Replied(Reply reply) implements Message {}
 
   /** Commands and queries do not wait for each other, and share no objects. */
@@ -79,9 +80,9 @@ final class RecordExecutor<S extends Record> {
     final Map<RecordRequest, Item> queue = new LinkedHashMap<>();
     Optional<Cached<S>> cache = Optional.empty();
     RecordBatch<S> batch;
-    FutureTask<?> task;
-    Item runningAtLastTick;
-    int ticks;
+
+    /** Until the next tick, after a failure that no request is to blame for. */
+    boolean isPaused;
   }
 
   private final ActorContext<Message> context;
@@ -97,6 +98,7 @@ final class RecordExecutor<S extends Record> {
   private final RandomGenerator random;
   private final FrameLimit frame;
   private final Duration keyWindow;
+  private final Runner runner;
   private final Lane commands = new Lane();
   private final Lane queries = new Lane();
   private final RecordSeed<S> seed;
@@ -150,6 +152,7 @@ final class RecordExecutor<S extends Record> {
     this.random = node.random(key.name());
     this.frame = FrameLimit.of(config);
     this.keyWindow = new Keys(config).duration(KEY_WINDOW, TICK);
+    this.runner = new Runner(context.getSystem(), "state-machine", group, CallLimit.NONE);
     this.seed = new RecordSeed<>(codec, group, node.trace());
     node.discovery().announce(key, context.getSelf());
     host.settings().founders().all().forEach(executors::find); // starts the lookups
@@ -162,8 +165,8 @@ final class RecordExecutor<S extends Record> {
       case Signal.CHANGED -> follow(changes.getAndSet(null));
       case Signal.TICK -> tick();
       case Signal.RESEND -> sendPart();
-      case Finished(var batch) ->
-          Stream.of(commands, queries).filter(it -> it.batch == batch).forEach(this::finish);
+      case Finished(var batch) -> finish(laneOf(batch));
+      case Failed(var batch, var cause) -> failed(laneOf(batch), cause);
       case Replied(Reply reply)
           when reply.id() != proposal -> {} // to an announcement or an old part
       case Replied(Applied applied) -> {
@@ -235,9 +238,7 @@ final class RecordExecutor<S extends Record> {
     queries.cache = Optional.empty(); // in case a query has modified the state
     long now = node.monotonic().nanos();
     for (Lane lane : List.of(commands, queries)) {
-      if (lane.batch != null) {
-        abandonIfHung(lane);
-      }
+      lane.isPaused = false;
       for (Item late : lane.queue.values().stream().filter(it -> it.deadline() <= now).toList()) {
         var request = late.request();
         String reason = node.id() + " did not complete the request in time";
@@ -265,18 +266,22 @@ final class RecordExecutor<S extends Record> {
     }
   }
 
-  private void abandonIfHung(Lane lane) {
-    Item running = lane.batch.running;
-    lane.ticks = running == lane.runningAtLastTick ? lane.ticks + 1 : 0;
-    lane.runningAtLastTick = running;
-    if (lane.ticks >= (running == null ? MAX_BATCH_TICKS : MAX_REQUEST_TICKS)) {
-      lane.task.cancel(true);
-      lane.batch = null;
-      if (running != null) {
-        String reason =
-            "nothing was changed: its code did not return within %d s".formatted(lane.ticks);
-        lane.queue.replace(running.request(), running.failed(Kind.INVALID, reason));
-      }
+  private Lane laneOf(RecordBatch<?> batch) {
+    return batch == commands.batch ? commands : queries;
+  }
+
+  /** Rejects the request that has timed out. The others run again in the next batch. */
+  private void failed(Lane lane, Throwable cause) {
+    Item culprit = lane.batch.running;
+    lane.batch = null;
+    Monitoring.get(context.getSystem())
+        .emitFailure(cause, "state-machine-batch-failed", "group", group);
+    if (culprit == null) {
+      lane.isPaused = true;
+    } else {
+      lane.queue.replace(
+          culprit.request(),
+          culprit.failed(Kind.INVALID, "nothing was changed: " + cause.getMessage()));
     }
   }
 
@@ -298,7 +303,7 @@ final class RecordExecutor<S extends Record> {
   }
 
   private void start(Lane lane, Optional<Bytes> document, boolean evenIfEmpty) {
-    if (lane.batch != null) {
+    if (lane.batch != null || lane.isPaused) {
       return;
     }
     var distinct =
@@ -316,12 +321,18 @@ final class RecordExecutor<S extends Record> {
       var batch =
           new RecordBatch<>(
               codec, view, document, items, discovered().map(NodeId::name).toList(), lane.cache);
-      var self = context.getSelf();
+
       lane.cache = Optional.empty();
       lane.batch = batch;
-      lane.ticks = 0;
-      lane.task = new FutureTask<>(() -> self.tell(new Finished(batch.run())), null);
-      context.getSystem().dispatchers().lookup(DispatcherSelector.blocking()).execute(lane.task);
+      var attempt =
+          new Attempt(
+              lane == commands ? "commands" : "queries",
+              RecordBatch.STATE_STEP,
+              1,
+              RecordBatch.STATE_TIMEOUT);
+      context.pipeToSelf(
+          runner.compute(attempt, batch::run).result(),
+          (done, failure) -> failure == null ? new Finished(batch) : new Failed(batch, failure));
     }
   }
 
