@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RandomLoadTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
 
-  /** The manual's figures are for 10,000. */
   private static final int GOOD_JOBS = Integer.getInteger("troupe.jobs", 1_000);
 
   private static Simulation start(Consumer<CoordinationService> setUp) {

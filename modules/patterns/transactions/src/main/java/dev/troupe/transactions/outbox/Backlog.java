@@ -1,14 +1,17 @@
 package dev.troupe.transactions.outbox;
 
+import dev.troupe.core.runner.Call;
 import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.offsets.Offsets;
 import dev.troupe.transactions.outbox.OffsetTracker.Checkpoint;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -18,7 +21,7 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 
 /**
  * The messages in memory: a FIFO queue per key, of which only the head is in flight. A queue is
- * <em>stuck</em> if its head has failed, or if it waits behind a dead letter.
+ * <em>stuck</em> if its head has failed or stalls, or if it waits behind a dead letter.
  */
 final class Backlog {
 
@@ -45,8 +48,10 @@ final class Backlog {
     /** Empty if the message is part of the outbox's own state. */
     final Optional<Position> position;
 
-    /** The event, as long as the payload function fails for it. The message has no payload then. */
-    Optional<EventEnvelope> unmapped = Optional.empty();
+    /**
+     * The event, until the payload function has succeeded for it. The message has no payload then.
+     */
+    volatile Optional<EventEnvelope> unmapped = Optional.empty();
 
     /** Why the last attempt did not reach the receiver, or could not become a dead letter. */
     Optional<String> problem = Optional.empty();
@@ -61,12 +66,31 @@ final class Backlog {
 
     int attempts;
 
-    /** The later sends that were acknowledged during its current attempt. */
-    int overtaken;
+    /** Whether the payload function has succeeded for this item, whatever the state says. */
+    boolean isMapped;
+
+    /** The call of the payload function, until the actor has its result. */
+    Optional<Call<?>> mapping = Optional.empty();
+
+    /** When its open send or mapping started, on the monotonic clock. */
+    volatile OptionalLong busySince = OptionalLong.empty();
 
     Item(QueuedMessage message, Optional<Position> position) {
       this.message = message;
       this.position = position;
+    }
+
+    Item mappedTo(String payload) {
+      message = message.withPayload(payload);
+      unmapped = Optional.empty();
+      problem = Optional.empty();
+      isMapped = true;
+      isDroppable = false;
+      return this;
+    }
+
+    boolean isBusyFor(Duration time, long now) {
+      return now - busySince.orElse(now) >= time.toNanos();
     }
   }
 
@@ -103,13 +127,34 @@ final class Backlog {
       if (isBlocked) {
         stuck.add(key);
       } else {
-        firstAttempts.add(item);
+        ready(item);
       }
     }
     byKey.get(key).add(item);
     item.position.ifPresent(it -> unsettled.put(it, item));
     size++;
     stuckSize += isStuck(key) ? 1 : 0;
+  }
+
+  /** Makes the head of a queue ready to be sent, unless it is being mapped. */
+  void ready(Item head) {
+    if (head.mapping.isEmpty()) {
+      firstAttempts.add(head);
+    }
+  }
+
+  boolean contains(Item item) {
+    return isHead(item) || item.position.map(unsettled::get).filter(item::equals).isPresent();
+  }
+
+  List<Item> heads() {
+    return byKey.values().stream().map(Deque::element).toList();
+  }
+
+  /** Removes an item that is not ready to be sent, and makes no other ready. */
+  void remove(Item item) {
+    byKey.get(item.message.key()).remove(item);
+    untrack(item);
   }
 
   Optional<Item> nextFirstAttempt() {
@@ -136,8 +181,7 @@ final class Backlog {
     return stuck.contains(key);
   }
 
-  void failed(Item head) {
-    head.hasFailed = true;
+  void markStuck(Item head) {
     if (stuck.add(head.message.key())) {
       stuckSize += size(head.message.key());
     }
@@ -158,7 +202,7 @@ final class Backlog {
     if (stuck.remove(key)) {
       stuckSize -= size(key);
     }
-    head(key).ifPresent(firstAttempts::add);
+    head(key).ifPresent(this::ready);
   }
 
   Item removeHead(String key) {

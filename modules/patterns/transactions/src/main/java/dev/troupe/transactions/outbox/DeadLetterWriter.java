@@ -48,7 +48,8 @@ final class DeadLetterWriter {
 
   /** An item that cannot be stored stays in the backlog, and so in the journal. */
   boolean canStore(Item item) {
-    return item.unmapped.filter(UnreadableEvents::isUnreadable).isEmpty()
+    return item.mapping.isEmpty()
+        && item.unmapped.filter(UnreadableEvents::isUnreadable).isEmpty()
         && bytes(item) <= MAX_ITEM_BYTES;
   }
 

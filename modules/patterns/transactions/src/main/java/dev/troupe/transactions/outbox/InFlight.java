@@ -1,70 +1,56 @@
 package dev.troupe.transactions.outbox;
 
+import dev.troupe.core.runner.CallLimit;
 import dev.troupe.transactions.outbox.Backlog.Item;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Limits the parallel sends, so that failing messages cannot take the permits of the others.
- * Retries get only a share of the permits. A <em>straggler</em> is a send that many later ones have
- * overtaken. That shows that the receiver is not overloaded, so it no longer holds a permit.
+ * Chooses what to send next. Retries get only a share of the permits, so that failing messages
+ * cannot take those of the others.
  */
 final class InFlight {
+  private final CallLimit limit;
+  private final Set<Item> items = new LinkedHashSet<>();
+  private final Set<Item> retries = new LinkedHashSet<>();
 
-  private final OutboxSettings settings;
-
-  /** The sends that hold a permit, oldest first. */
-  private final List<Item> permits = new ArrayList<>();
-
-  private final Set<Item> stragglers = new LinkedHashSet<>();
-
-  InFlight(OutboxSettings settings) {
-    this.settings = settings;
+  InFlight(CallLimit limit) {
+    this.limit = limit;
   }
 
-  /** Takes the next item to send from the backlog, if there is a permit for it. */
-  Optional<Item> next(Backlog backlog) {
-    int max = settings.maxInFlight() * settings.workers();
-    if (permits.size() >= max) {
-      return Optional.empty();
+  /** Takes the next item to send from the backlog. */
+  Optional<Item> next(Backlog backlog, long now) {
+    if (limit.maxStragglers() > 0) {
+      retries.removeIf(it -> it.isBusyFor(limit.stragglerAfter(), now));
     }
-    var next =
-        retry(backlog, max / 4)
-            .or(backlog::nextFirstAttempt)
-            .or(() -> retry(backlog, Math.ceilDiv(max, 2)));
-    next.ifPresent(
-        item -> {
-          item.overtaken = 0;
-          permits.add(item);
-        });
-    return next;
+    return retry(backlog, limit.permits() / 4)
+        .or(backlog::nextFirstAttempt)
+        .or(() -> retry(backlog, Math.ceilDiv(limit.permits(), 2)));
   }
 
   private Optional<Item> retry(Backlog backlog, int share) {
-    return backlog.hasRetries() && permits.stream().filter(it -> it.hasFailed).count() < share
+    return backlog.hasRetries() && retries.size() < share
         ? Optional.of(backlog.nextRetry())
         : Optional.empty();
   }
 
-  void completed(Item item, boolean isAcknowledged) {
-    if (isAcknowledged && settings.maxStragglers() > 0) {
-      permits
-          .subList(0, Math.max(0, permits.indexOf(item)))
-          .forEach(earlier -> earlier.overtaken++);
-    }
-    permits.remove(item);
-    stragglers.remove(item);
-    while (!permits.isEmpty()
-        && permits.getFirst().overtaken >= 2 * settings.maxInFlight() * settings.workers()
-        && stragglers.size() < settings.maxStragglers()) {
-      stragglers.add(permits.removeFirst());
+  void started(Item item, long now) {
+    item.busySince = OptionalLong.of(now);
+    items.add(item);
+    if (item.hasFailed) {
+      retries.add(item);
     }
   }
 
+  void completed(Item item) {
+    item.busySince = OptionalLong.empty();
+    items.remove(item);
+    retries.remove(item);
+  }
+
   int size() {
-    return permits.size() + stragglers.size();
+    return items.size();
   }
 }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * created again at every recovery.
  */
 final class Intake {
+  private static final Duration STALLED_AFTER = Duration.ofSeconds(5);
 
   final Backlog backlog = new Backlog();
   final OffsetTracker tracker;
@@ -24,6 +25,7 @@ final class Intake {
   private final OutboxState state;
   private final int maxWaiting;
   private final MessageMapper mapper;
+  private final Mappings mappings;
   private final JournalReader reader;
   private final Overflow overflow;
 
@@ -37,11 +39,13 @@ final class Intake {
       OutboxState state,
       int maxWaiting,
       MessageMapper mapper,
+      Mappings mappings,
       JournalReader reader,
       Overflow overflow) {
     this.state = state;
     this.maxWaiting = maxWaiting;
     this.mapper = mapper;
+    this.mappings = mappings;
     this.reader = reader;
     this.overflow = overflow;
     this.tracker = new OffsetTracker(state);
@@ -56,10 +60,11 @@ final class Intake {
     }
     return reader.handle(
         signal,
-        (event, cursor) -> {
+        (keyed, cursor) -> {
+          var event = keyed.event();
           readUntil = Instant.ofEpochMilli(event.timestamp());
           mapper
-              .item(event, new Position(cursor, tracker.read(cursor, state)))
+              .item(event, keyed.key(), new Position(cursor, tracker.read(cursor, state)))
               .filter(item -> !tracker.isSettled(item.message, event.offset(), state))
               .ifPresent(this::add);
         });
@@ -69,12 +74,52 @@ final class Intake {
     String key = item.message.key();
     if (overflow.keys().contains(key) || !isFlowing(key) && isMemoryFull()) {
       overflow.add(item);
-    } else if (state.isBlocked(key)) {
+    } else {
+      enqueue(item);
+    }
+  }
+
+  void enqueue(Item item) {
+    String key = item.message.key();
+    mappings.startIfUnmapped(item, state);
+    if (state.isBlocked(key)) {
       backlog.add(item, true);
       deadLetters.add(key);
     } else {
       backlog.add(item, false);
     }
+  }
+
+  /**
+   * Applies the result of a payload function, and returns its failure if that counts as an attempt.
+   * An item that is not next for its key is mapped again when it is.
+   */
+  Optional<Throwable> mapped(Mappings.Result result) {
+    Item item = result.item();
+    if (!backlog.contains(item)) {
+      return Optional.empty();
+    }
+    boolean isBlocked = state.isBlocked(item.message.key());
+    boolean isNext = backlog.isHead(item) && !isBlocked;
+    if (isBlocked) {
+      deadLetters.add(item.message.key());
+    }
+    if (result.failure().isPresent()) {
+      return result.failure().filter(it -> isNext);
+    }
+    if (result.payload().isPresent()) {
+      item.mappedTo(result.payload().get());
+      if (isNext) {
+        backlog.ready(item);
+      }
+    } else if (!isNext) {
+      backlog.remove(item);
+    } else if (item.hasFailed || item.position.isEmpty()) {
+      acknowledged(item); // An event that is skipped after a failure counts as sent.
+    } else {
+      backlog.acknowledge(item);
+    }
+    return Optional.empty();
   }
 
   boolean isFlowing(String key) {
@@ -103,7 +148,17 @@ final class Intake {
 
   void failed(Item item) {
     failedInARow += item.hasFailed ? 0 : 1;
-    backlog.failed(item);
+    item.hasFailed = true;
+    stuck(item);
+  }
+
+  /** Keeps the messages behind a call that hangs from filling the memory that other keys need. */
+  void detectStalls(long now) {
+    backlog.heads().stream().filter(it -> it.isBusyFor(STALLED_AFTER, now)).forEach(this::stuck);
+  }
+
+  private void stuck(Item item) {
+    backlog.markStuck(item);
     overflow.pause(item.message.key());
     if (isMemoryFull()) {
       backlog.removeTail(item.message.key()).forEach(overflow::add);

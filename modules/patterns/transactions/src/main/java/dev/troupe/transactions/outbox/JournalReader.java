@@ -2,6 +2,7 @@ package dev.troupe.transactions.outbox;
 
 import dev.troupe.resilience.Guard;
 import dev.troupe.transactions.offsets.Cursor;
+import dev.troupe.transactions.outbox.TaggedEvents.Keyed;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -9,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
-import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.stream.Materializer;
 
 /** Feeds the outbox actor with batches of tagged events, with backpressure. Used by one actor. */
@@ -21,12 +21,13 @@ final class JournalReader {
   /**
    * @param demand completed to request the next batch
    */
-  private record Batch(Object stream, List<EventEnvelope> events, CompletableFuture<Done> demand)
+  private record Batch(Object stream, List<Keyed> events, CompletableFuture<Done> demand)
       implements Signal {}
 
   private record Stopped(Object stream, Throwable cause) implements Signal {}
 
   private final TaggedEvents events;
+  private final Mappings mappings;
   private final Materializer materializer;
   private final Consumer<Signal> actor;
   private Cursor cursor;
@@ -40,8 +41,10 @@ final class JournalReader {
   /**
    * @param actor called on any thread
    */
-  JournalReader(TaggedEvents events, Materializer materializer, Consumer<Signal> actor) {
+  JournalReader(
+      TaggedEvents events, Mappings mappings, Materializer materializer, Consumer<Signal> actor) {
     this.events = events;
+    this.mappings = mappings;
     this.materializer = materializer;
     this.actor = actor;
   }
@@ -78,6 +81,7 @@ final class JournalReader {
             materializer,
             settledTo,
             cursor,
+            mappings::key,
             batch -> {
               var more = new CompletableFuture<Done>();
               actor.accept(new Batch(current, batch, more));
@@ -96,14 +100,14 @@ final class JournalReader {
    * @param consumer receives each envelope with the cursor after it
    * @return false if the stream has stopped, and must be restarted after a pause
    */
-  boolean handle(Signal signal, BiConsumer<EventEnvelope, Cursor> consumer) {
+  boolean handle(Signal signal, BiConsumer<Keyed, Cursor> consumer) {
     switch (signal) {
       case Batch batch when batch.stream() == stream -> {
         problem = Optional.empty();
         demand = Optional.of(batch.demand());
-        for (EventEnvelope event : batch.events()) {
-          cursor = cursor.after(event);
-          consumer.accept(event, cursor);
+        for (Keyed keyed : batch.events()) {
+          cursor = cursor.after(keyed.event());
+          consumer.accept(keyed, cursor);
         }
       }
       case Batch stale -> cancel(stale.demand());

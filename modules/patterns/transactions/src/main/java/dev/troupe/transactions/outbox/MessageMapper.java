@@ -16,56 +16,47 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.Serializers;
 
-/** Maps events to messages with the application's functions, and contains what those throw. */
+/**
+ * Maps events to messages.
+ *
+ * @param mayBlock whether the functions are the application's, so that only {@link Mappings} may
+ *     call them
+ */
 record MessageMapper(
     Function<EventEnvelope, String> lane,
     Function<EventEnvelope, Optional<String>> payload,
+    boolean mayBlock,
     Serialization serialization) {
+  static final Function<EventEnvelope, String> NO_LANES = event -> "";
 
-  /** The outcome of mapping one event. */
-  sealed interface Result {}
-
-  record Mapped(QueuedMessage message) implements Result {}
-
-  /** The application sends nothing for this event. */
-  record Skipped() implements Result {}
-
-  /**
-   * The payload function failed.
-   *
-   * @param placeholder the message with an empty payload; it is never sent
-   */
-  record Failed(QueuedMessage placeholder, Throwable cause) implements Result {}
-
-  /**
-   * @param part see {@link QueuedMessage#part}
-   */
-  Result map(EventEnvelope event, int part) {
-    return Callbacks.call(
-        () ->
-            Objects.requireNonNull(
-                    payload.apply(UnreadableEvents.requireReadable(event)), "it returned null")
-                .<Result>map(text -> new Mapped(message(event, part, text)))
-                .orElseGet(Skipped::new),
-        e -> new Failed(message(event, part, ""), e));
+  boolean hasLanes() {
+    return lane != NO_LANES;
   }
 
-  /** Returns the item for an envelope, unless the application skips it. */
-  Optional<Backlog.Item> item(EventEnvelope event, Backlog.Position position) {
-    return switch (map(event, position.cursor().parts() - 1)) {
-      case Mapped(var message) -> Optional.of(new Backlog.Item(message, Optional.of(position)));
-      case Skipped() -> Optional.empty();
-      case Failed failed -> {
-        var item = new Backlog.Item(failed.placeholder(), Optional.of(position));
-        item.unmapped = Optional.of(event);
-        yield Optional.of(item);
-      }
-    };
+  /** Returns the event's payload, or empty if the application skips it. */
+  Optional<String> map(EventEnvelope event) {
+    return Objects.requireNonNull(
+            payload.apply(UnreadableEvents.requireReadable(event)), "it returned null")
+        .map(text -> Texts.whole("payload", text));
   }
 
-  private QueuedMessage message(EventEnvelope event, int part, String text) {
-    return new QueuedMessage(
-        key(event), event.sequenceNr(), text, Instant.ofEpochMilli(event.timestamp()), part);
+  /**
+   * Returns the item for an envelope, unless it is skipped. It stays unmapped if the payload
+   * function may block, or fails.
+   */
+  Optional<Backlog.Item> item(EventEnvelope event, String key, Backlog.Position position) {
+    var placeholder =
+        new QueuedMessage(
+            key,
+            event.sequenceNr(),
+            "",
+            Instant.ofEpochMilli(event.timestamp()),
+            position.cursor().parts() - 1);
+    var item = new Backlog.Item(placeholder, Optional.of(position));
+    item.unmapped = Optional.of(event);
+    return mayBlock
+        ? Optional.of(item)
+        : Callbacks.call(() -> map(event).map(item::mappedTo), e -> Optional.of(item));
   }
 
   /** An event for which the lane function fails is in the default lane. */
@@ -89,7 +80,7 @@ record MessageMapper(
       manifest = Serializers.manifestFor(serializer, event.event());
       serializerId = serializer.identifier();
     } catch (Exception e) {
-      // An event adapter produced a type without a serializer: retry() reports that.
+      // An event adapter produced a type without a serializer: restore() reports that.
     }
     String offset = Offsets.text(event.offset());
     return new Unmapped(placeholder, event.persistenceId(), offset, serializerId, manifest, bytes);
@@ -106,21 +97,19 @@ record MessageMapper(
     return Envelopes.of(read, it.offset(), it.timestamp());
   }
 
-  /** Maps a stored copy of an event again. */
-  Result retry(Unmapped stored) {
+  /** Deserializes a stored copy of an event. */
+  EventEnvelope restore(Unmapped stored) {
     QueuedMessage placeholder = stored.placeholder();
     byte[] bytes = Base64.getDecoder().decode(stored.bytes());
     var event = serialization.deserialize(bytes, stored.serializerId(), stored.manifest());
     if (event.isFailure()) {
-      return new Failed(placeholder, UnreadableEvents.failure(event.failed().get()));
+      throw UnreadableEvents.failure(event.failed().get());
     }
-    return map(
-        new EventEnvelope(
-            Offsets.parse(stored.offset()),
-            stored.persistenceId(),
-            placeholder.sequence(),
-            event.get(),
-            placeholder.at().toEpochMilli()),
-        placeholder.part());
+    return new EventEnvelope(
+        Offsets.parse(stored.offset()),
+        stored.persistenceId(),
+        placeholder.sequence(),
+        event.get(),
+        placeholder.at().toEpochMilli());
   }
 }

@@ -19,7 +19,6 @@ import dev.troupe.transactions.outbox.OutboxProtocol.Redrive;
 import dev.troupe.transactions.outbox.OutboxProtocol.RedriveAll;
 import dev.troupe.transactions.outbox.OutboxProtocol.ResetOffset;
 import dev.troupe.transactions.placement.Placement;
-import dev.troupe.transactions.placement.Workers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,7 +47,6 @@ import org.apiguardian.api.API;
 public final class Outbox {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final Function<EventEnvelope, String> NO_LANES = event -> "";
 
   /**
    * The current state of an outbox.
@@ -121,7 +119,7 @@ public final class Outbox {
       String tag,
       Function<EventEnvelope, Optional<String>> payload,
       Sink sink) {
-    return start(context, node, name, tag, NO_LANES, payload, sink);
+    return start(context, node, name, tag, MessageMapper.NO_LANES, payload, sink);
   }
 
   /**
@@ -140,10 +138,16 @@ public final class Outbox {
       Function<EventEnvelope, String> lane,
       Function<EventEnvelope, Optional<String>> payload,
       Sink sink) {
-    return start(context, node, name, tag, lane, payload, sink, UnaryOperator.identity());
+    var mapper =
+        new MessageMapper(
+            lane, payload, /* mayBlock= */ true, SerializationExtension.get(context.getSystem()));
+    return spawn(context, node, name, tag, mapper, sink, UnaryOperator.identity());
   }
 
-  /** Starts an outbox with a change to the retry policy of {@code troupe.outbox}. */
+  /**
+   * Starts an outbox with a change to the retry policy of {@code troupe.outbox}. Its lane and
+   * payload functions must not block.
+   */
   @API(status = API.Status.INTERNAL)
   public static Outbox start(
       ActorContext<?> context,
@@ -154,14 +158,29 @@ public final class Outbox {
       Function<EventEnvelope, Optional<String>> payload,
       Sink sink,
       UnaryOperator<RetryPolicy> retries) {
+    var mapper =
+        new MessageMapper(
+            lane, payload, /* mayBlock= */ false, SerializationExtension.get(context.getSystem()));
+    return spawn(context, node, name, tag, mapper, sink, retries);
+  }
+
+  private static Outbox spawn(
+      ActorContext<?> context,
+      NodeContext node,
+      String name,
+      String tag,
+      MessageMapper mapper,
+      Sink sink,
+      UnaryOperator<RetryPolicy> retries) {
     ActorSystem<?> system = context.getSystem();
     var given = OutboxSettings.from(system.settings().config());
     var settings = given.with(retries.apply(given.retries()), given.retention(), given.workers());
-    var mapper = new MessageMapper(lane, payload, SerializationExtension.get(system));
+
     var shared = new OutboxContext(system, node, settings, name, mapper);
-    var events = new TaggedEvents(shared, tag, lane != NO_LANES);
+    var events = new TaggedEvents(shared, tag, mapper.hasLanes());
     var actor =
-        OutboxActor.create(shared, events, () -> new Sender(shared, sink, Optional.empty()));
+        OutboxActor.create(
+            shared, events, new Sender(shared, sink, OutboxSettings.TURN, Optional.empty()));
     var outbox = new Outbox(shared, Actors.spawnWatched(context, actor, "outbox-" + name), false);
     return Handles.register(system, name, outbox);
   }
@@ -172,26 +191,17 @@ public final class Outbox {
       OutboxSettings settings,
       String name,
       String tag,
-      Function<EventEnvelope, Optional<String>> payload,
-      Sink sink) {
+      MessageMapper mapper,
+      Sink sink,
+      Duration turn) {
     ActorSystem<?> system = placement.system();
-    var mapper = new MessageMapper(NO_LANES, payload, SerializationExtension.get(system));
     var shared = new OutboxContext(system, Troupe.get(system).node(), settings, name, mapper);
     var events = new TaggedEvents(shared, tag, false);
-    Sink guarded =
-        sink instanceof UpgradeAwareSink
-            ? sink
-            : GuardedSink.perWorker(system, sink, settings.workers());
-    Optional<Workers> workers =
-        settings.workers() == 1 || !placement.isShared()
+    Optional<SendWorkers> workers =
+        settings.workers() == 1
             ? Optional.empty()
-            : Optional.of(
-                new Workers(
-                    placement,
-                    "sends-" + name,
-                    true,
-                    new Sender(shared, guarded, Optional.empty())::serve));
-    var actor = OutboxActor.create(shared, events, () -> new Sender(shared, guarded, workers));
+            : Optional.of(new SendWorkers(placement, shared, sink, turn));
+    var actor = OutboxActor.create(shared, events, new Sender(shared, sink, turn, workers));
     var outbox = new Outbox(shared, placement.oncePerJournal("outbox-" + name, actor), true);
     return Handles.register(system, name, outbox);
   }

@@ -4,6 +4,8 @@ import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
+import dev.troupe.core.runner.Runner;
+import dev.troupe.core.runner.ShutdownDrain;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.outbox.Backlog.Item;
@@ -20,6 +22,7 @@ import dev.troupe.transactions.outbox.OutboxProtocol.Redrive;
 import dev.troupe.transactions.outbox.OutboxProtocol.RedriveAll;
 import dev.troupe.transactions.outbox.OutboxProtocol.ResetOffset;
 import dev.troupe.transactions.outbox.OutboxProtocol.RetryDue;
+import dev.troupe.transactions.outbox.OutboxProtocol.SentLate;
 import dev.troupe.transactions.outbox.OutboxProtocol.Tick;
 import dev.troupe.transactions.outbox.OutboxState.Advanced;
 import dev.troupe.transactions.outbox.OutboxState.AllRedriven;
@@ -27,8 +30,10 @@ import dev.troupe.transactions.outbox.OutboxState.Died;
 import dev.troupe.transactions.outbox.OutboxState.Event;
 import dev.troupe.transactions.outbox.OutboxState.Revived;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -60,7 +65,7 @@ import org.apache.pekko.stream.Materializer;
  * The outbox actor. It reads, sends, and only then persists its progress, so a crash duplicates
  * messages but loses none. A dead letter is persisted before the offset moves past it.
  *
- * <p>Events flow from the {@link JournalReader} through the {@link MessageMapper} into the {@link
+ * <p>Events flow from the {@link JournalReader} through the {@link Mappings} into the {@link
  * Intake}, and from its {@link Backlog} to the {@link Sender}. The {@link OffsetTracker} turns the
  * acknowledgements into progress for the {@link OutboxState}.
  */
@@ -81,6 +86,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   private final String name;
   private final MessageMapper mapper;
   private final Sender sender;
+  private final Mappings mappings;
   private final JournalReader reader;
   private final Overflow overflow;
   private final InFlight inFlight;
@@ -89,20 +95,30 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   private final List<Cancellable> shutdownTasks;
   private final CompletableFuture<Done> drained = new CompletableFuture<>();
 
+  /** The unique ids of the acknowledgements that are not persisted yet. */
+  private final Set<String> acknowledged = new LinkedHashSet<>();
+
   /** Starts afresh at recovery, and when the offset is reset. */
   private Intake intake;
 
   private boolean isDraining;
+  private boolean awaitsPermit;
 
   /**
    * While the disk is full the journal rejects events. The actor then restarts with backoff, which
    * loses nothing.
    */
-  static Behavior<Command> create(
-      OutboxContext outbox, TaggedEvents events, Supplier<Sender> sender) {
+  static Behavior<Command> create(OutboxContext outbox, TaggedEvents events, Sender sender) {
+    var maps =
+        new Runner(
+            outbox.system(),
+            "outbox-map",
+            outbox.name(),
+            outbox.settings().limit(),
+            OutboxSettings.TURN);
     Behavior<Command> actor =
         Actors.withTimers(
-            (context, timers) -> new OutboxActor(context, timers, outbox, events, sender.get()));
+            (context, timers) -> new OutboxActor(context, timers, outbox, events, sender, maps));
     return Behaviors.supervise(actor)
         .onFailure(
             EventRejectedException.class,
@@ -115,7 +131,8 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
       TimerScheduler<Command> timers,
       OutboxContext outbox,
       TaggedEvents events,
-      Sender sender) {
+      Sender sender,
+      Runner maps) {
     super(PersistenceId.of("outbox", outbox.name()), context, outbox.settings().snapshotEvery());
     this.context = context;
     this.timers = timers;
@@ -125,12 +142,14 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     this.mapper = outbox.mapper();
     this.failures = outbox.failures();
     this.sender = sender;
-    this.inFlight = new InFlight(settings);
+    this.inFlight = new InFlight(settings.limit());
     var self = context.getSelf();
     var streams = Materializer.createMaterializer(context);
-    this.reader = new JournalReader(events, streams, it -> self.tell(new Read(it)));
+    this.mappings = new Mappings(outbox, maps, () -> self.tell(Tick.MAPPED));
+    this.reader = new JournalReader(events, mappings, streams, it -> self.tell(new Read(it)));
     this.overflow =
-        new Overflow(new JournalReader(events, streams, it -> self.tell(new ReadOverflow(it))));
+        new Overflow(
+            new JournalReader(events, mappings, streams, it -> self.tell(new ReadOverflow(it))));
     var shutdown = CoordinatedShutdown.get(context.getSystem());
     this.isDraining = shutdown.getShutdownReason().isPresent();
     Supplier<CompletionStage<Done>> drain =
@@ -138,13 +157,13 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
           self.tell(Tick.DRAIN);
           return drained;
         };
-    // By default, a send may take as long as these two phases together.
+    String task = "troupe-outbox-" + name;
     this.shutdownTasks =
-        Stream.of(
-                CoordinatedShutdown.PhaseServiceRequestsDone(),
-                CoordinatedShutdown.PhaseServiceStop())
-            .map(phase -> shutdown.addCancellableTask(phase, "troupe-outbox-" + name, drain))
-            .toList();
+        List.of(
+            shutdown.addCancellableTask(
+                CoordinatedShutdown.PhaseServiceRequestsDone(), task, drain),
+            ShutdownDrain.whenPlanned(context.getSystem(), task, drain),
+            shutdown.addCancellableTask(CoordinatedShutdown.PhaseServiceStop(), task, drain));
   }
 
   @Override
@@ -182,7 +201,8 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
 
   private void recovered(OutboxState state) {
     overflow.clear();
-    intake = new Intake(state, settings.maxWaiting(), mapper, reader, overflow);
+    mappings.withdrawAll();
+    intake = new Intake(state, settings.maxWaiting(), mapper, mappings, reader, overflow);
     timers.startTimerWithFixedDelay(Tick.RELEASE, Cursor.RELEASE_INTERVAL);
     if (state.needsUpgrade()) {
       context.getSelf().tell(Tick.UPGRADE);
@@ -193,6 +213,8 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   }
 
   private void stopped() {
+    mappings.withdrawAll();
+    sender.unsaved.drain();
     shutdownTasks.forEach(Cancellable::cancel);
     drained.complete(Done.getInstance());
     failures.stopped();
@@ -201,11 +223,18 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   }
 
   private Effect<Event, OutboxState> handle(OutboxState state, Command command) {
-    isDraining |= command == Tick.DRAIN;
+    if (command == Tick.DRAIN && !isDraining) {
+      isDraining = true;
+      sender.unsaved.drain();
+    }
     return switch (command) {
       case Read(var signal) -> run(() -> read(signal));
-      case ReadOverflow(var signal) -> run(() -> overflow.handle(signal, mapper, intake.backlog));
+      case ReadOverflow(var signal) -> run(() -> overflow.handle(signal, mapper, intake::enqueue));
       case Attempted(var item, var outcome) -> run(() -> attempted(item, outcome));
+      case SentLate(var message) -> sentLate(state, message);
+      case Tick.MAPPED -> run(this::mapped);
+      case Tick.PERMIT -> run(() -> awaitsPermit = false);
+      case Tick.RESUME_RETRIES -> Effect().none().thenRun(this::pump);
       case RetryDue(Item item) ->
           intake.backlog.isHead(item) ? run(() -> intake.backlog.retry(item)) : Effect().none();
       case Tick.UPGRADE -> Effect().persist(state.upgrade(node.wall().now())).thenRun(this::pump);
@@ -228,6 +257,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
       case ResetOffset(var replyTo) ->
           Effect()
               .persist(intake.tracker.reset(state))
+              .thenRun(sender.unsaved::clear)
               .thenRun(this::recovered)
               .thenReply(replyTo, now -> Done.getInstance());
     };
@@ -266,14 +296,8 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
       drain();
       return;
     }
-    while (!state.needsUpgrade()) {
-      Optional<Item> next = inFlight.next(intake.backlog);
-      if (next.isEmpty()) {
-        break;
-      }
-      context.pipeToSelf(
-          sender.attempt(next.get(), state),
-          (outcome, never) -> new Attempted(next.get(), outcome));
+    if (!state.needsUpgrade()) {
+      send(state);
     }
     node.trace().measure("outbox-backlog", "outbox", name, "backlog", intake.backlog.size());
     intake.requestMore();
@@ -283,6 +307,60 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     if (!overflow.keys().isEmpty()) {
       schedule(Tick.RESUME_OVERFLOW, RESTART_DELAY);
     }
+  }
+
+  private void send(OutboxState state) {
+    var self = context.getSelf();
+    long now = node.monotonic().nanos();
+    // Calls that have ended free their permits before the actor has received their outcomes.
+    while (inFlight.size() < settings.limit().permits() + settings.maxStragglers() && hasPermit()) {
+      Item item = inFlight.next(intake.backlog, now).orElse(null);
+      if (item == null) {
+        if (intake.backlog.hasRetries()) {
+          schedule(Tick.RESUME_RETRIES, settings.limit().stragglerAfter());
+        }
+        return;
+      }
+      if (!mappings.startIfUnmapped(item, state)) {
+        String id = item.message.published().uniqueId();
+        if (acknowledged.remove(id)) {
+          sender.unsaved.saved(id); // A reset of the offset has queued it twice.
+        }
+        var late = new SentLate(item.message);
+        inFlight.started(item, now);
+        context.pipeToSelf(
+            sender.attempt(item, state, () -> self.tell(late)),
+            (outcome, never) -> new Attempted(item, outcome));
+      }
+    }
+  }
+
+  /** If there is none, the actor is notified of the next. */
+  private boolean hasPermit() {
+    boolean isAvailable = sender.runner.isAvailable();
+    if (!isAvailable && !awaitsPermit) {
+      awaitsPermit = true;
+      context.pipeToSelf(sender.runner.whenAvailable(), (done, never) -> Tick.PERMIT);
+    }
+    return isAvailable;
+  }
+
+  private void mapped() {
+    mappings.takeResults(
+        result ->
+            intake
+                .mapped(result)
+                .ifPresent(
+                    cause -> attempted(result.item(), sender.mappingFailed(result.item(), cause))));
+    schedule(Tick.SAVE_PROGRESS, settings.progressInterval());
+  }
+
+  /** The next attempt adopts the success, so a dead letter only needs a redrive. */
+  private Effect<Event, OutboxState> sentLate(OutboxState state, QueuedMessage message) {
+    String key = message.key();
+    return state.isBlocked(key) && state.messages(key).getFirst().equals(message)
+        ? save(state, List.of(Revived.redriven(key)))
+        : Effect().none();
   }
 
   /** Saves each acknowledgement at once, because another send may outlast the shutdown. */
@@ -295,13 +373,14 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   }
 
   private void attempted(Item item, Sender.Outcome outcome) {
-    inFlight.completed(item, outcome instanceof Sender.Acknowledged);
+    inFlight.completed(item);
     if (!intake.backlog.isHead(item)) {
       return; // it was dropped, or the offset was reset
     }
     switch (outcome) {
       case Sender.Acknowledged() -> {
         intake.acknowledged(item);
+        acknowledged.add(item.message.published().uniqueId());
         schedule(Tick.SAVE_PROGRESS, settings.progressInterval());
       }
       case Sender.Failed failed -> retryLater(item, failed);
@@ -346,6 +425,8 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
         .persist(Stream.<Event>concat(Stream.of(progress), further.stream()).toList())
         .thenRun(
             now -> {
+              acknowledged.forEach(sender.unsaved::saved);
+              acknowledged.clear();
               further.forEach(this::persisted);
               reader.release(now.offset());
               measure(now);
@@ -364,6 +445,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   }
 
   private Effect<Event, OutboxState> releaseAndExpire(OutboxState state) {
+    intake.detectStalls(node.monotonic().nanos());
     if (intake.isIdle()) {
       reader.releaseAll();
     }
@@ -378,7 +460,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     }
     var drops =
         keys.stream().limit(MAX_EXPIRED_PER_WRITE).map(it -> Revived.dropped(it, "expired"));
-    return keys.isEmpty() ? Effect().none() : save(state, drops.toList());
+    return keys.isEmpty() ? Effect().none().thenRun(this::pump) : save(state, drops.toList());
   }
 
   private void measure(OutboxState state) {

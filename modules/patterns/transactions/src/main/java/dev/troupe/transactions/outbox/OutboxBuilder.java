@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.apache.pekko.Done;
 import org.apache.pekko.japi.function.Procedure2;
+import org.apache.pekko.serialization.SerializationExtension;
 import org.apiguardian.api.API;
 
 /** Builds an {@link Outbox} whose payloads are values of type {@code P}, as JSON. Immutable. */
@@ -27,6 +27,7 @@ public final class OutboxBuilder<P> {
   private final String tag;
   private final JsonValues<P> json;
   private final Function<Object, Optional<P>> payload;
+  private final boolean hasMap;
 
   private OutboxBuilder(
       Placement placement,
@@ -34,13 +35,15 @@ public final class OutboxBuilder<P> {
       String name,
       String tag,
       Class<P> type,
-      Function<Object, Optional<P>> payload) {
+      Function<Object, Optional<P>> payload,
+      boolean hasMap) {
     this.placement = placement;
     this.settings = settings;
     this.name = name;
     this.tag = tag;
     this.json = JsonValues.plain(placement.system(), type);
     this.payload = payload;
+    this.hasMap = hasMap;
   }
 
   @API(status = API.Status.INTERNAL)
@@ -51,12 +54,13 @@ public final class OutboxBuilder<P> {
         name,
         name,
         type,
-        it -> Optional.of(it).filter(type::isInstance).map(type::cast));
+        it -> Optional.of(it).filter(type::isInstance).map(type::cast),
+        false);
   }
 
   /** Selects the events with this tag. */
   public OutboxBuilder<P> tag(String other) {
-    return new OutboxBuilder<>(placement, settings, name, other, json.type(), payload);
+    return new OutboxBuilder<>(placement, settings, name, other, json.type(), payload, hasMap);
   }
 
   /** Replaces the retry policy of {@code troupe.outbox}. */
@@ -89,19 +93,31 @@ public final class OutboxBuilder<P> {
   }
 
   private OutboxBuilder<P> with(OutboxSettings other) {
-    return new OutboxBuilder<>(placement, other, name, tag, json.type(), payload);
+    return new OutboxBuilder<>(placement, other, name, tag, json.type(), payload, hasMap);
   }
 
-  /** Publishes another payload, or none for null. If the function throws, only that key waits. */
+  /**
+   * Publishes another payload, or none for null. If the function throws or blocks, only that key
+   * waits.
+   */
   public <Q> OutboxBuilder<Q> map(Class<Q> type, Function<P, Q> function) {
     return new OutboxBuilder<>(
-        placement, settings, name, tag, type, payload.andThen(it -> it.map(function)));
+        placement, settings, name, tag, type, payload.andThen(it -> it.map(function)), true);
   }
 
   /** Starts the outbox, which delivers to a sink such as {@link Sink#webhook}. */
   public Outbox to(Sink sink) {
-    return Outbox.start(
-        placement, settings, name, tag, it -> payload.apply(it.event()).map(json::write), sink);
+    return start(sink, OutboxSettings.TURN);
+  }
+
+  private Outbox start(Sink sink, Duration turn) {
+    var mapper =
+        new MessageMapper(
+            MessageMapper.NO_LANES,
+            it -> payload.apply(it.event()).map(json::write),
+            hasMap,
+            SerializationExtension.get(placement.system()));
+    return Outbox.start(placement, settings, name, tag, mapper, sink, turn);
   }
 
   /**
@@ -111,13 +127,14 @@ public final class OutboxBuilder<P> {
    * message; other failures are retried.
    */
   public Outbox handle(Procedure2<Message, P> handler) {
-    return forEach(
-        (message, value) ->
+    Sink sink =
+        (message, deadline) ->
             Callbacks.stage(
                 () -> {
-                  handler.apply(message, value);
-                  return CompletableFuture.completedStage(Done.done());
-                }));
+                  handler.apply(message, json.readOfAnyBuild(message.payload()));
+                  return CompletableFuture.<Receipt>completedStage(new Receipt.Taken());
+                });
+    return start(sink, Duration.ZERO);
   }
 
   /**

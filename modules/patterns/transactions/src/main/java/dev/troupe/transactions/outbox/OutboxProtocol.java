@@ -85,6 +85,9 @@ final class OutboxProtocol {
 
   record Attempted(Backlog.Item item, Sender.Outcome outcome) implements Command {}
 
+  /** An abandoned call has delivered the message. */
+  record SentLate(QueuedMessage message) implements Command {}
+
   record RetryDue(Backlog.Item item) implements Command {}
 
   enum Tick implements Command {
@@ -93,6 +96,9 @@ final class OutboxProtocol {
     SAVE_PROGRESS,
     SAVE_DEAD_LETTERS,
     RESUME_OVERFLOW,
+    MAPPED,
+    PERMIT,
+    RESUME_RETRIES,
     /** The node shuts down. */
     DRAIN,
     /**

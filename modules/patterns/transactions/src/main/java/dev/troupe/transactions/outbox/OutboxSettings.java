@@ -1,15 +1,20 @@
 package dev.troupe.transactions.outbox;
 
 import com.typesafe.config.Config;
+import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.core.runner.CallLimit;
 import dev.troupe.core.settings.Keys;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The settings of {@code troupe.outbox}; {@code reference.conf} explains each.
  *
- * @param timeout of one attempt
+ * @param timeout of the deadline that a sink gets
+ * @param callTimeout after which the application's code is interrupted
  */
 record OutboxSettings(
     String readJournal,
@@ -17,6 +22,7 @@ record OutboxSettings(
     int maxStragglers,
     int maxWaiting,
     Duration timeout,
+    Duration callTimeout,
     RetryPolicy retries,
     Optional<Duration> retention,
     Duration progressInterval,
@@ -25,6 +31,15 @@ record OutboxSettings(
 
   private static final String PATH = "troupe.outbox.";
   private static final int DEFAULT_IN_FLIGHT = 16;
+  private static final Duration DEFAULT_CALL_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration STRAGGLER_AFTER = Duration.ofSeconds(2);
+
+  /** A function that is called one at a time holds up other keys for at most this long. */
+  static final Duration TURN = Duration.ofMillis(500);
+
+  CallLimit limit() {
+    return new CallLimit(maxInFlight * workers, maxStragglers, STRAGGLER_AFTER);
+  }
 
   OutboxSettings with(
       RetryPolicy otherRetries, Optional<Duration> otherRetention, int otherWorkers) {
@@ -34,6 +49,7 @@ record OutboxSettings(
         maxStragglers,
         maxWaiting,
         timeout,
+        callTimeout,
         otherRetries,
         otherRetention,
         progressInterval,
@@ -52,7 +68,9 @@ record OutboxSettings(
       throw keys.refuse(PATH + "read-journal", "name the section of a read journal");
     }
     int maxInFlight = keys.integer(PATH + "max-in-flight", 1, 10_000);
-    int autoStragglers = maxInFlight == DEFAULT_IN_FLIGHT ? 1_000 : 0;
+    int autoStragglers =
+        maxInFlight == DEFAULT_IN_FLIGHT && !keys.isSet(PATH + "max-in-flight") ? 1_000 : 0;
+    Duration timeout = Actors.capped(keys.duration(PATH + "timeout", least));
     return new OutboxSettings(
         readJournal,
         maxInFlight,
@@ -60,7 +78,10 @@ record OutboxSettings(
             ? autoStragglers
             : keys.integer(PATH + "max-stragglers", 0, 1_000_000),
         keys.integer(PATH + "max-waiting", 1, 10_000_000),
-        keys.duration(PATH + "timeout", least),
+        timeout,
+        keys.isSet(PATH + "timeout")
+            ? timeout
+            : Collections.max(List.of(timeout, DEFAULT_CALL_TIMEOUT)),
         RetryPolicy.from(config, "troupe.outbox"),
         Optional.empty(),
         keys.duration(PATH + "progress-interval", least),

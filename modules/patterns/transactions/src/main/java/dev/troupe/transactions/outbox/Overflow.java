@@ -1,5 +1,6 @@
 package dev.troupe.transactions.outbox;
 
+import dev.troupe.core.runner.Call;
 import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.outbox.Backlog.Item;
 import dev.troupe.transactions.outbox.Backlog.Position;
@@ -11,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -37,6 +39,7 @@ final class Overflow {
 
   /** Leaves an item in the journal. It must directly precede or follow its key's overflow. */
   void add(Item item) {
+    item.mapping.ifPresent(Call::withdraw);
     Cursor cursor = item.position.orElseThrow().cursor();
     Range range = byKey.computeIfAbsent(item.message.key(), key -> new Range());
     if (range.after == null || Cursor.compare(cursor, range.after) <= 0) {
@@ -62,23 +65,23 @@ final class Overflow {
   }
 
   /** Processes a signal of the second stream, and adds the items that it finds to the backlog. */
-  void handle(JournalReader.Signal signal, MessageMapper mapper, Backlog backlog) {
+  void handle(JournalReader.Signal signal, MessageMapper mapper, Consumer<Item> backlog) {
     boolean isRunning =
         reader.handle(
             signal,
-            (event, cursor) -> {
-              String key = mapper.key(event);
+            (keyed, cursor) -> {
+              String key = keyed.key();
               Range range = byKey.get(key);
               if (reading.contains(key)
                   && Cursor.compare(range.after, cursor) < 0
                   && Cursor.compare(cursor, range.last) <= 0) {
                 mapper
-                    .item(event, Position.of(cursor))
+                    .item(keyed.event(), key, Position.of(cursor))
                     .ifPresent(
                         item -> {
                           range.messages--;
                           range.since = item.message.at();
-                          backlog.add(item, false);
+                          backlog.accept(item);
                         });
               }
             });

@@ -20,11 +20,13 @@ import org.apache.pekko.actor.typed.ActorSystem;
 public interface Sink {
 
   /**
-   * Makes one attempt to deliver a message.
+   * Makes one attempt to deliver a message. It may block, and is then called for other keys after
+   * 500 ms.
    *
-   * @param deadline after which the receipt is ignored
-   * @return the receipt. If the stage fails or times out, the message is retried with backoff, and
-   *     later messages of its key wait. A failure that implements {@link
+   * @param deadline by which the stage should complete. The key waits beyond it, and a late receipt
+   *     counts
+   * @return the receipt. If the stage fails, the message is retried with backoff, and later
+   *     messages of its key wait. A failure that implements {@link
    *     dev.troupe.resilience.retry.RetryAfter} lengthens the delay, to at most an hour. A {@code
    *     RejectedException} of the application is a refusal
    */
@@ -87,6 +89,6 @@ public interface Sink {
       HttpClient client,
       HttpRequest request,
       Function<Message, String> idempotencyKey) {
-    return new Webhook(system, client, request, idempotencyKey)::send;
+    return new Webhook(system, client, request, idempotencyKey);
   }
 }

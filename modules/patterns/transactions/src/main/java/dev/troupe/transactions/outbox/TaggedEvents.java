@@ -9,6 +9,7 @@ import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.offsets.Envelopes;
 import dev.troupe.transactions.offsets.Offsets;
 import dev.troupe.transactions.offsets.UnreadableEvents;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,9 @@ import org.apache.pekko.stream.javadsl.Sink;
  * events until they are released here.
  */
 final class TaggedEvents {
+
+  /** An event with the key of its message. */
+  record Keyed(EventEnvelope event, String key) {}
 
   /** The maximum size of a batch. */
   private static final int BATCH_SIZE = 500;
@@ -70,7 +74,8 @@ final class TaggedEvents {
       Materializer materializer,
       String settledTo,
       Cursor cursor,
-      Function<List<EventEnvelope>, CompletionStage<Done>> handler) {
+      Function<EventEnvelope, CompletionStage<String>> keys,
+      Function<List<Keyed>, CompletionStage<Done>> handler) {
     // Releasing also registers the outbox as a consumer, so that the journal retains later events.
     return release(settledTo)
         .thenCompose(
@@ -81,8 +86,20 @@ final class TaggedEvents {
                     .via(cursor.skipConsumed())
                     .map(TaggedEvents::storable)
                     .via(Envelopes.batches(BATCH_SIZE))
+                    .mapAsync(1, batch -> withKeys(batch, keys))
                     .mapAsync(1, handler::apply)
                     .runWith(Sink.ignore(), materializer));
+  }
+
+  private static CompletionStage<List<Keyed>> withKeys(
+      List<EventEnvelope> batch, Function<EventEnvelope, CompletionStage<String>> keys) {
+    var keyed = new ArrayList<Keyed>();
+    CompletionStage<Void> all = CompletableFuture.completedStage(null);
+    for (EventEnvelope event : batch) {
+      all =
+          all.thenAcceptBoth(keys.apply(event), (earlier, key) -> keyed.add(new Keyed(event, key)));
+    }
+    return all.thenApply(done -> keyed);
   }
 
   /** Fails the stream, and not the actor, for an offset that cannot be stored. */

@@ -26,7 +26,8 @@ record Webhook(
     ActorSystem<?> system,
     HttpClient client,
     HttpRequest request,
-    Function<Message, String> idempotencyKey) {
+    Function<Message, String> idempotencyKey)
+    implements Sink {
 
   /** Defined by the IETF draft "The Idempotency-Key HTTP Header Field". */
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
@@ -56,7 +57,8 @@ record Webhook(
     }
   }
 
-  CompletionStage<Receipt> send(Message message, Deadline deadline) {
+  @Override
+  public CompletionStage<Receipt> send(Message message, Deadline deadline) {
     var post =
         HttpRequest.newBuilder(request, (name, value) -> true)
             .POST(BodyPublishers.ofString(message.payload()))

@@ -11,6 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -60,10 +62,23 @@ public final class Workers {
    */
   public Workers(
       Placement placement, String name, boolean isSpread, Function<Task, CompletionStage<?>> work) {
+    this(placement, name, isSpread, work, task -> false);
+  }
+
+  /**
+   * @param isStarted whether a task only asks about earlier work, so that a shutdown does not
+   *     decline it
+   */
+  public Workers(
+      Placement placement,
+      String name,
+      boolean isSpread,
+      Function<Task, CompletionStage<?>> work,
+      Predicate<Task> isStarted) {
     this.system = placement.system();
     this.name = name;
     this.shutdown = CoordinatedShutdown.get(system);
-    this.local = placement.onThisNode(name, Behaviors.setup(context -> serve(work)));
+    this.local = placement.onThisNode(name, Behaviors.setup(context -> serve(work, isStarted)));
     if (isSpread) {
       placement.onThisNode(
           "_" + name, Behaviors.<Receptionist.Listing>setup(it -> discover(it.getSelf())));
@@ -93,11 +108,19 @@ public final class Workers {
   /** Returns the worker's reply, or empty if it has declined. Fails after the timeout. */
   public CompletionStage<Optional<Object>> ask(
       int worker, Function<ActorRef<Object>, Object> task, Duration timeout) {
+    return ask(worker, task, timeout, reply -> false);
+  }
+
+  /** Repeats the task at the same node for as long as its reply says that the work is pending. */
+  public CompletionStage<Optional<Object>> ask(
+      int worker,
+      Function<ActorRef<Object>, Object> task,
+      Duration timeout,
+      Predicate<Object> isPending) {
     var all = nodes;
     var node = all.isEmpty() ? local : all.get(Math.floorMod(name.hashCode() + worker, all.size()));
     var target = ejected.contains(node) ? local : node;
-    return Asks.get(system)
-        .ask(target, task, timeout)
+    return poll(() -> Asks.get(system).ask(target, task, timeout), isPending)
         .whenComplete(
             (reply, failure) -> {
               if (failure != null && ejected.add(target)) {
@@ -107,7 +130,18 @@ public final class Workers {
         .thenApply(reply -> reply instanceof Declined ? Optional.empty() : Optional.of(reply));
   }
 
-  private Behavior<Object> serve(Function<Task, CompletionStage<?>> work) {
+  private static CompletionStage<Object> poll(
+      Supplier<CompletionStage<Object>> ask, Predicate<Object> isPending) {
+    return ask.get()
+        .thenCompose(
+            reply ->
+                isPending.test(reply)
+                    ? poll(ask, isPending)
+                    : CompletableFuture.completedStage(reply));
+  }
+
+  private Behavior<Object> serve(
+      Function<Task, CompletionStage<?>> work, Predicate<Task> isStarted) {
     // By default, a task may take as long as these two phases together.
     shutdown.addTask(CoordinatedShutdown.PhaseServiceRequestsDone(), "troupe-" + name, () -> idle);
     shutdown.addTask(CoordinatedShutdown.PhaseServiceStop(), "troupe-" + name, () -> idle);
@@ -118,7 +152,7 @@ public final class Workers {
           // Before the check, so that a shutdown sees the task.
           idle = idle.thenCompose(earlier -> replied);
           CompletionStage<?> result =
-              shutdown.getShutdownReason().isEmpty()
+              shutdown.getShutdownReason().isEmpty() || isStarted.test(task)
                   ? work.apply(task)
                   : CompletableFuture.completedStage(new Declined());
           result.whenComplete(

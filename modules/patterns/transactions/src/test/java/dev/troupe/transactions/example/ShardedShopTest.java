@@ -64,13 +64,12 @@ class ShardedShopTest {
         });
   }
 
-  private CompletionStage<?> mail(String node, String id, long cents) {
+  private void mail(String node, String id, long cents) {
     if (cents == 1 && rejectsReceipts) {
       throw new RejectedException("no such address");
     }
     senders.add(node);
     receipts.put(id, cents);
-    return CompletableFuture.completedStage(id);
   }
 
   private static <T> Object call(
@@ -175,8 +174,7 @@ class ShardedShopTest {
       var entity =
           system.systemActorOf(new OrderEntity("o2", "troupe.journal"), "o2", Props.empty());
       var receipt = new CompletableFuture<Long>();
-      Shop.receipts(
-          system, (id, sold) -> CompletableFuture.completedStage(receipt.complete(sold.cents())));
+      Shop.receipts(system, (id, sold) -> receipt.complete(sold.cents()));
       var stock = Shop.stock(system);
       Transactions.get(system)
           .service(

@@ -12,12 +12,12 @@ import dev.troupe.transactions.typedsaga.SagaParticipant;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.japi.function.Procedure2;
 
 /** The manual's examples of the {@link Transactions} extension. */
 final class Shop {
@@ -73,11 +73,11 @@ final class Shop {
     }
   }
 
-  static Outbox receipts(ActorSystem<?> system, BiFunction<String, Sold, CompletionStage<?>> mail) {
+  static Outbox receipts(ActorSystem<?> system, Procedure2<String, Sold> mail) {
     return Transactions.get(system)
         .outbox("receipts", Sold.class)
         .tag("sales")
-        .forEach((message, sold) -> mail.apply(message.uniqueId(), sold));
+        .handle((message, sold) -> mail.apply(message.uniqueId(), sold));
   }
 
   static ReadModel sales(ActorSystem<?> system, DataSource database) {

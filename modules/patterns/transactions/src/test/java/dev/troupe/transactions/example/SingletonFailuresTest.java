@@ -61,7 +61,10 @@ class SingletonFailuresTest {
 
   private static Outbox outbox(ActorSystem<?> system) {
     return Shop.receipts(
-        system, (id, sold) -> CompletableFuture.failedStage(new RejectedException("no address")));
+        system,
+        (id, sold) -> {
+          throw new RejectedException("no address");
+        });
   }
 
   /** Returns the result of a request, or its failure. */

@@ -81,6 +81,10 @@ final class Application<T> implements AutoCloseable {
   private T handle;
 
   Application(int nodes, Function<ActorSystem<?>, T> build) {
+    this(nodes, "", build);
+  }
+
+  Application(int nodes, String settings, Function<ActorSystem<?>, T> build) {
     this.build = build;
     String cluster =
         """
@@ -95,6 +99,7 @@ final class Application<T> implements AutoCloseable {
             .withoutCheck(Check.READ_BACK)
             .allowFailure(JournalFailureException.class) // until the journal has a quorum
             .config(nodes == 1 ? "" : cluster)
+            .config(settings)
             .nodes(nodes, this::node)
             .start();
     awaitStart();

@@ -55,8 +55,12 @@ class BlockingHandlerTest {
 
       calls.awaitAssert(
           ofSeconds(30),
-          () -> assertThat(outbox.deadLetters().toCompletableFuture().join()).hasSize(1));
+          () ->
+              assertThat(outbox.status().toCompletableFuture().join().lag())
+                  .isGreaterThan(ofSeconds(3)));
       assertThat(hang.getQueueLength()).isOne();
+      hang.release();
+      calls.expectMessage(ofSeconds(30), "jam");
     } finally {
       hang.release(10);
       kit.shutdownTestKit();

@@ -183,10 +183,10 @@ class OutboxTest {
     }
   }
 
-  /** A receipt that arrives after the timeout is ignored. */
+  /** A refusal that arrives after the call was abandoned is ignored. */
   @Test
-  void timeoutCountsAsAFailure() {
-    try (var books = new Books(3, "", event -> {})) {
+  void abandonedCallCountsAsAFailure() {
+    try (var books = new Books(3, "troupe.calls.abandon-after = 1s", event -> {})) {
       var silent = new ArrayList<CompletableFuture<Receipt>>();
       books.sink =
           world ->
@@ -348,7 +348,7 @@ class OutboxTest {
       books.sim.node("shop").disk().full(false);
       books.fill("ada", 9);
       books.check(new TreeMap<>(Map.of("ada", 9)));
-      assertThat(acknowledged).as("some twice").hasSizeGreaterThan(9);
+      assertThat(acknowledged).as("the restarted actor adopts the successes").hasSize(9);
     }
   }
 
