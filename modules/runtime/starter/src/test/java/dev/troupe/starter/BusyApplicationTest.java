@@ -70,7 +70,7 @@ class BusyApplicationTest {
 
   @Test
   @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  void leadersAndLocksOutlastBlockedDispatchersAndSerializers() throws Exception {
+  void leadersLocksAndWorkersOutlastBlockedDispatchersAndSerializers() throws Exception {
     start("127.85.4.1");
     start("127.85.4.2");
     var held = new ArrayList<Ownership>();
@@ -80,6 +80,12 @@ class BusyApplicationTest {
       held.removeIf(it -> !it.isValid());
     }
     long term = journalTerm();
+    var mails = CoordinationService.get(nodes.getFirst()).jobQueue("mails", String.class);
+    var sent = new Semaphore(0);
+    mails.handle(job -> sent.release());
+    mails.enqueue("before").toCompletableFuture().join();
+    sent.acquire();
+    mails.withDelay(Duration.ofSeconds(2)).enqueue("meanwhile").toCompletableFuture().join();
 
     block(nodes.getFirst(), nodes.getLast());
     block(nodes.getLast(), nodes.getFirst());
@@ -91,6 +97,7 @@ class BusyApplicationTest {
       LockSupport.parkNanos(10_000_000);
     }
     assertThat(held).allMatch(Ownership::isValid);
+    assertThat(sent.tryAcquire(30, SECONDS)).isTrue();
     GATE.release(1_000);
     assertThat(journalTerm()).isEqualTo(term);
   }

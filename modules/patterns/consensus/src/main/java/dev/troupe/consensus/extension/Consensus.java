@@ -62,9 +62,7 @@ public final class Consensus implements Extension {
     var node = troupe.node();
     var group = new RaftGroup(system, node, name);
     if (RaftGroup.runsMember(system, group.settings())) {
-      var runner =
-          LeaderRunner.create(
-              node.monotonic(), group.startElection(), work, system.executionContext());
+      var runner = LeaderRunner.create(node.monotonic(), group.startElection(), work);
       tasks.start(runner, OwnThreads.DISPATCHER, () -> CompletableFuture.completedFuture(null));
     }
     kinds.put(name, LeaderLease.class);

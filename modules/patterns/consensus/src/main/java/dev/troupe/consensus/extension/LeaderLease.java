@@ -2,21 +2,25 @@ package dev.troupe.consensus.extension;
 
 import dev.troupe.core.extension.Ownership;
 import dev.troupe.core.node.MonotonicClock;
+import dev.troupe.core.runner.Runner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
 /** This node's leadership in one term. Thread-safe. */
 @API(status = API.Status.EXPERIMENTAL)
 public final class LeaderLease implements Ownership {
 
+  private final ActorSystem<?> system;
   private final long term;
   private final MonotonicClock clock;
   volatile long validUntil;
   final CompletableFuture<Done> lost = new CompletableFuture<>();
 
-  LeaderLease(long term, MonotonicClock clock, long validUntil) {
+  LeaderLease(ActorSystem<?> system, long term, MonotonicClock clock, long validUntil) {
+    this.system = system;
     this.term = term;
     this.clock = clock;
     this.validUntil = validUntil;
@@ -37,6 +41,6 @@ public final class LeaderLease implements Ownership {
   /** Completes when the lease expires, this node stops leading, or the actor stops. */
   @Override
   public CompletionStage<Done> lost() {
-    return lost.copy();
+    return Runner.notification(system, "leader", Long.toString(term), lost);
   }
 }

@@ -6,7 +6,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leading;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.MonotonicClock;
 import java.time.Duration;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -26,28 +25,21 @@ final class LeaderRunner {
 
   private final MonotonicClock clock;
   private final Function<LeaderLease, Behavior<?>> work;
-
-  /** Runs the application's reactions to a lost lease, which may block. */
-  private final Executor callbacks;
-
   private ActorRef<?> child;
   private LeaderLease lease;
   private long finishedTerm;
   private long notBefore = Long.MIN_VALUE;
 
-  private LeaderRunner(
-      MonotonicClock clock, Function<LeaderLease, Behavior<?>> work, Executor callbacks) {
+  private LeaderRunner(MonotonicClock clock, Function<LeaderLease, Behavior<?>> work) {
     this.clock = clock;
     this.work = work;
-    this.callbacks = callbacks;
   }
 
   static Behavior<Leadership> create(
       MonotonicClock clock,
       ActorRef<ReplicatedLog.Command> member,
-      Function<LeaderLease, Behavior<?>> work,
-      Executor callbacks) {
-    var runner = new LeaderRunner(clock, work, callbacks);
+      Function<LeaderLease, Behavior<?>> work) {
+    var runner = new LeaderRunner(clock, work);
     return Actors.withTimers(
         (context, timers) -> {
           member.tell(new ReplicatedLog.Subscribe(context.getSelf()));
@@ -70,7 +62,7 @@ final class LeaderRunner {
     }
     if (child == null) {
       if (now < until && now >= notBefore && view.term() != finishedTerm) {
-        var granted = new LeaderLease(view.term(), clock, until);
+        var granted = new LeaderLease(context.getSystem(), view.term(), clock, until);
         lease = granted;
         child = context.spawnAnonymous(Behaviors.setup(own -> work.apply(granted).unsafeCast()));
         context.watch(child);
@@ -95,10 +87,9 @@ final class LeaderRunner {
   }
 
   private Behavior<Leadership> endLease() {
-    if (lease != null && lease.validUntil != ENDED) {
+    if (lease != null) {
       lease.validUntil = ENDED;
-      var lost = lease.lost;
-      callbacks.execute(() -> lost.complete(Done.done()));
+      lease.lost.complete(Done.done());
     }
     return Behaviors.same();
   }

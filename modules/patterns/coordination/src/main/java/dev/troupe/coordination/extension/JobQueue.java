@@ -5,6 +5,7 @@ import dev.troupe.coordination.Requests;
 import dev.troupe.coordination.jobs.Job;
 import dev.troupe.coordination.jobs.Worker;
 import dev.troupe.coordination.jobs.WorkerSettings;
+import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.Ownership;
@@ -231,6 +232,7 @@ public final class JobQueue<T> {
                 shutdown,
                 cancelled,
                 Worker.create(service.protocol(), name, worker, service.clockDrift, reader)),
+            OwnThreads.DISPATCHER,
             () -> {
               shutdown.complete(service.drained);
               return new CompletableFuture<>(); // The worker stops by itself.

@@ -3,10 +3,12 @@ package dev.troupe.coordination.jobs;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.Outcome.Refused;
+import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.jobs.Claims.Cause;
 import dev.troupe.coordination.jobs.Claims.Lane;
 import dev.troupe.coordination.lease.HeldLease;
+import dev.troupe.core.actor.Actors;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +41,7 @@ record QueueClient(Coordination coordination, String queue, WorkerSettings setti
   }
 
   CompletionStage<Outcome<Job.Reply>> extend(Job.Taken job) {
-    return coordination.ask(new Job.Extend(job.job(), job.token(), VISIBILITY_TIMEOUT.toMillis()));
+    return send(new Job.Extend(job.job(), job.token(), VISIBILITY_TIMEOUT.toMillis()));
   }
 
   /** Deletes a job that has succeeded, even if its claim has ended, unless it is claimed again. */
@@ -54,8 +56,7 @@ record QueueClient(Coordination coordination, String queue, WorkerSettings setti
 
   private CompletionStage<Outcome<Job.Reply>> askUntilAnswered(
       Ask<Job.Reply> request, int maxRequests) {
-    return coordination
-        .ask(request)
+    return send(request)
         .thenCompose(
             outcome ->
                 outcome instanceof Outcome.Answered || maxRequests == 1
@@ -70,12 +71,21 @@ record QueueClient(Coordination coordination, String queue, WorkerSettings setti
 
   private CompletionStage<Outcome<?>> ask(
       Ask<?> request, boolean mayFallBack, Ask<?> fallback, Duration timeout) {
-    return coordination
-        .ask(request, timeout)
+    return send(request, timeout)
         .thenCompose(
             outcome ->
                 outcome instanceof Refused && mayFallBack
-                    ? coordination.ask(fallback, timeout).<Outcome<?>>thenApply(it -> it)
+                    ? send(fallback, timeout).<Outcome<?>>thenApply(it -> it)
                     : CompletableFuture.<Outcome<?>>completedStage(outcome));
+  }
+
+  private <R> CompletionStage<Outcome<R>> send(Ask<R> request) {
+    return send(request, coordination.patience());
+  }
+
+  /** A claim would expire while its request or reply waited behind the application. */
+  private <R> CompletionStage<Outcome<R>> send(Ask<R> request, Duration timeout) {
+    return StateGroup.askOnOwnThreads(
+        coordination.system(), coordination.group(), request, Actors.capped(timeout));
   }
 }

@@ -1,10 +1,11 @@
 package dev.troupe.coordination.lease;
 
 import dev.troupe.core.node.MonotonicClock;
+import dev.troupe.core.runner.Runner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
 /**
@@ -13,12 +14,14 @@ import org.apiguardian.api.API;
  */
 public final class HeldLease {
 
+  private final ActorSystem<?> system;
   private final long number;
   private final MonotonicClock clock;
   private final CompletableFuture<Done> lost = new CompletableFuture<>();
   private volatile long until;
 
-  HeldLease(long number, MonotonicClock clock, long until) {
+  HeldLease(ActorSystem<?> system, long number, MonotonicClock clock, long until) {
+    this.system = system;
     this.number = number;
     this.clock = clock;
     this.until = until;
@@ -38,19 +41,15 @@ public final class HeldLease {
     until = Math.max(until, later);
   }
 
-  /**
-   * @param callbacks runs the application's reactions, which must not delay the renewal of other
-   *     leases
-   */
-  void end(Executor callbacks) {
+  void end() {
     until = Long.MIN_VALUE;
-    callbacks.execute(() -> lost.complete(Done.done()));
+    lost.complete(Done.done());
   }
 
   /** Completes when the lease has expired or was given up. */
   @API(status = API.Status.INTERNAL)
   public CompletionStage<Done> lost() {
-    return lost.copy();
+    return Runner.notification(system, "lease", Long.toString(number), lost);
   }
 
   @Override

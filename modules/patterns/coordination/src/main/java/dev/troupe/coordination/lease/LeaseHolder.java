@@ -240,7 +240,8 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
     rejected = outcome instanceof Refused;
     if (outcome instanceof Answered<Granted>(Granted(long lease))) {
       if (wanted && inTime) {
-        leases.put(lease, new HeldLease(lease, node.monotonic(), sentAt + validityNanos));
+        var system = getContext().getSystem();
+        leases.put(lease, new HeldLease(system, lease, node.monotonic(), sentAt + validityNanos));
         subscribers.put(lease, subscriber);
         leaseOf.put(subscriber, lease);
         subscriber.tell(new Held(leases.get(lease)));
@@ -277,7 +278,7 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
   private void lose(long number, long now) {
     HeldLease lease = leases.remove(number);
     if (lease != null) {
-      lease.end(getContext().getSystem().executionContext());
+      lease.end();
       var subscriber = subscribers.remove(number);
       leaseOf.remove(subscriber);
       node.trace().emit("lease-lost", "lease", number);
@@ -300,7 +301,7 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
     Long lease = leaseOf.remove(subscriber);
     if (lease != null) {
       subscribers.remove(lease);
-      leases.remove(lease).end(getContext().getSystem().executionContext());
+      leases.remove(lease).end();
       revoke(lease);
     }
   }
