@@ -359,6 +359,24 @@ class ArchitectureTest {
     assertThat(rule.evaluate(TROUPE.that(adapters)).hasViolation()).isTrue();
   }
 
+  /** That package sets the timeouts. The demos and scenarios are applications. */
+  @Test
+  void libraryRunsAllItsSqlThroughOnePackage() {
+    var rule =
+        noClasses()
+            .should()
+            .accessTargetWhere(
+                calls("javax.sql.DataSource", "getConnection")
+                    .or(calls("java.sql.DriverManager", "getConnection"))
+                    .or(calls("java.sql.Connection", "createStatement", "prepare.*")));
+    var helper = resideInAnyPackage("dev.troupe.core.sql");
+    var library =
+        DescribedPredicate.<JavaClass>describe(
+            "the library", it -> !moduleOf(it).matches("demo-apps|scenarios|simulation"));
+    rule.check(TROUPE.that(library.and(DescribedPredicate.not(helper))));
+    assertThat(rule.evaluate(TROUPE.that(helper)).hasViolation()).isTrue();
+  }
+
   /** Pekko's ask can receive another request's reply; see the Javadoc of {@code core.ask}. */
   @Test
   void noCodeUsesPekkosAskPattern() {

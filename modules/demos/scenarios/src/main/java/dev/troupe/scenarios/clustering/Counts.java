@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.clustering;
 
 import com.typesafe.config.Config;
-import dev.troupe.transactions.jdbc.Sql;
+import dev.troupe.core.sql.Sql;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;

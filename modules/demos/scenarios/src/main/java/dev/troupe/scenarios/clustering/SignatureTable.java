@@ -3,7 +3,7 @@ package dev.troupe.scenarios.clustering;
 import com.typesafe.config.Config;
 import dev.troupe.coordination.fencing.SqlFence;
 import dev.troupe.coordination.fencing.SqlFence.StaleTokenException;
-import dev.troupe.transactions.jdbc.Sql;
+import dev.troupe.core.sql.Sql;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.sagas;
 
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.sql.Sql;
 import dev.troupe.journal.query.LogReadJournal;
 import dev.troupe.node.orders.report.PaymentsByDay;
 import dev.troupe.node.orders.report.PaymentsReport;
@@ -8,7 +9,6 @@ import dev.troupe.node.orders.report.PaymentsReport.Page;
 import dev.troupe.node.orders.report.PaymentsReport.Read;
 import dev.troupe.transactions.cqrs.Generation;
 import dev.troupe.transactions.cqrs.Generation.State;
-import dev.troupe.transactions.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

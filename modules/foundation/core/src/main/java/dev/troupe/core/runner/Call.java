@@ -46,6 +46,7 @@ public final class Call<T extends @Nullable Object> {
   private Runnable interrupter = () -> {};
   private boolean isInterrupted;
   private int stepNumber;
+  private volatile Consumer<Runnable> interceptor = Runnable::run;
 
   Call(
       Runner runner,
@@ -100,7 +101,16 @@ public final class Call<T extends @Nullable Object> {
   }
 
   /** Interrupts the function, if it has not returned. The call stays open. */
-  public synchronized void interrupt() {
+  public void interrupt() {
+    interceptor.accept(this::interruptNow);
+  }
+
+  /** Passes each later interrupt to the hook, which may prepare, delay or drop it. */
+  public void interceptInterrupts(Consumer<Runnable> hook) {
+    interceptor = hook;
+  }
+
+  private synchronized void interruptNow() {
     isInterrupted = true;
     interrupter.run();
   }

@@ -1,8 +1,7 @@
 package dev.troupe.coordination.fencing;
 
+import dev.troupe.core.sql.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -40,6 +39,7 @@ public final class SqlFence {
   }
 
   private static final Duration MAX_PAUSE = Duration.ofDays(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final String table;
   private final Optional<Duration> maxPause;
@@ -91,7 +91,8 @@ public final class SqlFence {
    * which serializes the transactions of all its writers.
    *
    * <p>A holder that is paused before it commits therefore blocks its successor, indefinitely
-   * unless the fence was created by {@link #withMaxPause}.
+   * unless the fence was created by {@link #withMaxPause}. Without that, each check fails after
+   * waiting for a minute.
    *
    * @param connection the connection of the writing transaction, not in auto-commit mode
    * @throws StaleTokenException if a higher token has been recorded
@@ -102,41 +103,26 @@ public final class SqlFence {
           "the connection is in auto-commit mode: call setAutoCommit(false), and write in the same transaction");
     }
     String raise = "UPDATE %s SET token = ? WHERE resource = ? AND token <= ?".formatted(table);
-    try (PreparedStatement update = connection.prepareStatement(raise)) {
+    Duration timeout = maxPause.map(it -> it.multipliedBy(2)).orElse(TIMEOUT);
+    Sql.Cleanup network = Sql.limitNetworkWait(connection, timeout.plus(TIMEOUT));
+    try (network) {
       if (maxPause.isPresent()) {
-        abortWhenIdle(connection, maxPause.get());
-        update.setQueryTimeout((int) Math.ceilDiv(2 * maxPause.get().toMillis(), 1_000));
+        Sql.limitIdleTime(connection, maxPause.get());
       }
-      update.setLong(1, token);
-      update.setString(2, resource);
-      update.setLong(3, token);
-      if (update.executeUpdate() == 0) {
+      if (Sql.runWithin(timeout, connection, raise, token, resource, token) == 0) {
         throw new StaleTokenException(resource, token, highest(connection, resource));
-      }
-    }
-  }
-
-  /** JDBC has no portable way to do this. The setting ends with the transaction. */
-  private static void abortWhenIdle(Connection connection, Duration limit) throws SQLException {
-    if (connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
-      try (var statement = connection.createStatement()) {
-        statement.execute("SET LOCAL idle_in_transaction_session_timeout = " + limit.toMillis());
       }
     }
   }
 
   private long highest(Connection connection, String resource) throws SQLException {
     String read = "SELECT token FROM %s WHERE resource = ?".formatted(table);
-    try (PreparedStatement select = connection.prepareStatement(read)) {
-      select.setString(1, resource);
-      try (ResultSet row = select.executeQuery()) {
-        if (!row.next()) {
-          throw new SQLException(
-              "%s has no row for '%s': INSERT INTO %s VALUES ('%s', 0)"
-                  .formatted(table, resource, table, resource));
-        }
-        return row.getLong(1);
-      }
+    var tokens = Sql.select(connection, row -> row.getLong(1), read, resource);
+    if (tokens.isEmpty()) {
+      throw new SQLException(
+          "%s has no row for '%s': INSERT INTO %s VALUES ('%s', 0)"
+              .formatted(table, resource, table, resource));
     }
+    return tokens.getFirst();
   }
 }

@@ -27,8 +27,8 @@ record AwaitedWrite(
   void start() {
     var materializer = SystemMaterializer.get(view.system()).materializer();
     var target =
-        view.blocking()
-            .call(this::positions)
+        view.runners()
+            .sql(view.runners().queries, this::positions)
             .thenCompose(it -> it.runWith(Sink.last(), materializer));
     then(target, it -> poll(it, 5));
   }
@@ -47,7 +47,7 @@ record AwaitedWrite(
     Runnable again = () -> poll(target, Math.min(2 * delayMillis, MAX_POLL_MILLIS));
     var system = view.system();
     then(
-        view.blocking().call(() -> applied.isDone() || hasApplied(target)),
+        view.runners().sql(view.runners().queries, () -> applied.isDone() || hasApplied(target)),
         isOver -> {
           if (isOver) {
             applied.complete(Done.done());

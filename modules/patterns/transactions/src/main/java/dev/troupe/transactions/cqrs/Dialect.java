@@ -1,6 +1,6 @@
 package dev.troupe.transactions.cqrs;
 
-import dev.troupe.transactions.jdbc.Sql;
+import dev.troupe.core.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
@@ -28,14 +28,11 @@ sealed interface Dialect permits StandardDialect, PostgresDialect {
             connection, connection.getSchema(), connection.getTransactionIsolation());
   }
 
-  /** Begins a transaction at one of the isolation levels of {@link Connection}. */
-  void begin(int isolation) throws SQLException;
-
   /** Makes a schema the default for the rest of the transaction. Fails if it does not exist. */
   void enter(String schema) throws SQLException;
 
   /** Returns a connection that stays in the entered schema after a commit or rollback. */
-  Connection pinned(String schema, int isolation);
+  Connection pinned(String schema, Sql.Action begin);
 
   /**
    * Creates the tables of a projection in a new schema.

@@ -1,108 +1,86 @@
 package dev.troupe.transactions.cqrs;
 
-import dev.troupe.core.extension.Callbacks;
-import dev.troupe.core.extension.FailureReporter;
-import dev.troupe.core.extension.JsonValues;
 import dev.troupe.journal.EventCodec;
+import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.transactions.cqrs.FailedEvents.Head;
 import dev.troupe.transactions.cqrs.FailedEvents.Stored;
-import dev.troupe.transactions.jdbc.Sql;
 import dev.troupe.transactions.offsets.Cursor;
-import dev.troupe.transactions.offsets.UnreadableEvents;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.random.RandomGenerator;
 import org.apache.pekko.persistence.query.EventEnvelope;
 
 /**
- * Applies events to one generation, one call at a time. An event that fails moves to the {@link
- * FailedEvents}, with the later ones of its persistence id, and is retried from there. That is a
- * commit too, so nothing is blamed on an event while the database is down.
+ * Applies events to one generation, one call at a time. An event that fails or is slow moves to the
+ * {@link FailedEvents}, with the later ones of its persistence id, and is retried from there. That
+ * is a commit too, so nothing is blamed on an event while the database is down.
  */
 final class EventWriter {
 
-  /** Retries that fail may take one part in this many of the time. New events wait meanwhile. */
-  private static final int TIME_PER_FAILURE = 10;
-
-  /** A failure that uses up no attempt is followed by the delay of this one. */
-  private static final int UNCOUNTED_ATTEMPT = 4;
-
-  /** The projection has failed for an event, and the transaction is rolled back. */
-  private static final class EventFailure extends SQLException {
-    final long ordinal;
-    final String event;
-
-    EventFailure(Stored it, Throwable cause) {
-      super("the projection failed at " + describe(it), cause);
-      this.ordinal = it.ordinal();
-      this.event = describe(it);
-    }
-
-    private static String describe(Stored it) {
-      return "event %d of %s".formatted(it.event().sequenceNr(), it.event().persistenceId());
-    }
-  }
-
   private final View view;
   private final Generations database;
-  private final Projection projection;
   private final Generation generation;
   private final boolean isTotallyOrdered;
   private final EventCodec codec;
-  private final RandomGenerator jitter;
+  private final Stragglers stragglers;
+  private final EventRetries retries;
 
-  /** The ordinals whose threads were abandoned and have not returned. They get no second thread. */
-  private final Set<Long> hanging = new ConcurrentSkipListSet<>();
+  /** With a total order: the event that has failed last, and how often. */
+  private long failedOrdinal;
 
-  private volatile CompletableFuture<Generation> call;
-  private volatile boolean hasWaiting;
-  private volatile long retryNotBefore = Long.MIN_VALUE;
+  private int failedAttempts;
 
   EventWriter(View view, Generation generation) {
     this.view = view;
     this.database = view.database();
-    this.projection = view.versions().get(generation.version());
     this.generation = generation;
-    this.isTotallyOrdered = !view.isOfExtension() || projection.needsTotalOrder();
+    this.isTotallyOrdered = view.isTotallyOrdered(generation);
     this.codec = view.codec();
-    this.jitter = view.node().random("view-" + generation.schema());
+    this.stragglers = new Stragglers(view, generation);
+    this.retries = new EventRetries(view, generation, stragglers);
   }
 
-  /** Returns where to resume. It blocks. */
-  Cursor resume() throws SQLException {
-    hasWaiting =
-        database.transact((connection, views) -> FailedEvents.exist(connection, views, generation));
-    return database.resume(generation);
+  /** Returns where to resume. */
+  CompletionStage<Cursor> resume() {
+    return inTurn(
+        () -> {
+          retries.recover();
+          return database.resume(generation);
+        });
   }
 
   boolean hasWaiting() {
-    return hasWaiting;
+    return retries.hasWaiting();
   }
 
   /** Applies or stores each event, and advances the cursor. */
   CompletionStage<Generation> write(Generation before, List<EventEnvelope> batch) {
-    return start(() -> writeAll(before, batch));
+    return inTurn(() -> writeAll(before, batch));
   }
 
-  /** Events that hang take at most one of the threads that all views and queries share. */
-  private CompletionStage<Generation> start(Callable<Generation> work) {
-    call = new CompletableFuture<>();
-    return (hanging.isEmpty() ? view.blocking() : view.blocking().withSpareThreads())
-        .complete(call, work);
+  /** Continues with the events that wait. The progress stays the same. */
+  CompletionStage<Generation> retry(Generation progress) {
+    if (!hasWaiting() && stragglers.ready().isEmpty()) {
+      return CompletableFuture.completedStage(progress);
+    }
+    return inTurn(
+        () -> {
+          retries.continueStragglers(progress);
+          retries.retryDue(progress);
+          return progress;
+        });
+  }
+
+  /** Ends the stragglers, which would otherwise wait for a transaction indefinitely. */
+  void close() {
+    stragglers.close();
+  }
+
+  private <T> CompletionStage<T> inTurn(Callable<T> work) {
+    return view.runners().inTurn(generation.schema(), work);
   }
 
   /**
@@ -114,23 +92,30 @@ final class EventWriter {
     int step = batch.size();
     long retried = 0;
     for (int done = 0; done < batch.size() && now.state() != Generation.State.REPLACED; ) {
+      retries.continueStragglers(now);
       int count =
           failure == null
               ? Math.min(step, batch.size() - done)
               : (int) (failure.ordinal - now.events());
       try {
+        long read = now.events();
         now = writeOnce(now, batch.subList(done, done + count), failure);
-        done += count;
-        failure = null;
+        done += (int) (now.events() - read);
+        failure = failure != null && failure.ordinal > now.events() ? failure : null;
+        view.stall().progressed();
       } catch (SQLException e) {
         if (isTotallyOrdered) {
+          if (e instanceof EventFailure failed) {
+            failedAttempts = attempt(failed.ordinal);
+            failedOrdinal = failed.ordinal;
+          }
           throw e;
         }
         if (e instanceof EventFailure failed) {
           // After a deadlock or a lost connection, a second attempt preserves the order.
-          failure = Sql.isOutage(failed) && failed.ordinal > retried ? null : failed;
+          failure = failed.isOutage() && failed.ordinal > retried ? null : failed;
           retried = Math.max(retried, failed.ordinal);
-        } else if (!isDeferred(e) || count == 1 && failure != null) {
+        } else if (!EventFailure.isDeferred(e) || count == 1 && failure != null) {
           throw e;
         } else {
           step = 1;
@@ -143,195 +128,56 @@ final class EventWriter {
   }
 
   /**
-   * A deferred constraint or a swallowed error fails the transaction after the projection has
-   * returned.
-   */
-  private static boolean isDeferred(SQLException failure) {
-    return String.valueOf(failure.getSQLState()).matches("23...|25P02|P0001");
-  }
-
-  /**
+   * Writes a prefix of the events in one transaction.
+   *
    * @param failure of the last event, which is therefore stored; or null
    */
   private Generation writeOnce(Generation before, List<EventEnvelope> events, EventFailure failure)
       throws SQLException {
-    if (failure != null && !hasWaiting) {
-      database.transact((connection, views) -> failed(connection).create());
-      hasWaiting = true;
+    long first = before.events() + 1;
+    if (failure != null || stragglers.contains(first) || !stragglers.canApply(first)) {
+      retries.prepare();
     }
-
+    var deadline = Deadline.in(view.node().monotonic(), view.limits().transactionTime());
     Generations.Handler handler =
-        (connection, event, ordinal) -> {
-          var it = new Stored(ordinal, event);
-          if (failure != null && failure.ordinal == it.ordinal()) {
-            failed(connection).begin(it);
-            record(connection, failure, 0);
-          }
-          if (!hasWaiting || !failed(connection).append(it, codec)) {
-            apply(connection, it);
-          }
-        };
-    return database.apply(handler, before, events, hasWaiting);
+        (connection, event, ordinal) ->
+            (ordinal == first || !deadline.hasPassed())
+                && applyOrStore(connection, new Stored(ordinal, event), failure);
+    return database.apply(handler, before, events, hasWaiting(), retries.isolation());
   }
 
-  private void apply(Connection connection, Stored it) throws EventFailure {
-    Throwable failure = isTotallyOrdered ? attempt(connection, it) : attemptInTime(connection, it);
-    if (failure != null) {
-      throw new EventFailure(it, failure);
-    }
-  }
-
-  /** Returns the failure, or null. */
-  private Throwable attempt(Connection connection, Stored it) {
-    return Callbacks.call(
-        () -> {
-          projection.apply(connection, UnreadableEvents.requireReadable(it.event()));
-          return null;
-        },
-        failure -> failure);
-  }
-
-  private Throwable attemptInTime(Connection connection, Stored it) {
-    if (hanging.contains(it.ordinal())) {
-      return timeout();
-    }
-    var current = call;
-    Runnable abandon =
-        () -> {
-          hanging.add(it.ordinal());
-          current.completeExceptionally(new EventFailure(it, timeout()));
-        };
-    try (var watchdog =
-        new Watchdog(view.system(), connection, view.blocking().applyTimeout(), abandon)) {
-      Throwable failure = attempt(watchdog.connection(), it);
-      if (!watchdog.hasExpired()) {
-        return failure;
-      }
-      if (current.isDone()) {
-        throw new CancellationException("another thread has taken over from this abandoned one");
-      }
-      var timeout = timeout();
-      Optional.ofNullable(failure).ifPresent(timeout::addSuppressed);
-      return timeout;
-    } finally {
-      hanging.remove(it.ordinal());
-    }
-  }
-
-  private TimeoutException timeout() {
-    return new TimeoutException(
-        "The projection did not return within %s (troupe.cqrs.apply-timeout)"
-            .formatted(view.blocking().applyTimeout()));
-  }
-
-  private int record(Connection connection, EventFailure failure, int attemptsBefore)
-      throws SQLException {
-    Throwable cause = failure.getCause();
-    var policy = projection.retryPolicy();
-    boolean isCounted = !(cause instanceof JsonValues.UnreadableException) && !Sql.isOutage(cause);
-    int attempts = attemptsBefore + (isCounted ? 1 : 0);
-    boolean isDead = isCounted && !policy.retries(attempts, cause);
-    Duration delay =
-        isDead ? Duration.ZERO : policy.delay(isCounted ? attempts : UNCOUNTED_ATTEMPT, jitter);
-    view.failures()
-        .attemptFailed(
-            "%s (id %s)".formatted(failure.event, FailedEvents.id(generation, failure.ordinal)),
-            cause);
-    String reason = failure.event + ": " + FailureReporter.reason(cause);
-    return failed(connection)
-        .failed(failure.ordinal, attempts, isDead, view.node().wall().now().plus(delay), reason);
-  }
-
-  /**
-   * Retries the events that are due, and skips expired dead letters. The progress stays the same.
-   */
-  CompletionStage<Generation> retry(Generation progress) {
-    if (!hasWaiting || nanos() < retryNotBefore) {
-      return CompletableFuture.completedStage(progress);
-    }
-    return start(() -> retryDue(progress));
-  }
-
-  private Generation retryDue(Generation progress) throws SQLException {
-    long interval = view.settings().pause().toNanos();
-    long start = nanos();
-    long failing = 0;
-    var due = new ArrayDeque<Head>();
-    for (boolean hasApplied = true;
-        nanos() - start < interval / 2 && failing * TIME_PER_FAILURE < interval; ) {
-      if (due.isEmpty() && hasApplied) {
-        due.addAll(
-            database.transact(
-                (connection, views) -> expireAndListDue(connection, views, progress)));
-        hasApplied = false;
-      }
-      if (due.isEmpty()) {
-        break;
-      }
-      long before = nanos();
-      if (retry(due.remove(), view.settings().batch())) {
-        hasApplied = true;
-      } else {
-        failing += nanos() - before;
-      }
-    }
-    retryNotBefore = start + failing * TIME_PER_FAILURE;
-    return progress;
-  }
-
-  private List<Head> expireAndListDue(Connection connection, String views, Generation progress)
+  /** Returns false if the event must wait, and this transaction is not prepared to store it. */
+  private boolean applyOrStore(Connection connection, Stored it, EventFailure failure)
       throws SQLException {
     var failed = failed(connection);
-    Instant now = view.node().wall().now();
-    var retention = view.projection().deadLetterRetention().map(TimeUnit.MILLISECONDS::convert);
-    if (retention.isPresent()) {
-      for (Head expired :
-          failed.deadSince(now.toEpochMilli() - retention.get(), view.settings().batch())) {
-        failed.skip(expired);
-      }
+    if (hasWaiting() && failed.append(it, codec)) {
+      return true;
     }
-    hasWaiting = failed.waiting() > 0;
-    if (!hasWaiting) {
-      Generations.clearWaiting(connection, views, progress);
+    boolean hasFailed = failure != null && failure.ordinal == it.ordinal();
+    if (!hasFailed
+        && !stragglers.contains(it.ordinal())
+        && stragglers.apply(connection, it, attempt(it.ordinal()))) {
+      return true;
     }
-    return failed.due(now, view.settings().batch());
-  }
-
-  /** Applies a head and up to {@code max} events with it. Returns false if the head fails. */
-  private boolean retry(Head head, int max) throws SQLException {
-    var tried = new ArrayList<Stored>();
-    try {
-      return database.write(
-          generation,
-          Connection.TRANSACTION_READ_COMMITTED,
-          (connection, views) -> {
-            if (failed(connection).lock(head)) {
-              // A head that has failed before probably fails again, so the others are not loaded.
-              for (Stored it :
-                  failed(connection).events(head, head.reason().isEmpty() ? max : 1, codec)) {
-                tried.add(it);
-                apply(connection, it);
-              }
-              failed(connection).remove(head, tried.getLast().ordinal());
-            }
-            return true;
-          });
-    } catch (SQLException e) {
-      if (!(e instanceof EventFailure) && !isDeferred(e)) {
-        throw e;
-      }
-      if (tried.size() > 1) {
-        return retry(head, e instanceof EventFailure ? tried.size() - 1 : tried.size() / 2);
-      }
-      var failure = e instanceof EventFailure it ? it : new EventFailure(tried.getFirst(), e);
-      database.transact((connection, views) -> record(connection, failure, head.attempts()));
+    if (!hasWaiting()) {
       return false;
     }
+    failed.begin(it);
+    if (hasFailed) {
+      retries.record(connection, failure, 0);
+    } else {
+      failed.slow(it.ordinal(), it.describe(), 0);
+    }
+    return failed.append(it, codec);
+  }
+
+  private int attempt(long ordinal) {
+    return ordinal == failedOrdinal ? failedAttempts + 1 : 1;
   }
 
   /** Fails if taking over would remove events from the view. It blocks. */
   void requireServedEvents() throws SQLException {
-    var all = hasWaiting ? database.all() : List.<Generation>of();
+    var all = hasWaiting() ? database.all() : List.<Generation>of();
     var serving = all.stream().filter(Generations::serves).findFirst().orElse(null);
     if (serving == null || serving.source().equals("reset")) {
       return;
@@ -349,16 +195,12 @@ final class EventWriter {
             });
     if (missing != null) {
       throw new IllegalStateException(
-          "Generation %d does not take over: it fails for the event with id %s, and the serving one does not. Fix the projection, or drop that id with 'troupe view drop'"
+          "Generation %d does not take over: it fails or still waits for the event with id %s, and the serving one does not. Fix the projection, or drop that id with 'troupe view drop'"
               .formatted(generation.number(), FailedEvents.id(generation, missing.ordinal())));
     }
   }
 
   private FailedEvents failed(Connection connection) {
     return new FailedEvents(connection, generation);
-  }
-
-  private long nanos() {
-    return view.node().monotonic().nanos();
   }
 }

@@ -2,8 +2,8 @@ package dev.troupe.transactions.cqrs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.core.sql.Sql;
 import dev.troupe.journal.EventCodec;
-import dev.troupe.transactions.jdbc.Sql;
 import dev.troupe.transactions.offsets.Envelopes;
 import dev.troupe.transactions.offsets.Offsets;
 import java.net.URLDecoder;
@@ -33,7 +33,11 @@ record FailedEvents(Connection connection, Generation generation) {
   record Head(String entity, long ordinal, int attempts, String reason) {}
 
   /** A waiting event. */
-  record Stored(long ordinal, EventEnvelope event) {}
+  record Stored(long ordinal, EventEnvelope event) {
+    String describe() {
+      return "event %d of %s".formatted(event.sequenceNr(), event.persistenceId());
+    }
+  }
 
   static boolean exist(Connection connection, String views, Generation it) throws SQLException {
     return new Schemas(connection, views).hasTable(it, "troupe_failed");
@@ -103,6 +107,12 @@ record FailedEvents(Connection connection, Generation generation) {
     String sql =
         "UPDATE $.troupe_failed SET attempts = ?, dead = ?, due = ?, reason = ? WHERE ordinal = ?";
     return run(sql, attempts, isDead, due.toEpochMilli(), reason.replace('\0', '?'), ordinal);
+  }
+
+  /** Makes a straggler due at once, and says why it waits. */
+  int slow(long ordinal, String event, int attempts) throws SQLException {
+    return failed(
+        ordinal, attempts, false, Instant.EPOCH, event + ": it is slow, and not applied yet");
   }
 
   /** Returns the heads to retry, the longest overdue first. */

@@ -1,18 +1,19 @@
 package dev.troupe.transactions.cqrs;
 
+import static dev.troupe.core.sql.Sql.run;
 import static dev.troupe.transactions.cqrs.Progress.WAITING;
-import static dev.troupe.transactions.jdbc.Sql.run;
 
+import dev.troupe.core.sql.Database;
+import dev.troupe.core.sql.Sql;
 import dev.troupe.transactions.cqrs.Generation.State;
-import dev.troupe.transactions.jdbc.Sql;
 import dev.troupe.transactions.offsets.Cursor;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import javax.sql.DataSource;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 
@@ -33,7 +34,8 @@ final class Generations {
 
   /** Writes the rows of one event. */
   interface Handler {
-    void apply(Connection connection, EventEnvelope event, long ordinal) throws SQLException;
+    /** Returns false to end the batch before this event, for which it has written nothing. */
+    boolean apply(Connection connection, EventEnvelope event, long ordinal) throws SQLException;
   }
 
   private static final String COLUMNS = "number, version, state, source, events, seen_to";
@@ -47,12 +49,22 @@ final class Generations {
   /** The SQL states of PostgreSQL and H2. */
   private static final List<String> NO_SUCH_TABLE = List.of("42P01", "42S02", "42S04");
 
-  private final DataSource database;
+  private final Database database;
   private final Projection projection;
 
-  Generations(DataSource database, Projection projection) {
+  Generations(Database database, Projection projection) {
     this.database = database;
     this.projection = projection;
+  }
+
+  Generations withTimeout(Duration timeout) {
+    return new Generations(
+        new Database(database.source(), timeout, database.lockTimeout()), projection);
+  }
+
+  Generations withLockTimeout(Duration timeout) {
+    return new Generations(
+        new Database(database.source(), database.timeout(), timeout), projection);
   }
 
   /** Returns all generations, oldest first. */
@@ -110,7 +122,7 @@ final class Generations {
         projection,
         () -> {
           connection.rollback();
-          dialect.begin(Connection.TRANSACTION_READ_COMMITTED);
+          database.begin(connection, Connection.TRANSACTION_READ_COMMITTED);
           if (!schemas.claim(created)) {
             throw new SQLException("another application has taken the schema " + created.schema());
           }
@@ -166,27 +178,34 @@ final class Generations {
    * @return the new progress, or a {@code REPLACED} generation if another one has taken over
    */
   Generation apply(
-      Handler handler, Generation before, List<EventEnvelope> events, boolean hasWaiting)
+      Handler handler,
+      Generation before,
+      List<EventEnvelope> events,
+      boolean hasWaiting,
+      int isolation)
       throws SQLException {
-    var after = before.with(events.size(), events.getLast().offset());
     return transact(
         Optional.of(before),
-        Connection.TRANSACTION_READ_COMMITTED,
+        isolation,
         (connection, views) -> {
-          var pinned =
-              Dialect.of(connection).pinned(before.schema(), Connection.TRANSACTION_READ_COMMITTED);
+          var pinned = pinned(connection, before, isolation);
           var progress = Progress.read(connection, views, before);
           var subBatches = progress.closeSubBatches();
           Cursor cursor = progress.cursor();
           long ordinal = before.events();
           for (EventEnvelope event : events) {
             Cursor position = cursor.after(event);
-            ordinal++;
-            if (subBatches.stream().noneMatch(it -> it.covers(event, position))) {
-              handler.apply(pinned, event, ordinal);
+            if (subBatches.stream().noneMatch(it -> it.covers(event, position))
+                && !handler.apply(pinned, event, ordinal + 1)) {
+              break;
             }
+            ordinal++;
             cursor = position;
           }
+          if (ordinal == before.events()) {
+            return before;
+          }
+          var after = before.with(ordinal - before.events(), cursor.last());
           if (progress.advance(after.events(), cursor, subBatches, hasWaiting)) {
             return after;
           }
@@ -327,7 +346,7 @@ final class Generations {
                   .filter(it -> it.number() == serving.number())
                   .findFirst()
                   .orElseThrow(() -> new SQLException(serving + " was deleted"));
-          T rows = query.read(Dialect.of(connection).pinned(now.schema(), isolation), now);
+          T rows = query.read(pinned(connection, now, isolation), now);
           connection.rollback(); // discard any writes of the query
           return rows;
         });
@@ -365,8 +384,12 @@ final class Generations {
     return transact(
         Optional.of(it),
         isolation,
-        (connection, views) ->
-            work.in(Dialect.of(connection).pinned(it.schema(), isolation), views));
+        (connection, views) -> work.in(pinned(connection, it, isolation), views));
+  }
+
+  private Connection pinned(Connection connection, Generation it, int isolation)
+      throws SQLException {
+    return Dialect.of(connection).pinned(it.schema(), () -> database.begin(connection, isolation));
   }
 
   <T> T transact(Work<T> work) throws SQLException {
@@ -379,30 +402,24 @@ final class Generations {
    * @param of the generation whose schema is the default
    */
   private <T> T transact(Optional<Generation> of, int isolation, Work<T> work) throws SQLException {
-    try (Connection connection = database.getConnection()) {
-      // A pool without auto-commit may have begun a transaction, whose isolation level is fixed.
-      boolean autoCommit = connection.getAutoCommit();
-      connection.setAutoCommit(true);
-      var dialect = Dialect.of(connection);
-      Sql.Cleanup restore =
-          () -> {
-            dialect.end();
-            connection.setAutoCommit(autoCommit);
-          };
-      try (restore) {
-        dialect.begin(isolation);
-        String defaultSchema = connection.getSchema();
-        if (defaultSchema == null) {
-          throw new SQLException(
-              "the connection has no default schema for the table troupe_views: create the schema that its search path names");
-        }
-        if (of.isPresent()) {
-          dialect.enter(of.get().schema());
-        }
-        T done = work.in(connection, Sql.quoted(connection, defaultSchema) + ".troupe_views");
-        connection.commit();
-        return done;
-      }
-    }
+    return database.connect(
+        connection -> {
+          var dialect = Dialect.of(connection);
+          Sql.Cleanup restore = dialect::end;
+          try (restore) {
+            database.begin(connection, isolation);
+            String defaultSchema = connection.getSchema();
+            if (defaultSchema == null) {
+              throw new SQLException(
+                  "the connection has no default schema for the table troupe_views: create the schema that its search path names");
+            }
+            if (of.isPresent()) {
+              dialect.enter(of.get().schema());
+            }
+            T done = work.in(connection, Sql.quoted(connection, defaultSchema) + ".troupe_views");
+            connection.commit();
+            return done;
+          }
+        });
   }
 }

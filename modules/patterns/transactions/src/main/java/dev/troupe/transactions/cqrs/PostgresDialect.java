@@ -1,6 +1,6 @@
 package dev.troupe.transactions.cqrs;
 
-import dev.troupe.transactions.jdbc.Sql;
+import dev.troupe.core.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -18,25 +18,12 @@ record PostgresDialect(Connection connection) implements Dialect {
       AND n.oid IN (SELECT extnamespace FROM pg_extension)
       ORDER BY array_position(current_schemas(false), nspname)""";
 
-  @Override
-  public void begin(int isolation) throws SQLException {
-    connection.setAutoCommit(false);
-    Sql.run(
-        connection,
-        "SET TRANSACTION ISOLATION LEVEL "
-            + switch (isolation) {
-              case Connection.TRANSACTION_SERIALIZABLE -> "SERIALIZABLE";
-              case Connection.TRANSACTION_REPEATABLE_READ -> "REPEATABLE READ";
-              default -> "READ COMMITTED";
-            });
-  }
-
   /** The search path ends with the transaction, so it is set again for the next one. */
   @Override
-  public Connection pinned(String schema, int isolation) {
+  public Connection pinned(String schema, Sql.Action begin) {
     Sql.Action reenter =
         () -> {
-          begin(isolation);
+          begin.run();
           enter(schema);
         };
     return intercepted(
@@ -150,6 +137,7 @@ record PostgresDialect(Connection connection) implements Dialect {
   /** Returns a connection that never auto-commits. */
   private Connection intercepted(Sql.Action commit, Sql.Action rollback) {
     return Sql.proxy(
+        Connection.class,
         connection,
         (self, method, arguments) -> {
           String name = method.getName();

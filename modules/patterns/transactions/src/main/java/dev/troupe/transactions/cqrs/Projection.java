@@ -38,8 +38,9 @@ public interface Projection {
   /**
    * Applies one event; events arrive in order. If it throws or the node crashes, the transaction is
    * rolled back and the event is applied again. Events of other persistence ids overtake one that
-   * fails, unless the view {@linkplain #needsTotalOrder needs a total order}. A {@code
-   * RejectedException} dead-letters the event. It must not commit, roll back or alter tables.
+   * fails or is slow, and their calls may overlap, unless the view {@linkplain #needsTotalOrder
+   * needs a total order}. A {@code RejectedException} dead-letters the event. It must not commit,
+   * roll back or alter tables.
    *
    * @param connection inside a transaction
    */

@@ -2,6 +2,7 @@ package dev.troupe.transactions.cqrs;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.resilience.Guard;
@@ -12,8 +13,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
@@ -75,11 +78,13 @@ final class Projector {
 
   private final SortedMap<Integer, EventWriter> writers = new TreeMap<>();
 
+  private final SequencedSet<Generation> replaced = new LinkedHashSet<>();
   private List<Rebuild> rebuilds = new ArrayList<>();
   private Optional<Generation> serving = Optional.empty();
   private boolean isRefreshing;
   private boolean needsRefresh;
   private boolean isMeasuring;
+  private boolean isDropping;
 
   /** The lag grows from here while the database or the journal does not reply. */
   private Instant upToDateAt;
@@ -125,6 +130,8 @@ final class Projector {
       case Tick.RELEASE -> {
         serving.filter(it -> streams.containsKey(it.number())).ifPresent(this::releaseIfCaughtUp);
         measure();
+        reportStall();
+        dropReplaced();
       }
       case Completed(var continuation) -> continuation.run();
       case Rebuild it -> rebuild(it);
@@ -139,6 +146,9 @@ final class Projector {
 
   private Behavior<Message> stopped() {
     stop();
+    writers.values().forEach(EventWriter::close);
+    view.stall().progressed();
+    node.trace().measure("view-progress", "view", view.name());
     view.failures().stopped();
     node.trace().measure("view-lag", "view", view.name());
     return Behaviors.same();
@@ -163,7 +173,7 @@ final class Projector {
       var now = rebuilds;
       rebuilds = new ArrayList<>();
       whenComplete(
-          view.blocking().call(() -> prepare(now)).thenCompose(this::withoutReplaced),
+          view.runners().sql(() -> prepare(now)).thenCompose(this::unregister),
           (found, failure) -> refreshed(now, found, failure));
     }
   }
@@ -175,21 +185,44 @@ final class Projector {
     return view.database().prepare(!requests.isEmpty());
   }
 
-  /**
-   * Unregisters the generations that no longer read from the journal, and deletes the replaced
-   * ones.
-   */
-  private CompletionStage<List<Generation>> withoutReplaced(List<Generation> all) {
+  /** Unregisters the generations that no longer read from the journal. */
+  private CompletionStage<List<Generation>> unregister(List<Generation> all) {
     CompletionStage<?> done = CompletableFuture.completedStage(all);
     for (Generation it : all) {
       if (it.state() == State.INCOMPLETE || it.state() == State.REPLACED) {
         done = done.thenCompose(before -> forget(it));
       }
-      if (it.state() == State.REPLACED) {
-        done = done.thenCompose(forgotten -> view.blocking().call(() -> view.database().drop(it)));
-      }
     }
-    return done.thenApply(last -> all.stream().filter(it -> it.state() != State.REPLACED).toList());
+    return done.thenApply(last -> all);
+  }
+
+  /** Nothing waits for this, because a backup or a report may lock the old tables for hours. */
+  private void dropReplaced() {
+    if (isDropping || replaced.isEmpty()) {
+      return;
+    }
+    isDropping = true;
+    Generation it = replaced.removeFirst();
+    // Once it is dropped, a new generation can get its number.
+    whenComplete(
+        view.runners().sql(() -> view.database().all().contains(it) ? view.database().drop(it) : 0),
+        (rows, failure) -> {
+          isDropping = false;
+          if (failure == null) {
+            dropReplaced();
+          } else {
+            replaced.add(it);
+            node.trace()
+                .emit(
+                    "view-drop-delayed",
+                    "view",
+                    it.view(),
+                    "schema",
+                    it.schema(),
+                    "reason",
+                    FailureReporter.reason(failure));
+          }
+        });
   }
 
   private void refreshed(List<Rebuild> requests, List<Generation> all, Throwable failure) {
@@ -203,7 +236,9 @@ final class Projector {
     if (needsRefresh) {
       refresh();
     } else {
-      startStreams(all);
+      all.stream().filter(it -> it.state() == State.REPLACED).forEach(replaced::add);
+      dropReplaced();
+      startStreams(all.stream().filter(it -> it.state() != State.REPLACED).toList());
     }
   }
 
@@ -213,7 +248,11 @@ final class Projector {
         .filter(it -> !view.versions().containsKey(it.version()))
         .ifPresent(
             it -> node.trace().emit("view-frozen", "view", it.view(), "version", it.version()));
-    writers.keySet().retainAll(all.stream().map(Generation::number).toList());
+    for (int number : List.copyOf(writers.keySet())) {
+      if (all.stream().noneMatch(it -> it.number() == number)) {
+        writers.remove(number).close();
+      }
+    }
     for (Generation it : all) {
       if (view.versions().containsKey(it.version())
           && it.state() != State.INCOMPLETE
@@ -262,6 +301,7 @@ final class Projector {
   }
 
   private void pause(Throwable failure) {
+    view.stall().failed(failure);
     String remedy =
         Guard.cause(failure) instanceof IllegalArgumentException
             ? ". If the journal rejects the view's offset, call ReadModel.reset"
@@ -283,8 +323,8 @@ final class Projector {
     return follow(report("view-building", it), writer, until)
         .thenCompose(
             built ->
-                view.blocking()
-                    .call(
+                view.runners()
+                    .sql(
                         () -> {
                           writer.requireServedEvents();
                           return view.database().takeOver(built, target);
@@ -301,8 +341,8 @@ final class Projector {
   /** Applies the events after the cursor, in batches of those that arrived meanwhile. */
   private CompletionStage<Generation> follow(
       Generation it, EventWriter writer, SharedKillSwitch until) {
-    return view.blocking()
-        .call(writer::resume)
+    return writer
+        .resume()
         .thenCompose(cursor -> release(it, cursor.resumeAfter()).thenApply(done -> cursor))
         .thenCompose(
             cursor ->
@@ -366,8 +406,8 @@ final class Projector {
   private void releaseIfCaughtUp(Generation it) {
     if (journal instanceof ConsumerOffsets log
         && view.versions().get(it.version()).events() instanceof Events.Tagged(String tag)) {
-      view.blocking()
-          .call(() -> view.database().cursor(it))
+      view.runners()
+          .sql(() -> view.database().cursor(it))
           .thenCompose(
               cursor -> cursor.releaseIfCaughtUp(log, it.schema() + copy, tag, materializer));
     }
@@ -389,6 +429,13 @@ final class Projector {
       view.failures().deadLetters(status.deadLetters());
     }
     reportLag();
+  }
+
+  private void reportStall() {
+    var reason = view.stall().check();
+    reason.ifPresent(it -> node.trace().emit("view-stalled", "view", view.name(), "reason", it));
+    node.trace()
+        .measure("view-progress", "view", view.name(), "stalled", reason.isPresent() ? 1 : 0);
   }
 
   private void reportLag() {

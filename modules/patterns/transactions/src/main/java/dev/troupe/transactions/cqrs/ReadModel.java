@@ -12,14 +12,12 @@ import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.transactions.cqrs.Projector.Rebuild;
 import dev.troupe.transactions.cqrs.Projector.RequestRebuild;
-import dev.troupe.transactions.jdbc.Sql;
 import dev.troupe.transactions.placement.Placement;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -52,12 +50,12 @@ public final class ReadModel {
    * @param lag the age of the oldest event that the serving generation has not read, or still
    *     retries; zero if there is none
    * @param waiting events that have failed or wait behind a failed one, including dead letters
-   * @param problem the id of the first failed event, a colon and its last failure
+   * @param problem the id of the first failed or slow event, a colon and the reason. In place of an
+   *     id, {@code stalled} means that the writer on this node has made no progress for 30 s, and
+   *     {@code behind} that an event has been unread for that long
    */
   @API(status = API.Status.EXPERIMENTAL)
   public record Status(Duration lag, long waiting, long deadLetters, Optional<String> problem) {}
-
-  private static final String QUERY_CANCELED = "57014";
 
   private final View view;
 
@@ -148,11 +146,7 @@ public final class ReadModel {
    *     rejects a statement or the query throws. The cause is the original exception
    */
   public <T> CompletionStage<T> query(Query<T> query) {
-    return request(
-        () ->
-            view.isOfExtension()
-                ? view.database().read(guarded(query), view::requireNotRolledBack)
-                : view.database().read(query));
+    return view.requests().query(query);
   }
 
   /**
@@ -167,39 +161,17 @@ public final class ReadModel {
   public <T> CompletionStage<T> queryAfter(PersistenceId entity, long sequenceNr, Query<T> query) {
     var applied = new CompletableFuture<Done>();
     var result =
-        view.blocking()
-            .request(
-                view.name(), applied.thenCompose(done -> query(query)), UnavailableException::new);
+        view.requests()
+            .inTime(applied.thenCompose(done -> query(query)), UnavailableException::new);
     result.whenComplete((value, failure) -> applied.cancel(false));
     new AwaitedWrite(view, entity.id(), sequenceNr, applied).start();
     return result;
   }
 
-  private <T> Query<T> guarded(Query<T> query) {
-    return (connection, generation) -> {
-      try (var watchdog =
-          new Watchdog(view.system(), connection, view.blocking().queryTimeout(), () -> {})) {
-        return Callbacks.call(
-            () -> query.read(watchdog.connection(), generation),
-            e -> {
-              boolean isOutage =
-                  Sql.isOutage(e)
-                      || watchdog.hasExpired()
-                      || e instanceof SQLException sql && QUERY_CANCELED.equals(sql.getSQLState());
-              throw Blocking.failure(
-                  view.name(),
-                  e,
-                  isOutage ? UnavailableException::new : RejectedException::byTroupe);
-            });
-      }
-    };
-  }
-
-  private <T> CompletionStage<T> request(Callable<T> work) {
-    var call = view.blocking().call(work);
-    return view.isOfExtension()
-        ? view.blocking().request(view.name(), call, UnavailableException::new)
-        : call;
+  /** Returns whether this node is the view's writer, and makes no progress. */
+  @API(status = API.Status.INTERNAL)
+  public boolean isStalled() {
+    return view.stall().reason().isPresent();
   }
 
   /**
@@ -212,10 +184,9 @@ public final class ReadModel {
         view.status(SystemMaterializer.get(view.system()).materializer())
             .exceptionally(
                 e -> {
-                  throw Blocking.failure(
-                      view.name(), Callbacks.cause(e), UnavailableException::new);
+                  throw view.requests().failure(Callbacks.cause(e), UnavailableException::new);
                 });
-    return view.blocking().request(view.name(), status, UnavailableException::new);
+    return view.requests().inTime(status, UnavailableException::new);
   }
 
   /**
@@ -251,6 +222,8 @@ public final class ReadModel {
 
   /** Returns the generations of the view, oldest first. */
   public CompletionStage<List<Generation>> generations() {
-    return request(view.database()::all);
+    CompletionStage<List<Generation>> all =
+        view.runners().sql(view.runners().operators, view.database()::all);
+    return view.isOfExtension() ? view.requests().inTime(all, UnavailableException::new) : all;
   }
 }

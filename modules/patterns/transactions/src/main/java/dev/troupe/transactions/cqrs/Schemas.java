@@ -1,6 +1,6 @@
 package dev.troupe.transactions.cqrs;
 
-import dev.troupe.transactions.jdbc.Sql;
+import dev.troupe.core.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.troupe.transactions.cqrs;
 
-import dev.troupe.transactions.jdbc.Sql;
+import dev.troupe.core.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -10,18 +10,12 @@ record StandardDialect(Connection connection, String defaultSchema, int defaultI
     implements Dialect {
 
   @Override
-  public void begin(int isolation) throws SQLException {
-    connection.setTransactionIsolation(isolation);
-    connection.setAutoCommit(false);
-  }
-
-  @Override
   public void enter(String schema) throws SQLException {
     connection.setSchema(schema);
   }
 
   @Override
-  public Connection pinned(String schema, int isolation) {
+  public Connection pinned(String schema, Sql.Action begin) {
     return connection;
   }
 

@@ -1,6 +1,6 @@
 package dev.troupe.transactions.cqrs;
 
-import dev.troupe.transactions.jdbc.Sql;
+import dev.troupe.core.sql.Sql;
 import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.placement.Workers;
 import java.sql.Connection;

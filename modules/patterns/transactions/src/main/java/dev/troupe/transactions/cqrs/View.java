@@ -3,6 +3,7 @@ package dev.troupe.transactions.cqrs;
 import com.typesafe.config.Config;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.sql.Database;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.offsets.UnreadableEvents;
@@ -39,7 +40,10 @@ record View(
     Generations database,
     Projection projection,
     SortedMap<Integer, Projection> versions,
-    Blocking blocking,
+    ActorSystem<?> system,
+    ViewLimits limits,
+    ViewRunners runners,
+    Stall stall,
     boolean isOfExtension) {
 
   static View of(
@@ -60,13 +64,18 @@ record View(
       versions.put(one.version(), one);
     }
     versions.put(projection.version(), projection);
+    var limits = ViewLimits.from(config);
     return new View(
         node,
         CqrsSettings.from(config),
-        new Generations(database, projection),
+        new Generations(
+            new Database(database, limits.databaseTimeout(), limits.transactionTime()), projection),
         projection,
         versions,
-        Blocking.of(system),
+        system,
+        limits,
+        new ViewRunners(system, projection.name(), limits),
+        new Stall(),
         isOfExtension);
   }
 
@@ -74,8 +83,12 @@ record View(
     return projection.name();
   }
 
-  ActorSystem<?> system() {
-    return blocking.system();
+  Requests requests() {
+    return new Requests(this);
+  }
+
+  boolean isTotallyOrdered(Generation it) {
+    return !isOfExtension || versions.get(it.version()).needsTotalOrder();
   }
 
   /** Fails after a rollback to a build that lacks the serving version, whose rows are stale. */
@@ -129,15 +142,18 @@ record View(
 
   /** Reads the status from the database and the journal, without a timeout. */
   CompletionStage<ReadModel.Status> status(Materializer materializer) {
-    return blocking
-        .call(this::unread)
+    return runners
+        .sql(runners.operators, this::unread)
         .thenCompose(
             events ->
                 events.map(EventEnvelope::timestamp).take(1).runWith(Sink.seq(), materializer))
-        .thenCompose(unread -> blocking.call(() -> status(unread)));
+        .thenCompose(unread -> runners.sql(runners.operators, () -> status(unread)));
   }
 
   private ReadModel.Status status(List<Long> unread) throws SQLException {
+    if (unread.isEmpty()) {
+      stall.progressed();
+    }
     return database.transact(
         (connection, views) -> status(failedEvents(connection, views), unread));
   }
@@ -162,6 +178,7 @@ record View(
     long now = node.wall().now().toEpochMilli();
     var timestamps = new ArrayList<>(unread);
     var problems = new ArrayList<String>();
+    stall.reason().ifPresent(it -> problems.add("stalled: " + it));
     long waiting = 0;
     long dead = 0;
     for (FailedEvents it : failed) {
@@ -169,6 +186,11 @@ record View(
       dead += it.deadLetters();
       timestamps.addAll(Generations.serves(it.generation()) ? it.oldest() : List.of());
       it.problem().ifPresent(problems::add);
+    }
+    // Only the writer's node can tell a stall from a backlog.
+    if (!unread.isEmpty() && now - unread.getFirst() > Stall.AFTER.toMillis()) {
+      problems.add(
+          "behind: an event from %d s ago is unread".formatted((now - unread.getFirst()) / 1_000));
     }
     Duration lag = Duration.ofMillis(now - timestamps.stream().reduce(now, Math::min));
     return new ReadModel.Status(lag, waiting, dead, problems.stream().findFirst());

@@ -1,7 +1,8 @@
 package dev.troupe.transactions.cqrs;
 
 import dev.troupe.core.extension.RetryPolicy;
-import dev.troupe.transactions.jdbc.Sql;
+import dev.troupe.core.sql.Sql;
+import dev.troupe.core.sql.UserStatement;
 import dev.troupe.transactions.placement.Placement;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -19,7 +20,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public final class ViewBuilder {
 
-  private record Rule(Class<?> type, String sql, Function<Object, List<?>> parameters) {}
+  private record Rule(Class<?> type, UserStatement sql, Function<Object, List<?>> parameters) {}
 
   private record Statements(
       String name,
@@ -44,7 +45,7 @@ public final class ViewBuilder {
     public void apply(Connection connection, EventEnvelope envelope) throws SQLException {
       for (Rule rule : rules) {
         if (rule.type().isInstance(envelope.event())) {
-          Sql.execute(connection, rule.sql(), rule.parameters().apply(envelope.event()).toArray());
+          rule.sql().execute(connection, rule.parameters().apply(envelope.event()));
         }
       }
     }
@@ -139,7 +140,7 @@ public final class ViewBuilder {
 
   /** Adds a statement that runs for each event of this type, with the function's parameters. */
   public <E> ViewBuilder on(Class<E> type, String sql, Function<E, List<?>> parameters) {
-    rules.add(new Rule(type, sql, parameters.compose(type::cast)));
+    rules.add(new Rule(type, new UserStatement(sql), parameters.compose(type::cast)));
     return this;
   }
 

@@ -96,7 +96,7 @@ record ViewDeadLetters(View view) implements DeadLetters {
           }
           return combine.apply(results.stream());
         };
-    var call = view.blocking().call(() -> view.database().transact(work));
-    return view.blocking().request(view.name(), call, onOutage);
+    var call = view.runners().sql(view.runners().operators, () -> view.database().transact(work));
+    return view.requests().inTime(call, onOutage);
   }
 }

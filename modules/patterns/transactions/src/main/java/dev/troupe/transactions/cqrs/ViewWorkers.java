@@ -2,8 +2,9 @@ package dev.troupe.transactions.cqrs;
 
 import dev.troupe.core.Bytes;
 import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.sql.Sql;
 import dev.troupe.resilience.deadline.Deadline;
-import dev.troupe.transactions.jdbc.Sql;
+import dev.troupe.transactions.cqrs.FailedEvents.Stored;
 import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.offsets.Envelopes;
 import dev.troupe.transactions.placement.Placement;
@@ -69,13 +70,13 @@ final class ViewWorkers {
     }
     this.view = view;
     this.count = Workers.checked(view.projection().workers());
-    var threads = view.blocking().withSpareThreads();
+
     this.workers =
         new Workers(
             placement,
             "rows-" + view.name(),
             isSpread,
-            task -> threads.call(() -> apply((SubBatch) task)).exceptionally(this::failed));
+            task -> view.runners().sql(() -> apply((SubBatch) task)).exceptionally(this::failed));
   }
 
   private boolean failed(Throwable failure) {
@@ -90,8 +91,8 @@ final class ViewWorkers {
         || batch.stream().map(this::worker).distinct().count() == 1) {
       return writer.write(before, batch);
     }
-    return view.blocking()
-        .call(() -> open(before, batch, writer.hasWaiting()))
+    return view.runners()
+        .sql(() -> open(before, batch, writer.hasWaiting()))
         .whenComplete(
             (subBatches, failure) -> {
               if (failure != null) {
@@ -113,7 +114,7 @@ final class ViewWorkers {
             worker,
             replyTo ->
                 new SubBatch(it.number(), it.version(), it.events(), worker, events, replyTo),
-            view.blocking().applyTimeout())
+            view.limits().applyTimeout())
         .exceptionally(timeout -> Optional.empty())
         .toCompletableFuture();
   }
@@ -197,33 +198,39 @@ final class ViewWorkers {
             Offset.noOffset());
     return view.versions().containsKey(subBatch.version())
         && view.database()
+            .withLockTimeout(MAX_LOCK_WAIT)
             .write(
                 generation,
                 Connection.TRANSACTION_REPEATABLE_READ,
                 (connection, views) -> {
                   new SubBatches(connection, generation)
-                      .complete(subBatch.worker(), applyInTime(connection, subBatch));
+                      .complete(subBatch.worker(), applyInTime(connection, generation, subBatch));
                   return true;
                 });
   }
 
   /** Returns the cursor reached. It stops early, so as to commit before the writer times out. */
-  private String applyInTime(Connection connection, SubBatch subBatch) throws SQLException {
-    Duration timeout = view.blocking().applyTimeout();
+  private String applyInTime(Connection connection, Generation generation, SubBatch subBatch)
+      throws SQLException {
+    Duration timeout = view.limits().applyTimeout();
     var deadline = Deadline.in(view.node().monotonic(), timeout.dividedBy(2));
     var codec = view.codec();
     Sql.limitIdleTime(connection, timeout);
-    Sql.limitLockWait(connection, MAX_LOCK_WAIT);
-    try (var watchdog = new Watchdog(view.system(), connection, timeout, () -> {})) {
-      for (Encoded it : subBatch.events()) {
-        var event = codec.decode(it.persistenceId(), it.sequenceNr(), it.event().array());
-        var envelope = Envelopes.of(event, Cursor.parse(it.cursor()).last(), it.timestamp());
-        view.versions().get(subBatch.version()).apply(watchdog.connection(), envelope);
-        if (deadline.hasPassed()) {
-          return it.cursor();
-        }
+    for (Encoded it : subBatch.events()) {
+      var event = codec.decode(it.persistenceId(), it.sequenceNr(), it.event().array());
+      var envelope = Envelopes.of(event, Cursor.parse(it.cursor()).last(), it.timestamp());
+      var call = EventCall.start(view, generation, connection, envelope, 1);
+      var stored = new Stored(subBatch.after(), envelope);
+      if (!call.endsWithin(view.limits().stragglerAfter())) {
+        call.discard();
+        call.call().interrupt();
+        throw new EventFailure(stored, new EventFailure.Evicted());
       }
-      return subBatch.events().getLast().cursor();
+      call.requireSuccess(stored);
+      if (deadline.hasPassed()) {
+        return it.cursor();
+      }
     }
+    return subBatch.events().getLast().cursor();
   }
 }

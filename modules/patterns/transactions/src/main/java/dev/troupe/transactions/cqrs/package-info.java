@@ -20,7 +20,8 @@
  *
  * <p><b>Failing events.</b> In a view of the {@code Transactions} extension, an event that fails
  * waits in the generation's schema, with the later events of its persistence id, and other events
- * continue. {@code EventWriter} retries it until it becomes a dead letter.
+ * continue. {@code EventRetries} retries it until it becomes a dead letter. A slow event waits
+ * there too; see {@code Stragglers}.
  *
  * <p><b>Workers.</b> {@code ViewWorkers} apply a batch in parallel, and {@code Shares} keeps that
  * exactly once. A query may then see some entities' events beyond the generation's offset.
@@ -43,8 +44,7 @@
  * generation, and one schema per generation, such as {@code sales_1}, whose table {@code
  * troupe_owner} names that {@code troupe_views}.
  *
- * <p><b>Settings.</b> {@code troupe.cqrs} in {@code reference.conf}, including the dispatcher for
- * blocking JDBC calls.
+ * <p><b>Settings.</b> {@code troupe.cqrs} in {@code reference.conf}.
  *
  * <p><b>Trace.</b> {@code view-updated}, {@code view-building}, {@code view-built} and {@code
  * view-incomplete}, each after its commit.

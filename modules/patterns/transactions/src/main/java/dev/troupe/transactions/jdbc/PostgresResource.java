@@ -1,7 +1,11 @@
 package dev.troupe.transactions.jdbc;
 
-import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.core.runner.Attempt;
+import dev.troupe.core.runner.CallLimit;
+import dev.troupe.core.runner.Runner;
+import dev.troupe.core.sql.Database;
+import dev.troupe.core.sql.Sql;
 import dev.troupe.transactions.twophase.Resource;
 import dev.troupe.transactions.twophase.TwoPhaseSettings;
 import java.sql.Connection;
@@ -9,14 +13,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.Executor;
 import javax.sql.DataSource;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apiguardian.api.API;
 
 /**
@@ -36,11 +38,11 @@ public final class PostgresResource implements Resource {
     void run(Connection connection, List<String> keys, String what) throws SQLException;
   }
 
-  private final DataSource database;
+  private final Database database;
   private final Statements statements;
   private final String prefix;
   private final Duration timeout;
-  private final Executor threads;
+  private final Runner runner;
 
   /**
    * The branches with a call in progress. A rollback must not overtake a prepare that has timed
@@ -51,65 +53,46 @@ public final class PostgresResource implements Resource {
   /** Creates the resource, to pass to {@code TwoPhase.start}. Nodes may share a database. */
   public PostgresResource(
       ActorSystem<?> system, NodeId node, DataSource database, Statements statements) {
-    this.database = database;
+
     this.statements = statements;
     this.prefix = "troupe:" + node + ":";
     this.timeout = TwoPhaseSettings.from(system.settings().config()).patience();
-    this.threads =
-        system.dispatchers().lookup(DispatcherSelector.fromConfig("troupe.two-phase.dispatcher"));
+    // The statement timeout comes first, because it keeps the connection.
+    this.database = new Database(database, timeout.plusSeconds(1), timeout);
+    this.runner = new Runner(system, "resource", "postgres", CallLimit.NONE);
   }
 
   @Override
   public CompletionStage<Vote> prepare(String branch, List<String> keys, String what) {
-    return call(branch, () -> prepareNow(prefix + branch, keys, what))
-        .thenApply(done -> new Commit());
+    return call(branch, "prepare", it -> prepareNow(it, prefix + branch, keys, what));
   }
 
   @Override
   public CompletionStage<?> commit(String branch) {
-    return call(branch, () -> finish("COMMIT", prefix + branch));
+    return call(branch, "commit", it -> finish(it, "COMMIT", prefix + branch));
   }
 
   @Override
   public CompletionStage<?> rollback(String branch) {
-    return call(branch, () -> finish("ROLLBACK", prefix + branch));
+    return call(branch, "rollback", it -> finish(it, "ROLLBACK", prefix + branch));
   }
 
-  private void prepareNow(String id, List<String> keys, String what) throws SQLException {
-    try (var connection = database.getConnection()) {
-      if (!Sql.isPostgres(connection)) {
-        throw new SQLException("The database is not PostgreSQL: implement Resource for it");
-      }
-      Sql.Cleanup restore = configure(connection, false);
-      Sql.Cleanup rollback = connection::rollback;
-      try (restore;
-          rollback) {
-        Sql.run(connection, "SET LOCAL statement_timeout = " + timeout.toMillis());
-        Sql.limitIdleTime(connection, timeout);
-        lock(connection, id);
-        // After a swallowed error or a rollback, PREPARE would report success.
-        Sql.withoutEnding(connection, () -> statements.run(withoutCommit(connection), keys, what));
-        Sql.run(connection, "PREPARE TRANSACTION " + literal(id));
-      }
+  private Vote prepareNow(Connection connection, String id, List<String> keys, String what)
+      throws SQLException {
+    if (!Sql.isPostgres(connection)) {
+      throw new SQLException("The database is not PostgreSQL: implement Resource for it");
     }
-  }
-
-  /**
-   * Without a network timeout, a server that has vanished would keep the branch busy indefinitely.
-   */
-  private Sql.Cleanup configure(Connection connection, boolean autoCommit) throws SQLException {
-    boolean formerAutoCommit = connection.getAutoCommit();
-    int formerTimeout = connection.getNetworkTimeout();
-    connection.setNetworkTimeout(threads, Math.toIntExact(timeout.plusSeconds(1).toMillis()));
-    connection.setAutoCommit(autoCommit);
-    return () -> {
-      connection.setAutoCommit(formerAutoCommit);
-      connection.setNetworkTimeout(threads, formerTimeout);
-    };
+    database.beginOnPostgres(connection, "SET LOCAL statement_timeout = " + timeout.toMillis());
+    lock(connection, id);
+    // After a swallowed error or a rollback, PREPARE would report success.
+    Sql.withoutEnding(connection, () -> statements.run(withoutCommit(connection), keys, what));
+    Sql.run(connection, "PREPARE TRANSACTION " + literal(id));
+    return new Commit();
   }
 
   private static Connection withoutCommit(Connection connection) {
     return Sql.proxy(
+        Connection.class,
         connection,
         (self, method, arguments) -> {
           if (method.getName().matches(arguments == null ? "commit|rollback" : "setAutoCommit")) {
@@ -119,26 +102,21 @@ public final class PostgresResource implements Resource {
         });
   }
 
-  private void finish(String command, String id) throws SQLException {
-    try (var connection = database.getConnection()) {
-      if (!Sql.isPostgres(connection)) {
-        return; // nothing was prepared
-      }
-      Sql.Cleanup restore = configure(connection, true);
-      try (restore) {
-        // A standby lists no prepared transactions, although it has them once it is promoted.
-        if (Sql.select(connection, "SHOW transaction_read_only").contains("on")) {
-          throw new SQLException(
-              "The server is read-only, so %s stays in doubt. Connect to the primary"
-                  .formatted(id));
-        }
-        if (Sql.select(connection, "SELECT 1 FROM pg_prepared_xacts WHERE gid = ?", id).isEmpty()) {
-          lock(connection, id); // The session of a crashed node may still be preparing it.
-        } else {
-          Sql.run(connection, command + " PREPARED " + literal(id));
-        }
-      }
+  private Done finish(Connection connection, String command, String id) throws SQLException {
+    if (!Sql.isPostgres(connection)) {
+      return Done.done(); // nothing was prepared
     }
+    // A standby lists no prepared transactions, although it has them once it is promoted.
+    if (Sql.select(connection, "SHOW transaction_read_only").contains("on")) {
+      throw new SQLException(
+          "The server is read-only, so %s stays in doubt. Connect to the primary".formatted(id));
+    }
+    if (Sql.select(connection, "SELECT 1 FROM pg_prepared_xacts WHERE gid = ?", id).isEmpty()) {
+      lock(connection, id); // The session of a crashed node may still be preparing it.
+    } else {
+      Sql.run(connection, command + " PREPARED " + literal(id));
+    }
+    return Done.done();
   }
 
   /** A branch holds this lock from before its statements until it commits or rolls back. */
@@ -153,18 +131,15 @@ public final class PostgresResource implements Resource {
     return "'" + text.replace("'", "''") + "'";
   }
 
-  private CompletionStage<String> call(String branch, Sql.Action action) {
+  private <T> CompletionStage<T> call(String branch, String step, Database.Work<T> work) {
     if (!busy.add(branch)) {
       return CompletableFuture.failedStage(
           new SQLException("An earlier call is still in progress for " + branch));
     }
-    var done = CompletableFuture.completedStage(branch);
-    Callable<CompletionStage<String>> work =
-        () -> {
-          action.run();
-          return done;
-        };
-    return done.thenComposeAsync(any -> Callbacks.stage(work), threads)
+    var attempt = new Attempt(branch, step, 1, database.timeout().multipliedBy(2));
+    return runner
+        .call(attempt, () -> database.connect(work))
+        .result()
         .whenComplete((any, failure) -> busy.remove(branch));
   }
 }

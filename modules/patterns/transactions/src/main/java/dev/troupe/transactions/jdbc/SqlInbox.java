@@ -1,7 +1,9 @@
 package dev.troupe.transactions.jdbc;
 
+import dev.troupe.core.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import org.apiguardian.api.API;
@@ -21,10 +23,12 @@ public record SqlInbox(String consumer) {
       received TIMESTAMP WITH TIME ZONE DEFAULT CURRENT_TIMESTAMP, PRIMARY KEY (consumer, id))""";
 
   private static final String UNIQUE_VIOLATION = "23505";
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration EVICTION_TIMEOUT = Duration.ofHours(1);
 
   /**
-   * Records a message in the current transaction. It waits for another transaction that has
-   * recorded the same id.
+   * Records a message in the current transaction. It waits up to a minute for another transaction
+   * that has recorded the same id.
    *
    * @param id such as {@code Message.uniqueId()} or an {@code Idempotency-Key} header
    * @return false for a duplicate: skip its effects, and acknowledge it
@@ -39,7 +43,7 @@ public record SqlInbox(String consumer) {
     // On PostgreSQL, a failed statement would abort the caller's transaction.
     String onConflict = Sql.isPostgres(connection) ? " ON CONFLICT DO NOTHING" : "";
     try {
-      return Sql.run(connection, insert + onConflict, consumer, id) == 1;
+      return Sql.runWithin(TIMEOUT, connection, insert + onConflict, consumer, id) == 1;
     } catch (SQLException e) {
       if (UNIQUE_VIOLATION.equals(e.getSQLState())) {
         return false;
@@ -50,10 +54,11 @@ public record SqlInbox(String consumer) {
 
   /**
    * Deletes the ids that were received before this time, and returns their number. Their duplicates
-   * then count as new.
+   * then count as new. It fails after an hour.
    */
   public int evictBefore(Connection connection, Instant time) throws SQLException {
     String delete = "DELETE FROM troupe_inbox WHERE consumer = ? AND received < ?";
-    return Sql.run(connection, delete, consumer, time.atOffset(ZoneOffset.UTC));
+    return Sql.runWithin(
+        EVICTION_TIMEOUT, connection, delete, consumer, time.atOffset(ZoneOffset.UTC));
   }
 }

@@ -85,7 +85,8 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
   /**
    * @param resource if present, it must vote too, and it applies the decision first
    */
-  static Behavior<Message> create(TwoPhaseContext shared, Work work, Optional<Resource> resource) {
+  static Behavior<Message> create(
+      TwoPhaseContext shared, Work work, Optional<EnlistedResource> resource) {
     return Actors.withTimers(
         (context, timers) -> {
           timers.startTimerWithFixedDelay(new Tick(), shared.settings().inDoubtAfter());
@@ -98,7 +99,7 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
       ActorContext<Message> context,
       TwoPhaseContext shared,
       Work work,
-      Optional<Resource> resource) {
+      Optional<EnlistedResource> resource) {
     super(
         PersistenceId.of("two-phase", shared.node().id().name()),
         context,
@@ -106,7 +107,7 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
     this.node = shared.node();
     this.shared = shared;
     this.work = work;
-    this.resource = resource.map(it -> new EnlistedResource(it, context.getSystem(), shared));
+    this.resource = resource;
     this.batch = new GroupCommit<>(context, Effect(), ParticipantState::apply);
     this.self = context.getSelf();
     this.replies = StateGroup.answers(context, GroupReplied::new);

@@ -12,8 +12,9 @@ import java.util.concurrent.CompletionStage;
  * calls either {@link #commit} or {@link #rollback} until one call succeeds, across crashes too. So
  * the resource needs no recovery scan, but both methods must be idempotent.
  *
- * <p>The methods must not block, and may be called on any thread. Calls for one branch do not
- * overlap, unless one has exceeded {@code troupe.two-phase.timeout} or the node has crashed.
+ * <p>The methods may block. Each call has its own thread, which is interrupted after {@code
+ * troupe.two-phase.timeout}. Calls for one branch do not overlap, unless one has exceeded {@code
+ * troupe.calls.abandon-after} or the node has crashed.
  */
 public interface Resource {
 

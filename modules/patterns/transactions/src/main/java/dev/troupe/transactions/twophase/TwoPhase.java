@@ -144,9 +144,10 @@ public final class TwoPhase {
     timeout = settings.patience().multipliedBy(3);
     group = Actors.spawnWatched(context, decisions, GROUP, OwnThreads.DISPATCHER);
     var shared = new TwoPhaseContext(node, settings, group);
+    var enlisted = resource.map(it -> new EnlistedResource(it, context.getSystem(), shared));
     participant =
         Actors.spawnWatched(
-            context, ParticipantActor.create(shared, work, resource), "participant");
+            context, ParticipantActor.create(shared, work, enlisted), "participant");
     coordinator = Actors.spawnWatched(context, Coordinator.spawner(shared), "coordinator");
   }
 

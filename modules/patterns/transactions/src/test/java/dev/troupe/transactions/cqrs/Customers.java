@@ -1,8 +1,10 @@
 package dev.troupe.transactions.cqrs;
 
-import dev.troupe.transactions.jdbc.Sql;
+import dev.troupe.core.sql.Database;
+import dev.troupe.core.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -57,7 +59,11 @@ record Customers(DataSource database, List<String> statements) implements Projec
   }
 
   Generations generations() {
-    return new Generations(database, this);
+    return new Generations(withTimeouts(database), this);
+  }
+
+  static Database withTimeouts(DataSource source) {
+    return new Database(source, Duration.ofSeconds(20), Duration.ofSeconds(5));
   }
 
   /** Replaces all generations with one that has this customer. */
@@ -76,10 +82,14 @@ record Customers(DataSource database, List<String> statements) implements Projec
     long next = 100 + to.events();
     return generations()
         .apply(
-            (connection, event, ordinal) -> apply(connection, event),
+            (connection, event, ordinal) -> {
+              apply(connection, event);
+              return true;
+            },
             to,
             List.of(new EventEnvelope(Offset.sequence(next), "till", next, customer, 0L)),
-            false);
+            false,
+            Connection.TRANSACTION_READ_COMMITTED);
   }
 
   List<String> rows() throws SQLException {

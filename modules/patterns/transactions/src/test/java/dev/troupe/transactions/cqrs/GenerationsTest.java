@@ -22,7 +22,8 @@ class GenerationsTest {
 
   private final FragileDatabase database = new FragileDatabase("generations", () -> {});
   private final Sales sales = new Sales(1);
-  private final Generations generations = new Generations(database.fromOutside(), sales);
+  private final Generations generations =
+      new Generations(Customers.withTimeouts(database.fromOutside()), sales);
 
   @AfterEach
   void close() throws SQLException {
@@ -37,7 +38,14 @@ class GenerationsTest {
           new EventEnvelope(Offset.sequence(offset), "till", offset, new Sold("ada", 1), 0L));
     }
     return generations.apply(
-        (connection, event, ordinal) -> sales.apply(connection, event), before, events, false);
+        (connection, event, ordinal) -> {
+          sales.apply(connection, event);
+          return true;
+        },
+        before,
+        events,
+        false,
+        Connection.TRANSACTION_READ_COMMITTED);
   }
 
   private Generation serving(int... offsets) throws SQLException {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.util.DriverDataSource;
 import dev.troupe.core.PrivateServer;
-import dev.troupe.transactions.jdbc.Sql;
+import dev.troupe.core.sql.Sql;
 import java.nio.file.Path;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;

@@ -10,16 +10,18 @@ import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.UnavailableException;
-import dev.troupe.transactions.jdbc.Sql;
+import dev.troupe.core.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
@@ -38,8 +40,9 @@ class PostgresFailuresTest {
   private final ActorTestKit kit =
       ActorTestKit.create(
           ConfigFactory.parseString(
-              "troupe.cqrs { apply-timeout = 1s, query-timeout = 2s, dispatcher.thread-pool-executor.fixed-pool-size = 2 }"));
+              "troupe.cqrs { apply-timeout = 1s, query-timeout = 2s, database-timeout = 4s, straggler-after = 500ms, dispatcher.thread-pool-executor.fixed-pool-size = 2 }"));
   private final Semaphore hang = new Semaphore(0);
+  private final AtomicInteger lateCalls = new AtomicInteger();
 
   /** Inserts a row for each event, and then fails as the event says. */
   private final class Failing implements Projection {
@@ -76,6 +79,11 @@ class PostgresFailuresTest {
 
     @Override
     public void apply(Connection connection, EventEnvelope event) throws SQLException {
+      if (event.event().equals("late")) {
+        lateCalls.incrementAndGet();
+        Callbacks.call(() -> hang.tryAcquire(1, TimeUnit.HOURS), e -> false);
+        Thread.currentThread().interrupt();
+      }
       Sql.run(connection, "INSERT INTO sales VALUES (?)", event.event());
       switch ((String) event.event()) {
         case "slow statement" -> Sql.select(connection, "SELECT pg_sleep(600)");
@@ -83,7 +91,11 @@ class PostgresFailuresTest {
             Sql.select(connection, "SELECT pg_terminate_backend(pg_backend_pid())");
         case "swallowed" -> Callbacks.call(() -> Sql.run(connection, "typo"), e -> 0);
         case "interruptible" ->
-            Callbacks.call(() -> hang.tryAcquire(1, TimeUnit.HOURS), e -> false);
+            Callbacks.call(
+                () -> hang.tryAcquire(1, TimeUnit.HOURS),
+                e -> {
+                  throw new IllegalStateException(e);
+                });
         case "uninterruptible" -> hang.acquireUninterruptibly();
         default -> {}
       }
@@ -127,34 +139,70 @@ class PostgresFailuresTest {
   void eventThatLosesItsConnectionCostsOnlyItself() throws Exception {
     var view = view("lost");
     var empty = view.database().prepare(false).getFirst();
-    var written =
-        await(new EventWriter(view, empty).write(empty, events(empty, "a:disconnect", "b:tea")));
+    var writer = new EventWriter(view, empty);
+    var written = await(writer.write(empty, events(empty, "a:disconnect", "b:tea")));
     view.database().takeOver(written, Optional.empty());
-    assertThat(
-            view.database()
-                .<List<String>>read((connection, it) -> Sql.select(connection, "TABLE sales")))
-        .containsExactly("tea");
+    retryUntil(writer, written, () -> assertThat(rows(view)).containsExactly("tea"));
+  }
+
+  private static List<String> rows(View view) {
+    return view.requests()
+        .query((connection, it) -> Sql.select(connection, "TABLE sales"))
+        .toCompletableFuture()
+        .join();
+  }
+
+  private static Generation serving(View view) throws SQLException {
+    return view.database().takeOver(view.database().prepare(false).getFirst(), Optional.empty());
+  }
+
+  private void retryUntil(EventWriter writer, Generation progress, Runnable check) {
+    kit.createTestProbe()
+        .awaitAssert(
+            Duration.ofMinutes(1),
+            () -> {
+              writer.retry(progress).toCompletableFuture().join();
+              check.run();
+              return true;
+            });
   }
 
   @Test
-  void abandonedThreadsDoNotExhaustTheDispatcher() throws Exception {
-    var view = view("abandoned");
-    var empty = view.database().prepare(false).getFirst();
+  void eventThatSucceedsAfterItsInterruptCountsWhileOthersHang() throws Exception {
+    var view = view("late");
+    var empty = serving(view);
     var writer = new EventWriter(view, empty);
-    var first = events(empty, "a:uninterruptible");
-    assertThatThrownBy(() -> await(writer.write(empty, first)))
-        .hasRootCauseInstanceOf(TimeoutException.class);
-    var now = await(writer.write(empty, first));
-    assertThatThrownBy(() -> await(writer.write(now, events(now, "b:uninterruptible"))))
-        .hasRootCauseInstanceOf(TimeoutException.class);
-    assertThat(await(new ViewDeadLetters(view).list(10))).hasSize(1);
+    var now =
+        await(
+            writer.write(
+                empty, events(empty, "a:late", "b:uninterruptible", "c:uninterruptible", "a:tea")));
+    retryUntil(writer, now, () -> assertThat(rows(view)).containsExactly("late", "tea"));
+    assertThat(lateCalls).hasValue(1);
+  }
+
+  @Test
+  void queryIsCancelledAtItsTimeout() throws Exception {
+    var view = view("cancelled");
+    serving(view);
+    var failure = new CompletableFuture<Throwable>();
+    var reply =
+        view.requests()
+            .query(
+                (connection, it) ->
+                    Callbacks.call(
+                        () -> Sql.select(connection, "SELECT pg_sleep(600)").isEmpty(),
+                        e -> {
+                          failure.complete(e);
+                          throw new IllegalStateException(e);
+                        }));
+    assertThatThrownBy(() -> await(reply)).hasCauseInstanceOf(UnavailableException.class);
+    assertThat(await(failure)).isInstanceOf(SQLException.class);
   }
 
   @Test
   void eachKindOfFailureCostsOnlyItsEvent() throws Exception {
     var view = view("sales");
-    var empty =
-        view.database().takeOver(view.database().prepare(false).getFirst(), Optional.empty());
+    var empty = serving(view);
     var writer = new EventWriter(view, empty);
     var deadLetters = new ViewDeadLetters(view);
     ReadModel.Query<List<String>> rows =
@@ -177,29 +225,32 @@ class PostgresFailuresTest {
                     "b:jam",
                     "b:ham")));
     var last = events(first, "a:oil", "f:uninterruptible", "a:rye");
-    assertThatThrownBy(() -> await(writer.write(first, last)))
-        .hasRootCauseInstanceOf(TimeoutException.class);
     var second = await(writer.write(first, last));
+    // The call of event 12 is still open, so it has not failed.
+    retryUntil(
+        writer,
+        second,
+        () ->
+            assertThat(deadLetters.list(10).toCompletableFuture().join())
+                .extracting(DeadLetters.Entry::id)
+                .containsExactly("1-2", "1-3", "1-4", "1-5", "1-6"));
     assertThat(view.database().read(rows)).containsExactly("tea", "jam", "oil", "rye");
-    assertThat(await(deadLetters.list(10)))
-        .extracting(DeadLetters.Entry::id)
-        .containsExactly("1-2", "1-3", "1-4", "1-5", "1-6", "1-12");
 
     await(deadLetters.drop("1-2"));
-    for (int i = 0; i < 5; i++) {
-      await(writer.retry(second));
-    }
+    retryUntil(
+        writer,
+        second,
+        () -> assertThat(deadLetters.list(10).toCompletableFuture().join()).hasSize(5));
     assertThat(view.database().read(rows)).contains("egg").doesNotContain("ham");
-    assertThat(await(deadLetters.retryAll())).isEqualTo(6);
+    assertThat(await(deadLetters.retryAll())).isEqualTo(5);
     assertThat(
             view.database()
                 .<List<Long>>transact(
                     (connection, views) -> new FailedEvents(connection, second).oldest()))
         .containsExactly(0L);
 
-    var hanging = view.blocking().call(() -> hang.tryAcquire(1, TimeUnit.HOURS));
-    assertThatThrownBy(
-            () -> await(view.blocking().request("sales", hanging, UnavailableException::new)))
+    var hanging = view.runners().sql(() -> hang.tryAcquire(1, TimeUnit.HOURS));
+    assertThatThrownBy(() -> await(view.requests().inTime(hanging, UnavailableException::new)))
         .hasCauseInstanceOf(UnavailableException.class);
   }
 }

@@ -3,7 +3,7 @@ package dev.troupe.transactions.cqrs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.transactions.jdbc.Sql;
+import dev.troupe.core.sql.Sql;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -122,10 +122,14 @@ abstract class SharedDatabaseContract {
                 north
                     .generations()
                     .apply(
-                        (connection, event, ordinal) -> openSubBatch(serving),
+                        (connection, event, ordinal) -> {
+                          openSubBatch(serving);
+                          return true;
+                        },
                         serving,
                         batch,
-                        false))
+                        false,
+                        Connection.TRANSACTION_READ_COMMITTED))
         .hasMessageContaining("another process");
   }
 

@@ -171,7 +171,8 @@ final class Tills implements AutoCloseable {
 
   Stream<Generation> generations() {
     try {
-      return new Generations(database.fromOutside(), new Sales(version)).all().stream();
+      return new Generations(Customers.withTimeouts(database.fromOutside()), new Sales(version))
+          .all().stream();
     } catch (SQLException notThere) {
       return Stream.empty();
     }

@@ -11,6 +11,7 @@ import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.core.sql.Sql;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.twophase.Resource;
 import dev.troupe.transactions.twophase.TwoPhase;
@@ -299,6 +300,28 @@ class ApplicationDatabaseTest {
         .awaitAssert(
             ofSeconds(9), () -> view.query((connection, it) -> it).toCompletableFuture().join());
     assertThat(select("SELECT sum(n) FROM products_1.products")).containsExactly("12");
+  }
+
+  @Test
+  void rebuiltViewContinuesWhileItsOldTableIsRead() throws Exception {
+    var view =
+        Transactions.get(kit.system())
+            .view("dumped")
+            .tag("counts")
+            .create("CREATE TABLE events (name TEXT, at TIMESTAMPTZ)")
+            .on(String.class, "INSERT INTO events VALUES (?, ?)", it -> List.of(it, Instant.EPOCH))
+            .start(database);
+    kit.createTestProbe()
+        .awaitAssert(
+            ofSeconds(30), () -> view.query((connection, it) -> it).toCompletableFuture().join());
+    try (var dump = POSTGRES.connect()) {
+      Sql.run(dump, "LOCK TABLE dumped_1.events IN ACCESS SHARE MODE");
+      await(view.rebuild());
+      awaitRows("SELECT 1 FROM troupe_views WHERE name = 'dumped' AND state = 'REPLACED'", 1);
+      kit.spawn(new Counter("ada")).tell(new CompletableFuture<>());
+      awaitRows("TABLE dumped_2.events", 1);
+    }
+    awaitRows("SELECT 1 FROM pg_namespace WHERE nspname = 'dumped_1'", 0);
   }
 
   /** Persists its name, and completes the command. */

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Test;
 
 /** Transactions over two external databases, while nodes crash and the databases fail or hang. */
 class ResourceTest {
@@ -36,6 +37,8 @@ class ResourceTest {
     final Set<String> rows = new TreeSet<>();
     final String rejectedSuffix;
     UserCode code;
+    final CompletableFuture<Boolean> gate = new CompletableFuture<>();
+    int rollbacks;
 
     Database(String rejectedSuffix) {
       this.rejectedSuffix = rejectedSuffix;
@@ -43,6 +46,9 @@ class ResourceTest {
 
     @Override
     public CompletionStage<Vote> prepare(String branch, List<String> keys, String row) {
+      if (row.equals("slow")) {
+        gate.join();
+      }
       return call(
           () -> {
             if (row.endsWith(rejectedSuffix)) {
@@ -60,6 +66,7 @@ class ResourceTest {
 
     @Override
     public CompletionStage<?> rollback(String branch) {
+      rollbacks++;
       return call(() -> prepared.remove(branch));
     }
 
@@ -99,6 +106,7 @@ class ResourceTest {
                 """
         troupe.replicated-log.voters = [n1, n2, n3]
         troupe.two-phase { timeout = 1s, in-doubt-after = 2s, snapshot-every = 10 }
+        troupe.calls.abandon-after = 1s
         """);
     try (var sim = world.nodes(3, this::node).start().runFor(Duration.ofSeconds(1))) {
       sim.nemesis(
@@ -125,6 +133,32 @@ class ResourceTest {
               assertThat(rows.contains(row) ? end instanceof Aborted : end instanceof Committed)
                   .as("%s is misreported as %s", row, end)
                   .isFalse());
+    }
+  }
+
+  @Test
+  void prepareThatBlocksDelaysNoOtherBranchAndIsRolledBackAfterItsLateSuccess() {
+    var world = Simulation.seeded(1).config("troupe.replicated-log.voters = [n1, n2, n3]");
+    Database database = databases.get("n1");
+    try (var sim = world.nodes(3, this::node).start().runFor(Duration.ofSeconds(3))) {
+      for (String row : List.of("slow", "tea")) {
+        sim.node("n3")
+            .call(
+                "run",
+                system ->
+                    coordinator
+                        .run(row, List.of(order("n1", row)))
+                        .thenAccept(end -> outcomes.put(row, end)));
+      }
+      sim.runFor(Duration.ofSeconds(40));
+      assertThat(outcomes.get("slow")).isInstanceOf(Aborted.class);
+      assertThat(database.rows).containsExactly("tea");
+      assertThat(database.rollbacks).isZero();
+
+      sim.node("n1").call("open", system -> database.gate.complete(true));
+      sim.runFor(Duration.ofSeconds(1));
+      assertThat(database.prepared).isEmpty();
+      assertThat(database.rollbacks).isOne();
     }
   }
 

@@ -1,4 +1,4 @@
-package dev.troupe.transactions.jdbc;
+package dev.troupe.core.sql;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
@@ -43,7 +44,8 @@ public final class Sql {
    * SQLSTATEs of connections, read-only mode, permissions, deadlocks, resources, locks, shutdown
    * and I/O.
    */
-  private static final Pattern OUTAGE = Pattern.compile("08|25006|28|42501|40|53|55P03|57P|58");
+  private static final Pattern OUTAGE =
+      Pattern.compile("08|25006|25P03|28|42501|40|53|55P03|57P|58");
 
   /** The SQLSTATE of an unknown cursor, with which {@link #withoutEnding} fails. */
   public static final String ENDED_TRANSACTION = "34000";
@@ -65,13 +67,39 @@ public final class Sql {
     run(connection, "CLOSE " + quoted(connection, name));
   }
 
+  /** Limits the wait for each reply of the server, unless the connection has a lower limit. */
+  public static Cleanup limitNetworkWait(Connection connection, Duration time) throws SQLException {
+    try {
+      int former = connection.getNetworkTimeout();
+      connection.setNetworkTimeout(
+          Runnable::run, former == 0 ? millis(time) : Math.min(former, millis(time)));
+      return () -> connection.setNetworkTimeout(Runnable::run, former);
+    } catch (SQLFeatureNotSupportedException | UnsupportedOperationException optional) {
+      return () -> {};
+    }
+  }
+
+  static int millis(Duration time) {
+    return Math.clamp(time.toMillis(), 1, Integer.MAX_VALUE);
+  }
+
   /**
-   * Makes a statement on PostgreSQL fail if it waits this long for a lock, until the transaction
-   * ends.
+   * Like {@link #run}, in a transaction of the application, whose settings stay as they are.
+   *
+   * @param timeout rounded up to seconds. A silent server is awaited twice as long
    */
-  public static void limitLockWait(Connection connection, Duration time) throws SQLException {
-    if (isPostgres(connection)) {
-      run(connection, "SET LOCAL lock_timeout = " + time.toMillis());
+  public static int runWithin(Duration timeout, Connection connection, String sql, Object... values)
+      throws SQLException {
+    int seconds = Math.ceilDiv(millis(timeout), 1_000);
+    Cleanup network = limitNetworkWait(connection, Duration.ofSeconds(2L * seconds));
+    try (network;
+        var statement = connection.prepareStatement(sql)) {
+      int former = statement.getQueryTimeout();
+      Cleanup restore = () -> statement.setQueryTimeout(former); // H2 sets it for the session.
+      try (restore) {
+        statement.setQueryTimeout(former == 0 ? seconds : Math.min(former, seconds));
+        return bound(statement, values).executeUpdate();
+      }
     }
   }
 
@@ -85,7 +113,7 @@ public final class Sql {
     }
   }
 
-  static boolean isPostgres(Connection connection) throws SQLException {
+  public static boolean isPostgres(Connection connection) throws SQLException {
     return connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
   }
 
@@ -93,24 +121,38 @@ public final class Sql {
    * Returns whether a failure is the database's, rather than that of the statement or its values.
    */
   public static boolean isOutage(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-        .limit(10)
+    return causes(failure)
         .anyMatch(
             it ->
                 it instanceof SQLTransientException
                     || it instanceof SQLRecoverableException
                     || it instanceof SQLNonTransientConnectionException
-                    || it instanceof SQLException sql
-                        && OUTAGE.matcher("" + sql.getSQLState()).lookingAt());
+                    || (it instanceof SQLException sql
+                        && OUTAGE.matcher("" + sql.getSQLState()).lookingAt()));
   }
 
-  /** Returns an intercepted connection that can be cast to the driver's interfaces. */
-  public static Connection proxy(Connection connection, InvocationHandler handler) {
-    var type = connection.getClass();
-    return (Connection)
+  /** Returns whether a transaction has failed because of a concurrent one. */
+  public static boolean isConflict(Throwable failure) {
+    return causes(failure)
+        .anyMatch(
+            it -> it instanceof SQLException e && String.valueOf(e.getSQLState()).startsWith("40"));
+  }
+
+  public static boolean isCancellation(Throwable failure) {
+    return failure instanceof SQLException e && "57014".equals(e.getSQLState());
+  }
+
+  /** Returns an intercepted connection or statement that can be cast to the driver's interfaces. */
+  @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
+  public static <T> T proxy(Class<T> kind, T target, InvocationHandler handler) {
+    Class<?> type = target.getClass();
+    return kind.cast(
         Proxy.newProxyInstance(
             type.getClassLoader(),
-            Stream.concat(Stream.of(Connection.class), Stream.of(type.getInterfaces()))
+            Stream.concat(
+                    Stream.of(kind),
+                    Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                        .flatMap(it -> Stream.of(it.getInterfaces())))
                 .filter(it -> Modifier.isPublic(it.getModifiers()))
                 .distinct()
                 .toArray(Class<?>[]::new),
@@ -120,9 +162,9 @@ public final class Sql {
                     ? self == arguments[0]
                     : handler.invoke(self, method, arguments);
               } catch (InvocationTargetException e) {
-                throw e.getCause();
+                throw Objects.requireNonNullElse(e.getCause(), e);
               }
-            });
+            }));
   }
 
   /** Returns the number of changed rows. */
@@ -158,10 +200,10 @@ public final class Sql {
     }
   }
 
-  private static PreparedStatement bound(PreparedStatement statement, Object... values)
+  static PreparedStatement bound(PreparedStatement statement, Object... values)
       throws SQLException {
     for (int i = 0; i < values.length; i++) {
-      statement.setObject(i + 1, values[i]);
+      Parameters.bind(statement, i + 1, values[i]);
     }
     return statement;
   }
@@ -169,5 +211,9 @@ public final class Sql {
   public static String quoted(Connection connection, String name) throws SQLException {
     String quote = connection.getMetaData().getIdentifierQuoteString();
     return quote + name.replace(quote, quote + quote) + quote;
+  }
+
+  private static Stream<Throwable> causes(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(10);
   }
 }
