@@ -95,6 +95,36 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only) {
             .toList());
   }
 
+  /** A quarter of the seeds have no fault, and a quarter only planned restarts and scaling. */
+  static Choices payments(long seed) {
+    var swarm = Swarm.of(seed);
+    var features = EnumSet.of(Feature.PAYMENTS);
+    if (swarm.enabled("minutes of latency", 0.2)) {
+      features.add(Feature.MINUTES_OF_LATENCY);
+    }
+    if (swarm.enabled("large burst", 0.1)) {
+      features.add(Feature.LARGE_BURST);
+    } else if (swarm.enabled("chosen concurrency", 0.4)) {
+      features.add(Feature.CHOSEN_CONCURRENCY);
+    }
+    if (seed % 4 == 1) {
+      features.add(swarm.pick("change", Feature.PLANNED_RESTART, Feature.PLANNED_SCALING));
+    } else if (seed % 4 > 1) {
+      features.add(
+          swarm.pick(
+              "fault", Feature.KILLED_NODE, Feature.PARTITIONED_NODE, Feature.PROVIDER_ERRORS));
+      EnumSet.range(Feature.PLANNED_RESTART, Feature.PROVIDER_ERRORS).stream()
+          .filter(it -> swarm.enabled(it.name(), 0.2))
+          .forEach(features::add);
+    }
+    // A disconnect at the timeout is a failed attempt, and so a fault.
+    if ((seed % 4 > 1 || !features.contains(Feature.MINUTES_OF_LATENCY))
+        && swarm.enabled("interruptible")) {
+      features.add(Feature.INTERRUPTIBLE_CLIENT);
+    }
+    return of(seed, List.copyOf(features));
+  }
+
   static Choices restores(long seed) {
     var variants = EnumSet.range(Feature.BACKUP_UNDER_LOAD, Feature.CRASH_DURING_RESTORE);
     variants.addAll(
@@ -131,7 +161,7 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only) {
   }
 
   Set<Feature> features() {
-    var features = EnumSet.of(Feature.CALM);
+    var features = EnumSet.noneOf(Feature.class);
     var order = new ArrayList<>(List.of(Feature.values()));
     Collections.shuffle(order, swarm.random("the mistake"));
     for (Feature feature : order) {
@@ -140,6 +170,9 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only) {
       if (!isSecondMistake && enables(feature, feature.probability)) {
         features.add(feature);
       }
+    }
+    if (!features.contains(Feature.PAYMENTS)) {
+      features.add(Feature.CALM);
     }
     return features;
   }

@@ -21,6 +21,8 @@ enum Feature {
   AGING(0),
   /** All links fail, and return at different times. No node may exit, so it runs alone. */
   UNEVEN_REPAIR(0),
+  /** Bursts of sagas that call a slow provider. No other part, and no other stage, runs. */
+  PAYMENTS(0),
 
   // The application and its settings.
   FAST_FAILOVER(0.3),
@@ -69,6 +71,20 @@ enum Feature {
   DAY_LONG_OUTAGE(0),
   /** The account with the poison event gets a thousand more. */
   BUSY_POISONED_KEY(0.3),
+
+  // Variants of the payments.
+  /** Three requests take up to five minutes. Otherwise none takes over one. */
+  MINUTES_OF_LATENCY(0),
+  /** Enough orders at once to reach the default limit of open calls. */
+  LARGE_BURST(0),
+  CHOSEN_CONCURRENCY(0),
+  /** A blocking call disconnects at its timeout. Otherwise it ignores the interrupt. */
+  INTERRUPTIBLE_CLIENT(0),
+  PLANNED_RESTART(0),
+  PLANNED_SCALING(0),
+  KILLED_NODE(0),
+  PARTITIONED_NODE(0),
+  PROVIDER_ERRORS(0),
 
   // The operator's mistakes. A seed has at most one.
   MISTAKE_RESTORES_INTO_LIVE_JOURNAL(0.3),

@@ -49,4 +49,9 @@ class MarketSwarmTest {
   void thirtyDayApprovalCompletesOnceThroughDeploys(long seed) {
     Run.check(Choices.approvals(seed));
   }
+
+  @SimulationTest(seeds = 6)
+  void ledgerOfASlowProviderAgreesWithEverySaga(long seed) {
+    Run.check(Choices.payments(seed));
+  }
 }

@@ -14,6 +14,12 @@ enum Promise {
   NOTHING_ACKNOWLEDGED_IS_LOST,
   /** Nothing is applied twice. A job may run again only after a fault. */
   APPLIED_ONCE,
+  /** A step or compensation is called again only if it failed, or its node lost the outcome. */
+  CALLED_ONCE,
+  /** While a call is open, neither another attempt nor its compensation starts. */
+  ONE_OPEN_CALL,
+  /** A compensation lacks its step's result only if the last attempt failed. */
+  COMPENSATION_HAS_THE_RESULT,
   REPLICAS_AGREE,
   /** A read reflects every write that was acknowledged before it began. */
   READS_ARE_CURRENT,

@@ -53,6 +53,7 @@ public final class Run implements AutoCloseable {
   final Receipts receipts;
   final Reports reports;
   final Carts carts;
+  private final Payments payments;
   final List<Part<?>> parts;
   final Map<String, Instance> instances = new TreeMap<>();
   private final Set<Feature> features;
@@ -73,33 +74,36 @@ public final class Run implements AutoCloseable {
     receipts = new Receipts(this);
     reports = new Reports(this);
     carts = new Carts(this);
+    payments = new Payments(this);
     var area =
         Stream.of(Area.values())
             .filter(it -> choices.only().isPresent() && choices.enables(it, 0))
             .findFirst();
     parts =
-        Stream.<Part<?>>of(
-                accounts,
-                orders,
-                approvals,
-                receipts,
-                reports,
-                jobs,
-                new Statements(this),
-                new Credits(this),
-                new Prices(this),
-                new Locks(this),
-                new Leaders(this),
-                carts,
-                new Quotes(this),
-                new Registers(this))
-            .filter(part -> area.isEmpty() || area.get().includes(part))
-            .filter(
-                part ->
-                    part == approvals
-                        ? has(Feature.APPROVALS)
-                        : part == accounts || !has(Feature.ONLY_ENTITIES))
-            .toList();
+        has(Feature.PAYMENTS)
+            ? List.of(payments)
+            : Stream.<Part<?>>of(
+                    accounts,
+                    orders,
+                    approvals,
+                    receipts,
+                    reports,
+                    jobs,
+                    new Statements(this),
+                    new Credits(this),
+                    new Prices(this),
+                    new Locks(this),
+                    new Leaders(this),
+                    carts,
+                    new Quotes(this),
+                    new Registers(this))
+                .filter(part -> area.isEmpty() || area.get().includes(part))
+                .filter(
+                    part ->
+                        part == approvals
+                            ? has(Feature.APPROVALS)
+                            : part == accounts || !has(Feature.ONLY_ENTITIES))
+                .toList();
   }
 
   /**
@@ -137,18 +141,20 @@ public final class Run implements AutoCloseable {
   private ClusterCheck clusterCheck(Map<Feature, Consumer<Run>> actions) {
     var check =
         ClusterCheck.of(Releases.of(1, this))
-            .nodes(4)
             .config(Settings.of(this))
             .customize(new Incidents(this)::prepare)
-            .workload(List.of("probe"), accounts::probe)
             .onStart(started -> sim = started)
             .afterEachStage(any -> audit());
+    if (!has(Feature.PAYMENTS)) {
+      check.nodes(4).workload(List.of("probe"), accounts::probe);
+    }
     Stream.of(ClusterStage.values())
         .filter(it -> !choices.enables(it, 0.12))
         .forEach(check::without);
     var stages = new EnumMap<Feature, Runnable>(new Incidents(this).stages());
     stages.putAll(new Procedures(this).stages());
     stages.put(Feature.AGING, new Aging(this)::compare);
+    stages.put(Feature.PAYMENTS, new PaymentBursts(this, payments)::send);
     actions.forEach((feature, action) -> stages.put(feature, () -> action.accept(this)));
     stages.keySet().retainAll(features);
     lastStage = Collections.max(stages.keySet());
@@ -228,14 +234,22 @@ public final class Run implements AutoCloseable {
 
   /** Waits until a collection of problems is empty. */
   void await(Promise promise, String subject, Supplier<? extends Collection<?>> problems) {
-    Duration deadline = sim.time().plus(TIMEOUT);
+    await(promise, subject, TIMEOUT, problems);
+  }
+
+  void await(
+      Promise promise,
+      String subject,
+      Duration timeout,
+      Supplier<? extends Collection<?>> problems) {
+    Duration deadline = sim.time().plus(timeout);
     for (var left = problems.get(); !left.isEmpty(); left = problems.get()) {
       if (sim.time().compareTo(deadline) >= 0) {
         broken(
             promise,
             subject,
             "after %s, %d remain: %s"
-                .formatted(TIMEOUT, left.size(), left.stream().limit(5).toList()));
+                .formatted(timeout, left.size(), left.stream().limit(5).toList()));
         return;
       }
       sim.runFor(ofSeconds(1));

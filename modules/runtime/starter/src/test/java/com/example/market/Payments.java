@@ -1,0 +1,231 @@
+package com.example.market;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+
+import com.example.market.ProviderCalls.Target;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.typedsaga.FlowStep;
+import dev.troupe.transactions.typedsaga.SagaContext;
+import dev.troupe.transactions.typedsaga.SagaFlow;
+import dev.troupe.transactions.typedsaga.SagaService;
+import dev.troupe.transactions.typedsaga.Sagas;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+
+/**
+ * A saga whose four steps each take money at the {@link Provider}: a blocking function, a function
+ * that returns a stage, and a service, in the seed's order, and then a blocking pivot.
+ */
+final class Payments extends Part<Sagas<Long>> {
+  private static final List<String> STEPS = List.of("charge", "fee", "hold", "settle");
+
+  private record Request(Target target, String key, Supplier<String> operation) {}
+
+  private final OptionalInt limit =
+      run.has(Feature.CHOSEN_CONCURRENCY) ? OptionalInt.of(3) : OptionalInt.empty();
+  private final Duration deadline = run.swarm.between("deadline", ofSeconds(1), ofMinutes(4));
+  final Provider provider = new Provider(run);
+  final ProviderCalls calls = new ProviderCalls(run, limit);
+  private final ProviderLedger ledger = new ProviderLedger();
+  private final Calls starts = new Calls(run, "payment");
+  private final Calls cancels = new Calls(run, "cancellation of a payment");
+  private final Set<Long> requested = new TreeSet<>();
+  private final Map<Long, Boolean> cancelReplies = new TreeMap<>();
+  private final Map<Long, Optional<Saga.Standing>> outcomes = new TreeMap<>();
+
+  Payments(Run run) {
+    super(run, "payments");
+  }
+
+  @Override
+  Sagas<Long> start(Instance node) {
+    var flow = new SagaFlow<>("payment", 1, Long.class).deadline(deadline);
+    var steps = new ArrayList<Runnable>();
+    steps.add(() -> addCharge(node, flow));
+    steps.add(() -> addFee(node, flow));
+    steps.add(() -> addHold(node, flow));
+    Collections.shuffle(steps, run.swarm.random("steps"));
+    steps.forEach(Runnable::run);
+    limited(flow.step("settle", it -> call(node, payment("settle", it)))).asPivot();
+    return Transactions.get(node.system()).sagas(flow);
+  }
+
+  private void addCharge(Instance node, SagaFlow<Long> flow) {
+    limited(flow.step("charge", String.class, it -> call(node, payment("charge", it))))
+        .compensatedBy((it, paid) -> call(node, refund("charge", it, paid)));
+  }
+
+  private void addFee(Instance node, SagaFlow<Long> flow) {
+    limited(flow.call("fee", String.class, it -> callAsync(node, payment("fee", it))))
+        .undoneBy((it, paid) -> callAsync(node, refund("fee", it, paid)));
+  }
+
+  private void addHold(Instance node, SagaFlow<Long> flow) {
+    SagaService<Long> service =
+        SagaService.blocking(
+            (it, order) ->
+                call(
+                    node,
+                    it.action().equals("hold")
+                        ? payment("hold", order, it.idempotencyKey(), it.stepId())
+                        : refundByReference(
+                            new Target(order, "hold", true), it.idempotencyKey(), it.stepId())));
+    var transactions = Transactions.get(node.system());
+    limit.ifPresentOrElse(
+        it -> transactions.service("deposits", Long.class, it, service),
+        () -> transactions.service("deposits", Long.class, service));
+    flow.step(Step.of("deposits", "hold").undoneBy("release"));
+  }
+
+  private <R> FlowStep<Long, R> limited(FlowStep<Long, R> step) {
+    limit.ifPresent(step::withConcurrency);
+    return step;
+  }
+
+  private Request payment(String step, SagaContext<Long> it) {
+    return payment(step, it.data(), it.idempotencyKey(), it.stepId());
+  }
+
+  private Request payment(String step, long order, String key, String reference) {
+    return new Request(
+        new Target(order, step, false),
+        key,
+        () -> {
+          if (isDeclined(order, step)) {
+            throw new RejectedException("the card is declined");
+          }
+          return ledger.pay(order, step, reference);
+        });
+  }
+
+  private Request refund(String step, SagaContext<Long> it, Optional<String> paid) {
+    var target = new Target(it.data(), step, true);
+    if (paid.isPresent()) {
+      return new Request(target, it.idempotencyKey(), () -> ledger.refund(paid.get()));
+    }
+    run.sim.reached("a compensation without a result");
+    require(
+        Promise.COMPENSATION_HAS_THE_RESULT, calls.hasStepFailed(target), "%s has none", target);
+    return refundByReference(target, it.idempotencyKey(), it.stepId());
+  }
+
+  /** Blocking the reference in other cases would hide a refund that overtakes its payment. */
+  private Request refundByReference(Target target, String key, String reference) {
+    boolean blocks = calls.hasStepFailed(target);
+    return new Request(target, key, () -> ledger.refundByReference(reference, blocks));
+  }
+
+  private String call(Instance node, Request request) throws Exception {
+    var call = calls.begin(node, request.target());
+    var response = provider.send(node, request.key(), request.operation());
+    try {
+      String id = run.has(Feature.INTERRUPTIBLE_CLIENT) ? response.get() : response.join();
+      call.ended(Optional.empty());
+      return id;
+    } catch (InterruptedException | ExecutionException | CompletionException e) {
+      Exception failure = e.getCause() instanceof Exception cause ? cause : e;
+      call.ended(Optional.of(failure));
+      throw failure;
+    }
+  }
+
+  private CompletionStage<String> callAsync(Instance node, Request request) {
+    var call = calls.begin(node, request.target());
+    return provider
+        .send(node, request.key(), request.operation())
+        .whenComplete((id, failure) -> call.ended(Optional.ofNullable(failure)));
+  }
+
+  private static boolean isDeclined(long order, String step) {
+    return order % 19 == STEPS.indexOf(step);
+  }
+
+  private static boolean isCancelled(long order) {
+    return order % 3 == 0;
+  }
+
+  @Override
+  void request(Instance node, Sagas<Long> sagas, long id) {
+    requested.add(id);
+    var started = starts.track(node, id, sagas.start("p" + id, id));
+    if (isCancelled(id)) {
+      started
+          .thenCompose(done -> node.after(provider.usualLatency().multipliedBy(4)))
+          .thenCompose(done -> cancels.track(node, id, sagas.cancel("p" + id, "by the customer")))
+          .thenAccept(
+              isAccepted -> {
+                cancelReplies.put(id, isAccepted);
+                if (isAccepted && calls.hasOpenStep(id)) {
+                  run.sim.reached("a cancellation during a call");
+                }
+              });
+    }
+  }
+
+  @Override
+  void audit() {
+    run.await(Promise.WORK_ENDS, name, ofMinutes(15), this::unfinished);
+    starts.compareWith(requested.stream().filter(it -> outcomes.get(it).isPresent()).toList());
+    outcomes.forEach(
+        (id, saga) -> {
+          var status = saga.map(Saga.Standing::status);
+          var paid = ledger.paidFor(id);
+          require(
+              Promise.TOTALS_ADD_UP,
+              status.equals(Optional.of(SagaStatus.COMPLETED))
+                  ? paid.equals(STEPS)
+                  : paid.isEmpty(),
+              "p%d is %s, and has paid for %s",
+              id,
+              status,
+              paid);
+          saga.ifPresent(it -> checkOutcome(id, it));
+        });
+  }
+
+  /** The provider may still take money after every saga has ended. */
+  private List<?> unfinished() {
+    if (provider.inProgress().isEmpty()) {
+      for (long id : missing(requested, outcomes.keySet())) {
+        var saga = ask(it -> it.find("p" + id));
+        if (saga.isPresent() && !saga.get().status().ended()) {
+          return List.of(saga.get());
+        }
+        outcomes.put(id, saga);
+      }
+    }
+    return provider.inProgress();
+  }
+
+  private void checkOutcome(long id, Saga.Standing saga) {
+    boolean isCompleted = saga.status() == SagaStatus.COMPLETED;
+    require(
+        Promise.REQUESTS_TAKE_EFFECT,
+        !isCompleted || !cancelReplies.getOrDefault(id, false),
+        "p%d has completed despite its cancellation",
+        id);
+    boolean mayBeCancelled = cancelReplies.getOrDefault(id, isCancelled(id));
+    if (!isCompleted && !mayBeCancelled && STEPS.stream().noneMatch(it -> isDeclined(id, it))) {
+      require(
+          Promise.GOOD_WORK_SUCCEEDS, saga.pastDeadline(), "p%d has failed: %s", id, saga.note());
+      run.sim.reached("a payment past its deadline");
+    }
+  }
+}
