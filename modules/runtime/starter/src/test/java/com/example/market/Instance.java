@@ -41,6 +41,11 @@ record Instance(Run run, SimulatedNode node, ActorSystem<?> system, Code<?, ?, ?
     return run.has(Feature.WORKERS) ? List.of(4, 1, 7).get(release() - 1) : 1;
   }
 
+  /** Returns whether it uses the blocking forms, instead of those that return a stage. */
+  boolean blocks() {
+    return name().equals("n1") || name().equals("n3");
+  }
+
   boolean usesTransactions() {
     return !run.has(Feature.THIN_CLIENT) || Run.VOTERS.contains(name());
   }

@@ -41,11 +41,16 @@ final class Jobs extends Part<CoordinationService> {
   @Override
   CoordinationService start(Instance node) {
     for (String queue : queues(node)) {
-      node.coordination()
-          .jobQueue(queue, node.code().orderType())
-          .withConcurrency(2)
-          .withTimeout(ofMinutes(1))
-          .process((attempt, claim) -> work(node, attempt));
+      var jobs =
+          node.coordination()
+              .jobQueue(queue, node.code().orderType())
+              .withConcurrency(2)
+              .withTimeout(ofMinutes(1));
+      if (node.blocks()) {
+        jobs.handle(attempt -> work(node, attempt).toCompletableFuture().join());
+      } else {
+        jobs.process((attempt, claim) -> work(node, attempt));
+      }
     }
     return node.coordination();
   }

@@ -52,6 +52,12 @@ final class Locks extends Part<CoordinationService> {
                 return completedStage(id);
               });
       isCancelled.set(call.toCompletableFuture().cancel(false));
+    } else if (node.blocks()) {
+      calls.track(
+          node,
+          id,
+          service.callWithLock(
+              LOCK, WAIT, lock -> charge(node, lock, id).toCompletableFuture().join()));
     } else {
       calls.track(node, id, service.withLock(LOCK, WAIT, lock -> charge(node, lock, id)));
     }

@@ -59,6 +59,9 @@ final class Receipts extends Part<Outbox> {
                         node, Site.OUTBOX_MAP, entry.id(), () -> Mail.of(entry)));
     if (usesSink) {
       outbox = outbox.retryPolicy(RetryPolicy.DEFAULT.withDelays(ofMillis(50), ofSeconds(30)));
+    } else if (node.blocks()) {
+      return outbox.handle(
+          (message, mail) -> send(node, message, mail).toCompletableFuture().join());
     }
     var json = JsonValues.of(node.system(), Mail.class);
     return usesSink

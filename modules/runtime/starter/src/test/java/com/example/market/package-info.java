@@ -23,6 +23,8 @@
  *       through uneven network repairs, and fails if a healthy node exits.
  *   <li>{@code -Dtest='MarketSwarmTest#*Restore'}: loses all disks, and restores a file or a
  *       folder.
+ *   <li>{@code -Dtest='MarketSwarmTest#ledger*'}: runs only {@code Payments}, against a slow
+ *       provider.
  * </ul>
  */
 package com.example.market;
