@@ -50,7 +50,13 @@ class MarketSwarmTest {
     Run.check(Choices.approvals(seed));
   }
 
-  @SimulationTest(seeds = 6)
+  @SimulationTest(
+      seeds = 6,
+      mustReach = {
+        "a cancellation during a call",
+        "a payment past its deadline",
+        "a queue at the provider"
+      })
   void ledgerOfASlowProviderAgreesWithEverySaga(long seed) {
     Run.check(Choices.payments(seed));
   }
