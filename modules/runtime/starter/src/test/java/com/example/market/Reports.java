@@ -1,6 +1,7 @@
 package com.example.market;
 
 import static java.time.Duration.ofDays;
+import static java.util.concurrent.CompletableFuture.completedStage;
 
 import com.example.market.Account.Entry;
 import com.example.market.Downstream.Site;
@@ -173,6 +174,8 @@ final class Reports extends Part<ReadModel> {
           () -> missing(expected, ask(node, it -> it.query(Reports::rows))));
       var dead = ask(node, it -> it.deadLetterQueue().list(10));
       require(Promise.GOOD_WORK_SUCCEEDS, dead.isEmpty(), "dead letters: %s", dead);
+      boolean isStalled = ask(node, it -> completedStage(it.isStalled()));
+      require(Promise.WORK_ENDS, !isStalled || !run.isIn(Feature.CALM), "%s reports a stall", node);
       int rows = ask(node, it -> it.query(Reports::rows)).size();
       require(
           Promise.APPLIED_ONCE,
