@@ -4,21 +4,32 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.junit.SimulationTest;
 import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.typedsaga.SagaFlow;
+import dev.troupe.transactions.typedsaga.SagaService;
 import dev.troupe.transactions.typedsaga.Sagas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Test;
 
 /** The shards of sagas move while their calls are open. */
 class MovingCallsTest {
   private static final int WAVE = 30;
+  private static final String SETTINGS =
+      """
+      include required(classpath("troupe.conf"))
+      troupe.voters = [n1, n2, n3]
+      troupe.cluster-journal.nodes = [n1, n2, n3]
+      """;
 
   private final List<String> charges = new ArrayList<>();
   private final List<Optional<String>> refunds = new ArrayList<>();
@@ -58,15 +69,9 @@ class MovingCallsTest {
   void restartRepeatsNoCallAndHoldsUpNoOtherSaga(long seed) {
     charges.clear();
     refunds.clear();
-    String settings =
-        """
-        include required(classpath("troupe.conf"))
-        troupe.voters = [n1, n2, n3]
-        troupe.cluster-journal.nodes = [n1, n2, n3]
-        """;
     try (var sim =
         Simulation.seeded(seed)
-            .config(settings)
+            .config(SETTINGS)
             .nodes(
                 3,
                 node ->
@@ -95,6 +100,33 @@ class MovingCallsTest {
       sim.eventually(ofSeconds(65), "all are refunded", () -> duringRebalancing.size() == WAVE);
       assertThat(charges).hasSize(3 * WAVE).doesNotHaveDuplicates();
       assertThat(refunds).hasSize(WAVE).containsOnly(Optional.of("payment"));
+    }
+  }
+
+  @Test
+  void serviceOnOtherNodesIsCalledOnceWhileTheyStop() {
+    var once =
+        Step.of("cards", "charge").retried(RetryPolicy.DEFAULT.withMaxAttempts(1), ofSeconds(2));
+    var order = SagaDefinition.named("order", 1).pivot(once).build();
+    SagaService<Integer> cards =
+        SagaService.blocking(
+            (call, seconds) -> {
+              charges.add(call.idempotencyKey());
+              Thread.sleep(ofSeconds(seconds));
+            });
+    try (var sim =
+        Simulation.seeded(1).config(SETTINGS).nodes(3, node -> Behaviors.empty()).start()) {
+      sim.eventually(ofMinutes(1), "a cluster", sim.cluster()::isWhole);
+      sim.node("n1")
+          .call("serve", it -> Transactions.get(it).service("cards", Integer.class, cards));
+      sim.node("n3").call("define", it -> Transactions.get(it).sagas(Integer.class, order));
+      var outcomes = place(sim.runFor(ofSeconds(10)), "a", 30);
+      sim.node("n2")
+          .call("serve", it -> Transactions.get(it).service("cards", Integer.class, cards));
+      sim.runFor(ofSeconds(5)).node("n1").stop();
+      sim.eventually(ofSeconds(30), "all finish", () -> outcomes.size() == WAVE);
+      assertThat(outcomes).containsOnly(SagaStatus.COMPLETED);
+      assertThat(charges).hasSize(WAVE).allMatch(it -> it.endsWith("/charge/charge"));
     }
   }
 }

@@ -4,10 +4,11 @@ import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.runner.Call;
 import dev.troupe.transactions.saga.CallOutcome;
-import dev.troupe.transactions.saga.StepCalls.Invocation;
+import dev.troupe.transactions.saga.Facts;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -21,7 +22,17 @@ final class CallProtocol {
 
   sealed interface Message {}
 
-  record Start(Invocation invocation, Consumer<CallOutcome> listener) implements Message {}
+  /**
+   * @param isResent whether another node may have the call
+   * @param call makes the call on this node
+   */
+  record Start(
+      RequestKey request,
+      boolean isResent,
+      Supplier<Call<CallOutcome>> call,
+      Consumer<Facts> onSuccessAfterAbandonment,
+      Consumer<CallOutcome> listener)
+      implements Message {}
 
   record Withdraw(RequestKey request) implements Message {}
 

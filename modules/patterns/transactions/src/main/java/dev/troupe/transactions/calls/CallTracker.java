@@ -68,8 +68,7 @@ final class CallTracker {
 
   private final ActorRef<Message> self;
   private final TimerScheduler<Message> timers;
-  private final StepRunners runners;
-  private final LateCompensation lateCompensation;
+
   private final Consumer<List<Address>> handOverTo;
   private final OtherTrackers others;
   private final MonotonicClock clock;
@@ -81,24 +80,19 @@ final class CallTracker {
   /**
    * @param handOverTo moves this node's shards away, given the members that can adopt its calls
    */
-  static Behavior<Message> create(
-      StepRunners runners, LateCompensation late, Consumer<List<Address>> handOverTo) {
+  static Behavior<Message> create(Consumer<List<Address>> handOverTo) {
     return Actors.withTimers(
         (context, timers) ->
-            Behaviors.receiveMessage(
-                new CallTracker(context, timers, runners, late, handOverTo)::receive));
+            Behaviors.receiveMessage(new CallTracker(context, timers, handOverTo)::receive));
   }
 
   private CallTracker(
       ActorContext<Message> context,
       TimerScheduler<Message> timers,
-      StepRunners runners,
-      LateCompensation lateCompensation,
       Consumer<List<Address>> handOverTo) {
     this.self = context.getSelf();
     this.timers = timers;
-    this.runners = runners;
-    this.lateCompensation = lateCompensation;
+
     this.handOverTo = handOverTo;
     this.others = new OtherTrackers(context.getSystem());
     this.clock = Troupe.get(context.getSystem()).node().monotonic();
@@ -131,20 +125,18 @@ final class CallTracker {
     return Behaviors.same();
   }
 
-  private static RequestKey keyOf(Start start) {
-    return start.invocation().request().key();
-  }
-
   private void start(Start start) {
-    RequestKey key = keyOf(start);
+    RequestKey key = start.request();
     State state = requests.get(key);
     if (state instanceof Settled it) {
       start.listener().accept(it.outcome());
     } else if (state instanceof Calling it) {
       requests.put(key, new Calling(start, it.call()));
+    } else if (state instanceof Searching it) {
+      requests.put(key, new Searching(start, it.holder(), it.at()));
     } else if (isDraining()) {
       end(start, NOT_STARTED, Optional.empty());
-    } else if (start.invocation().isResent()) {
+    } else if (start.isResent()) {
       requests.put(key, new Searching(start, Optional.empty(), 0));
       toQuery.add(key);
     } else {
@@ -153,10 +145,9 @@ final class CallTracker {
   }
 
   private void call(Start start) {
-    Call<CallOutcome> call = runners.call(start.invocation());
-    requests.put(keyOf(start), new Calling(start, call));
-    runners.observe(
-        start.invocation(), call, outcome -> self.tell(new Reported(keyOf(start), call, outcome)));
+    Call<CallOutcome> call = start.call().get();
+    requests.put(start.request(), new Calling(start, call));
+    StepRunners.observe(call, outcome -> self.tell(new Reported(start.request(), call, outcome)));
     call.onSuccessAfterAbandonment(it -> self.tell(new SucceededAfterAbandonment(start, it)));
   }
 
@@ -172,9 +163,9 @@ final class CallTracker {
 
   private void end(Start start, CallOutcome outcome, Optional<ActorRef<Message>> holder) {
     if (outcome.settlesRequest()) {
-      requests.put(keyOf(start), new Settled(outcome, holder, clock.nanos()));
+      requests.put(start.request(), new Settled(outcome, holder, clock.nanos()));
     } else {
-      requests.remove(keyOf(start));
+      requests.remove(start.request());
     }
     start.listener().accept(outcome);
   }
@@ -182,14 +173,14 @@ final class CallTracker {
   /** The success also stands for a later attempt, which has the same idempotency key. */
   private void succeededLate(Start start, CallOutcome outcome) {
     Start latest = start;
-    if (requests.get(keyOf(start)) instanceof Calling it) {
+    if (requests.get(start.request()) instanceof Calling it) {
       it.call().withdraw();
       latest = it.start();
-    } else if (requests.get(keyOf(start)) instanceof Searching it) {
+    } else if (requests.get(start.request()) instanceof Searching it) {
       latest = it.start();
     }
     end(latest, outcome, Optional.empty());
-    lateCompensation.ifNeeded(start.invocation(), outcome.result());
+    start.onSuccessAfterAbandonment().accept(outcome.result());
   }
 
   private void withdraw(RequestKey key) {
@@ -257,7 +248,7 @@ final class CallTracker {
   }
 
   private void adoptOrCall(Searching search, List<QueryReply> replies) {
-    RequestKey key = keyOf(search.start());
+    RequestKey key = search.start().request();
     for (QueryReply reply : replies) {
       var found = reply.calls().stream().filter(it -> it.request().equals(key)).findAny();
       if (found.isPresent() && found.get().outcome().settlesRequest()) {

@@ -61,8 +61,7 @@ record LateCompensation(
   private void compensate(Invocation step, Facts result, int attempt) {
     Invocation undo = step.compensation(result, attempt);
     var trace = Troupe.get(system).node().trace();
-    runners.observe(
-        undo,
+    StepRunners.observe(
         runners.call(undo),
         outcome -> {
           if (outcome.kind() == CallOutcome.Kind.DONE) {

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.calls;
 
+import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.runner.ShutdownDrain;
@@ -9,8 +10,10 @@ import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.StepCalls;
+import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -29,6 +32,8 @@ public final class NodeCalls implements StepCalls {
 
   private final Placement placement;
   private final StepRunners runners;
+  private final LateCompensation lateCompensation;
+  private final Queue<ActorRef<Wire>> endpoints = new ArrayDeque<>();
   private final ActorRef<CallProtocol.Message> tracker;
 
   /**
@@ -40,9 +45,8 @@ public final class NodeCalls implements StepCalls {
     var system = placement.system();
     this.placement = placement;
     this.runners = new StepRunners(system);
-    var behavior =
-        CallTracker.create(
-            runners, new LateCompensation(system, runners, findSaga), placement::handOverTo);
+    this.lateCompensation = new LateCompensation(system, runners, findSaga);
+    var behavior = CallTracker.create(placement::handOverTo);
     this.tracker =
         system.systemActorOf(
             Actors.resuming(behavior), CallProtocol.ACTOR, placement.sagaDispatcher());
@@ -50,17 +54,28 @@ public final class NodeCalls implements StepCalls {
     placement.drainOnShutdown("saga-calls", this::drain);
   }
 
-  private CompletionStage<Done> drain() {
+  private synchronized CompletionStage<Done> drain() {
     var drained = new CompletableFuture<Done>();
     placement.startDraining();
+    while (!endpoints.isEmpty()) {
+      endpoints.remove().tell(new ServiceEndpoint.Stop());
+    }
     tracker.tell(new CallProtocol.Drain(drained));
     return drained;
   }
 
   /** Adds a service, unless one has that name. */
-  public void register(String name, OptionalInt concurrency, Service service) {
-    Placement.checked(Participant.key(name).name());
-    runners.register(name, concurrency, service);
+  public synchronized void register(String name, OptionalInt concurrency, Service service) {
+    if (!serves(name)) {
+      String actor = Placement.actorName(Participant.key(name).name());
+      runners.register(name, concurrency, service);
+      var endpoint = new ServiceEndpoint(placement.system(), name, runners, tracker);
+      endpoints.add(
+          placement
+              .system()
+              .systemActorOf(
+                  Actors.resuming(endpoint.behavior()), actor, placement.sagaDispatcher()));
+    }
   }
 
   @Override
@@ -70,7 +85,13 @@ public final class NodeCalls implements StepCalls {
 
   @Override
   public void start(Invocation invocation, Consumer<CallOutcome> listener) {
-    tracker.tell(new CallProtocol.Start(invocation, listener));
+    tracker.tell(
+        new CallProtocol.Start(
+            invocation.request().key(),
+            invocation.isResent(),
+            () -> runners.call(invocation),
+            result -> lateCompensation.ifNeeded(invocation, result),
+            listener));
   }
 
   @Override

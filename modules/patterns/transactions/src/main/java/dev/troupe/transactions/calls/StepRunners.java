@@ -9,6 +9,8 @@ import dev.troupe.core.runner.Runner;
 import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
+import dev.troupe.transactions.saga.Participant.Perform;
+import dev.troupe.transactions.saga.Request;
 import dev.troupe.transactions.saga.StepCalls.Invocation;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -36,7 +38,7 @@ final class StepRunners {
   }
 
   void register(String name, OptionalInt concurrency, NodeCalls.Service code) {
-    services.putIfAbsent(
+    services.put(
         name, new Service(code, new Runner(system, "service", name, settings.limit(concurrency))));
   }
 
@@ -52,9 +54,21 @@ final class StepRunners {
             LocalStep.label(request.what()),
             it.attempt(),
             it.timeout().orElse(settings.timeout()));
-    if (it.action().request() instanceof LocalStep.Call function) {
-      return runnerOfStep(it).callAsync(attempt, () -> function.code().call(system, it));
-    }
+    var call =
+        it.action().request() instanceof LocalStep.Call function
+            ? runnerOfStep(it).callAsync(attempt, () -> function.code().call(system, it))
+            : callService(request, attempt);
+    return logged(call, it.saga().id().toString(), request);
+  }
+
+  /** Calls a service for another node, whose request has neither its attempt nor its timeout. */
+  Call<CallOutcome> call(String service, Perform it) {
+    var request = new Request(it.key(), service, it.what(), it.facts());
+    var attempt = new Attempt(it.saga() + "/" + it.step(), it.what(), 1, settings.timeout());
+    return logged(callService(request, attempt), it.saga(), request);
+  }
+
+  private Call<CallOutcome> callService(Request request, Attempt attempt) {
     Service service = Objects.requireNonNull(services.get(request.participant()));
     return service
         .runner()
@@ -63,7 +77,7 @@ final class StepRunners {
             () ->
                 service
                     .code()
-                    .perform(request.what(), it.stepId(), request.facts())
+                    .perform(request.what(), attempt.item(), request.facts())
                     .thenApply(any -> CallOutcome.done(Facts.NONE)));
   }
 
@@ -74,8 +88,8 @@ final class StepRunners {
         step -> new Runner(system, "saga", step.name(), limit));
   }
 
-  /** Passes on the call's timeout and its outcome, unless it is withdrawn, and logs a failure. */
-  void observe(Invocation it, Call<CallOutcome> call, Consumer<CallOutcome> listener) {
+  /** Passes on the call's timeout and its outcome, unless it is withdrawn. */
+  static void observe(Call<CallOutcome> call, Consumer<CallOutcome> listener) {
     call.onTimeout(
         () ->
             listener.accept(
@@ -87,32 +101,37 @@ final class StepRunners {
         .whenComplete(
             (outcome, failure) -> {
               if (!call.isWithdrawn()) {
-                listener.accept(failure == null ? outcome : logged(it, failure));
+                listener.accept(failure == null ? outcome : CallOutcome.of(failure));
               }
             });
   }
 
-  private CallOutcome logged(Invocation it, Throwable failure) {
+  private Call<CallOutcome> logged(Call<CallOutcome> call, String saga, Request request) {
+    call.result()
+        .whenComplete(
+            (outcome, failure) -> {
+              if (failure != null && !call.isWithdrawn()) {
+                log(saga, request, failure);
+              }
+            });
+    return call;
+  }
+
+  private void log(String saga, Request request, Throwable failure) {
     var outcome = CallOutcome.of(failure);
-    String participant = it.request().participant();
-    String action = it.request().what();
     if (outcome.kind() == CallOutcome.Kind.FAILED) {
-      FailureReporter.of(system, FailureReporter.Kind.SAGA, it.saga().definition())
-          .attemptFailed("'%s' of %s".formatted(action, it.saga().id()), failure);
+      FailureReporter.of(system, FailureReporter.Kind.SAGA, saga.split(":", 2)[0])
+          .attemptFailed("'%s' of %s".formatted(request.what(), saga), failure);
     } else if (outcome.kind() == CallOutcome.Kind.UNREADABLE) {
       var trace = Troupe.get(system).node().trace();
       trace.emit(
           "step-unreadable",
           "participant",
-          participant,
+          request.participant(),
           "action",
-          action,
+          request.what(),
           "reason",
           outcome.reason());
-      return CallOutcome.of(
-          outcome.kind(),
-          "'%s' cannot perform '%s': %s".formatted(participant, action, outcome.reason()));
     }
-    return outcome;
   }
 }

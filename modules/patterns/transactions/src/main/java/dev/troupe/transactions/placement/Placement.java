@@ -216,8 +216,12 @@ public final class Placement {
     return observed.computeIfAbsent(name, any -> locate("observer-", name, Optional.empty()));
   }
 
-  /** Returns the name, if an actor can have it. */
-  public static String checked(String name) {
+  /** Returns the name of the system actor that {@link #find} looks for on other nodes. */
+  public static String actorName(String name) {
+    return PREFIX + checked(name);
+  }
+
+  private static String checked(String name) {
     if (!name.matches(NAME)) {
       throw new IllegalArgumentException(
           "'%s' is not a valid name: use up to 64 letters, digits, '-' and '_'".formatted(name));

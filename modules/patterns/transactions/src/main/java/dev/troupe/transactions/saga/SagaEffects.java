@@ -249,7 +249,11 @@ final class SagaEffects {
         calls.orElseThrow().ended(asked, false);
         yield asked.saga().pastDeadline() && state.isCompensatedAnyway(asked)
             ? state.giveUp(asked, now)
-            : setBack(state, key, new Setback(Setback.Kind.NOT_DEPLOYED, reason), now);
+            : setBack(
+                state,
+                key,
+                Setback.unreadable(asked.request().participant(), asked.request().what(), reason),
+                now);
       }
       case NOT_STARTED -> notStarted(state, asked, reason, now);
     };

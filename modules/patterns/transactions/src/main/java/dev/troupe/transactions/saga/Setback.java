@@ -2,6 +2,7 @@ package dev.troupe.transactions.saga;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.transactions.placement.Partitions;
 import org.apiguardian.api.API;
 
 /** Why a saga has not advanced. Not persisted. */
@@ -11,7 +12,7 @@ public record Setback(Kind kind, String reason) {
   /** Only {@link #FAILED} uses up an attempt. */
   public enum Kind {
     FAILED,
-    /** The participant's node is shutting down. */
+    /** The participant's node is shutting down, or still performs the request. */
     DRAINING,
     /** The participant is not running, lacks the action or cannot read the request. */
     NOT_DEPLOYED,
@@ -24,6 +25,21 @@ public record Setback(Kind kind, String reason) {
 
   public Setback {
     reason = Saga.cut(reason);
+  }
+
+  public static Setback unreadable(String participant, String action, String reason) {
+    return new Setback(
+        Kind.NOT_DEPLOYED, "'%s' cannot perform '%s': %s".formatted(participant, action, reason));
+  }
+
+  /** Another node may run a build that knows only the replies of {@link Participant}. */
+  public void sendFor(Participant.Perform request) {
+    var shard = request.replyTo();
+    if (shard.path().address().hasLocalScope() || Partitions.contains(shard)) {
+      shard.unsafeUpcast().tell(new Of(request.key(), this));
+    } else if (kind != Kind.FAILED) {
+      shard.tell(new Participant.Overloaded(request.key()));
+    }
   }
 
   boolean needsDeploy() {

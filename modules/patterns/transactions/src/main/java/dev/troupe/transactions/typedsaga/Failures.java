@@ -5,8 +5,6 @@ import dev.troupe.core.extension.FailureKind;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.Troupe;
-import dev.troupe.transactions.placement.Partitions;
-import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.Setback;
 import java.util.concurrent.CancellationException;
@@ -55,7 +53,7 @@ record Failures(ActorSystem<?> system, String participant) {
     if (definitionOf(request.saga()).isEmpty()) {
       Rejection.FUNCTION_FAILED.send(request, reason);
     } else {
-      reply(request, Setback.Kind.FAILED, reason);
+      new Setback(Setback.Kind.FAILED, reason).sendFor(request);
     }
   }
 
@@ -63,23 +61,9 @@ record Failures(ActorSystem<?> system, String participant) {
     String action = request.what();
     var trace = Troupe.get(system).node().trace();
     trace.emit("step-unreadable", "participant", participant, "action", action, "reason", reason);
-    String note = "'%s' cannot perform '%s': %s".formatted(participant, action, reason);
-    reply(request, Setback.Kind.NOT_DEPLOYED, note);
-  }
-
-  /** Another node may run a build that knows only the replies of {@link Participant}. */
-  private static void reply(Perform request, Setback.Kind kind, String reason) {
-    if (definitionOf(request.saga()).isEmpty()) {
-      return; // The caller resends until it gets a final reply.
-    }
-    if (request.replyTo().path().address().hasLocalScope()
-        || Partitions.contains(request.replyTo())) {
-      request
-          .replyTo()
-          .unsafeUpcast()
-          .tell(new Setback.Of(request.key(), new Setback(kind, reason)));
-    } else if (kind != Setback.Kind.FAILED) {
-      request.replyTo().tell(new Participant.Overloaded(request.key()));
+    if (!definitionOf(request.saga())
+        .isEmpty()) { // Any other caller resends until it gets a final reply.
+      Setback.unreadable(participant, action, reason).sendFor(request);
     }
   }
 }

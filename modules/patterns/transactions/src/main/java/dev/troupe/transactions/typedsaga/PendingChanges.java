@@ -70,8 +70,12 @@ final class PendingChanges {
     }
   }
 
-  /** Returns whether the result is valid for these states. Otherwise another result follows. */
+  /** Returns whether the result is valid for these states. If it is stale, another follows. */
   boolean accept(Result result, Map<String, String> states) {
+    if (!pending.contains(ParticipantCalls.id(result.task().request()))) {
+      return false; // The call was abandoned, and its request is retried or decided.
+    }
+
     if (Objects.equals(result.read(), states.get(result.task().key()))) {
       remove(result);
       return true;
