@@ -146,6 +146,7 @@ class BlockingCallsTest {
       running.node("n1").kill();
       running.runFor(ofMinutes(1));
       assertThat(effects).containsExactly("closed");
+      assertThat(log).as("outcomes that a dead node reported").isEmpty();
     }
   }
 

@@ -12,6 +12,11 @@ public interface CallThreads {
   /** Returns what interrupts the calling thread, which {@link #start} has created. */
   Runnable interrupter();
 
+  /** Returns whether a simulated crash has ended the node, whose threads only unwind. */
+  default boolean hasCrashed() {
+    return false;
+  }
+
   /** Replaces the threads of an actor system. */
   final class Replacement extends Setup {
     public final CallThreads threads;

@@ -156,6 +156,9 @@ public final class Call<T extends @Nullable Object> {
       setInterrupter(() -> {});
       Thread.interrupted(); // The listeners must not see an interrupt.
     }
+    if (environment.threads.hasCrashed()) {
+      return;
+    }
     runner.turns.end(this);
     stage.whenComplete(
         (value, failure) -> {

@@ -14,4 +14,9 @@ record NodeThreads(Incarnation node) implements CallThreads {
   public Runnable interrupter() {
     return SimulatedThread.current()::interrupt;
   }
+
+  @Override
+  public boolean hasCrashed() {
+    return !node.alive();
+  }
 }
