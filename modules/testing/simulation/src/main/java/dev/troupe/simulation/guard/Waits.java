@@ -131,7 +131,13 @@ public final class Waits {
 
   public static boolean tryAcquire(Semaphore semaphore, long time, TimeUnit unit)
       throws InterruptedException {
-    return semaphore.tryAcquire(until(() -> semaphore.availablePermits() > 0, time, unit), unit);
+    return tryAcquire(semaphore, 1, time, unit);
+  }
+
+  public static boolean tryAcquire(Semaphore semaphore, int permits, long time, TimeUnit unit)
+      throws InterruptedException {
+    return semaphore.tryAcquire(
+        permits, until(() -> semaphore.availablePermits() >= permits, time, unit), unit);
   }
 
   public static Object take(BlockingQueue<?> queue) throws InterruptedException {
@@ -147,6 +153,11 @@ public final class Waits {
   public static <T> void put(BlockingQueue<T> queue, T element) throws InterruptedException {
     until(() -> queue.remainingCapacity() > 0);
     queue.put(element);
+  }
+
+  public static <T> boolean offer(BlockingQueue<T> queue, T element, long time, TimeUnit unit)
+      throws InterruptedException {
+    return queue.offer(element, until(() -> queue.remainingCapacity() > 0, time, unit), unit);
   }
 
   public static void lock(Lock lock) {

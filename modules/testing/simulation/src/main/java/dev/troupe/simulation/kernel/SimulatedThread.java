@@ -1,7 +1,5 @@
 package dev.troupe.simulation.kernel;
 
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import org.apiguardian.api.API;
@@ -15,14 +13,6 @@ import org.apiguardian.api.API;
 public final class SimulatedThread {
   /** The timeout of a wait that has none. */
   public static final long FOREVER = Long.MAX_VALUE;
-
-  private static final Executor REAL_THREADS =
-      Executors.newCachedThreadPool(
-          Thread.ofPlatform()
-              .daemon()
-              .inheritInheritableThreadLocals(false)
-              .name("simulated-thread")
-              .factory());
 
   /** Unwinds the thread of a dead node, which closes its connections as a crash would. */
   private static final class Killed extends InternalError {}
@@ -75,8 +65,15 @@ public final class SimulatedThread {
       resumed.release();
     } else {
       isStarted = true;
-      ClassLoader classes = driver.getContextClassLoader();
-      REAL_THREADS.execute(() -> run(classes));
+      // Not from a pool, whose thread-local values would pass from one run to another.
+      Thread thread =
+          Thread.ofPlatform()
+              .daemon()
+              .inheritInheritableThreadLocals(false)
+              .name(name)
+              .unstarted(this::run);
+      thread.setContextClassLoader(driver.getContextClassLoader());
+      thread.start();
     }
     try {
       suspended.acquire();
@@ -88,8 +85,7 @@ public final class SimulatedThread {
     loop.threads.current = null;
   }
 
-  private void run(ClassLoader classes) {
-    Thread.currentThread().setContextClassLoader(classes);
+  private void run() {
     loop.threads.running = Thread.currentThread();
     try {
       loop.runAttached(body);
