@@ -41,15 +41,22 @@ public enum FailureKind {
         || failure instanceof MatchException
         || failure instanceof scala.MatchError
         || failure instanceof ReflectiveOperationException
-        || (failure instanceof ArithmeticException && !origin(failure).endsWith("Exact"))
-        || (failure instanceof UnsupportedOperationException
-            && origin(failure).startsWith("java."));
+        || (failure instanceof ArithmeticException && isDivisionByZero(failure))
+        || (failure instanceof UnsupportedOperationException && isThrownByJdk(failure));
   }
 
-  /** Returns the method that threw, such as {@code Math.addExact} or that of an immutable list. */
-  private static String origin(Throwable failure) {
+  /**
+   * Only the JVM's message sets it apart from a check of an amount. Compiled code omits both that
+   * and the stack.
+   */
+  private static boolean isDivisionByZero(Throwable failure) {
+    return failure.getStackTrace().length == 0 || "/ by zero".equals(failure.getMessage());
+  }
+
+  /** For example by an immutable collection. */
+  private static boolean isThrownByJdk(Throwable failure) {
     StackTraceElement[] stack = failure.getStackTrace();
-    return stack.length == 0 ? "" : stack[0].getClassName() + "." + stack[0].getMethodName();
+    return stack.length > 0 && stack[0].getClassName().startsWith("java.");
   }
 
   /** Returns whether the callee is healthy, and would give the same request the same response. */

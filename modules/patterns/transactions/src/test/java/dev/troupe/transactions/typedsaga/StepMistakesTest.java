@@ -69,10 +69,13 @@ class StepMistakesTest extends OneNodeOfSagas {
     stock(
         any -> "",
         (sum, any) -> {
-          throw new IllegalStateException("sold out");
+          throw any == 0
+              ? new IllegalStateException("sold out")
+              : new ArithmeticException("overdrawn");
         });
     flow.step(Step.of("stock", "add")).asPivot();
-    start(1);
+    start(2);
+    assertThat(after(ofSeconds(1), 1).status()).isEqualTo(COMPENSATED);
     assertThat(after(ofSeconds(1), 0).status()).isEqualTo(COMPENSATED);
   }
 
