@@ -1,7 +1,5 @@
 package dev.troupe.cli.work;
 
-import static java.util.concurrent.CompletableFuture.completedStage;
-import static java.util.concurrent.CompletableFuture.failedStage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -21,7 +19,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import javax.sql.DataSource;
 import javax.tools.ToolProvider;
 import org.apache.pekko.actor.BootstrapSetup;
@@ -49,10 +46,10 @@ final class ExampleShop implements AutoCloseable {
         public static Function<String, CompletionStage<?>> start(
             org.apache.pekko.actor.typed.ActorSystem<?> system,
             javax.sql.DataSource database,
-            Supplier<CompletionStage<?>> mail) {
-          var shop = new Shop(system, database, (id, text) -> mail.get());
-          var returns = new Returns(system, (id, text) -> mail.get());
-          var wholesale = new Wholesale(system, new LoggedCards(system.log()), (id, text) -> mail.get());
+            Runnable mail) {
+          var shop = new Shop(system, database, (id, text) -> mail.run());
+          var returns = new Returns(system, (id, text) -> mail.run());
+          var wholesale = new Wholesale(system, new LoggedCards(system.log()), (id, text) -> mail.run());
           return id -> id.matches("(large|small)-.*")
               ? wholesale.place(new Order(id, "ada", "rope", id.startsWith("large") ? 30 : 1))
               : shop.place(new Order(id, "ada", "anvil", 1)).thenCompose(it -> returns.request(id));
@@ -84,14 +81,15 @@ final class ExampleShop implements AutoCloseable {
     var start =
         loader
             .loadClass("com.example.shop.Launcher")
-            .getMethod("start", ActorSystem.class, DataSource.class, Supplier.class);
+            .getMethod("start", ActorSystem.class, DataSource.class, Runnable.class);
     Files.writeString(folder.resolve("admin"), ADMIN);
     Files.writeString(folder.resolve("read"), READER);
-    Supplier<CompletionStage<?>> mail =
-        () ->
-            isBroken
-                ? failedStage(new RejectedException("the mail account is suspended"))
-                : completedStage("sent");
+    Runnable mail =
+        () -> {
+          if (isBroken) {
+            throw new RejectedException("the mail account is suspended");
+          }
+        };
     int remoting = freePort();
     for (int node = 1; node <= 3; node++) {
       String settings =
