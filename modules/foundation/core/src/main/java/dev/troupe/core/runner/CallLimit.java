@@ -7,13 +7,22 @@ import org.apiguardian.api.API;
  * Limits the open calls of a {@link Runner}.
  *
  * <p>A few items that hang must not stop the others, so a <i>straggler</i> passes its permit on.
- * That is a call during which none has succeeded for {@code stragglerAfter}, or which has been open
- * for a tenth of that while a much later call has succeeded. A dependency that works through a
- * queue therefore has no stragglers, however long its queue is.
+ * That is a call which has been open for a tenth of {@code stragglerAfter}, and which a much later
+ * call or a probe has overtaken.
+ *
+ * <p>If no call succeeds for {@code stragglerAfter}, the newest item starts as a <i>probe</i>. Each
+ * open probe lengthens that wait, so a dependency that is slow or down gets only a few further
+ * calls.
+ *
+ * <p>A dependency goes on with the calls that were interrupted, so replacing them would lengthen
+ * its queue. Each call that times out without being overtaken therefore takes a permit away, and
+ * each success within half the timeout returns one. A strict limit stays as it is.
+ *
+ * <p>With one permit, nothing can overtake. The order is then kept, and a call is a straggler after
+ * {@code stragglerAfter}.
  *
  * @param permits the number of open calls, apart from stragglers
- * @param maxStragglers further stragglers keep their permits. A quarter of this applies unless a
- *     later call has succeeded, because the dependency itself may hang
+ * @param maxStragglers further stragglers keep their permits
  */
 @API(status = API.Status.INTERNAL)
 public record CallLimit(int permits, int maxStragglers, Duration stragglerAfter) {

@@ -7,18 +7,26 @@ import java.util.SequencedMap;
 
 /** Applies a {@link CallLimit} to calls of type {@code C}. Times are monotonic nanoseconds. */
 final class Permits<C> {
-  private record Grant(long number, long time) {}
+  private record Grant(long number, long time, long timeout, boolean isProbe) {}
 
   private final CallLimit limit;
   private final SequencedMap<C, Grant> holders = new LinkedHashMap<>();
   private final Map<C, Grant> stragglers = new LinkedHashMap<>();
   private long grants;
-  private long latestSuccessfulGrant;
-  private long lastSuccessAt;
+
+  /** The number of permits, less those that timeouts have taken. */
+  private int window;
+
+  /** The grants up to this number have been overtaken. */
+  private long overtaken;
+
+  /** The time of the last success or probe. */
+  private long quietSince;
 
   Permits(CallLimit limit, long now) {
     this.limit = limit;
-    this.lastSuccessAt = now;
+    this.window = limit.permits();
+    this.quietSince = now;
   }
 
   /** Returns whether a call can start, if necessary with the permit of a straggler. */
@@ -28,35 +36,59 @@ final class Permits<C> {
 
   /** Returns when a permit is available; empty if a call must end first. */
   OptionalLong nanosUntilAvailable(long now) {
-    if (holders.size() < limit.permits()) {
+    if (holders.size() < window) {
       return OptionalLong.of(0);
     }
-    Grant oldest = holders.firstEntry().getValue();
-    long age = now - oldest.time();
-    boolean isOvertaken = latestSuccessfulGrant - oldest.number() >= 2L * limit.permits();
-    if (stragglers.size() >= limit.maxStragglers() / (isOvertaken ? 1 : 4)) {
+    if (stragglers.size() >= limit.maxStragglers()) {
       return OptionalLong.empty();
     }
     long after = limit.stragglerAfter().toNanos();
-    long left = isOvertaken ? after / 10 - age : after - Math.min(age, now - lastSuccessAt);
+    long age = now - holders.firstEntry().getValue().time();
+    long left;
+    if (isNextAProbe()) {
+      long openProbes = stragglers.values().stream().filter(it -> it.number() > overtaken).count();
+      left = after * (1 + openProbes) - Math.min(age, now - quietSince);
+    } else {
+      left = (limit.permits() == 1 ? after : after / 10) - age;
+    }
     return OptionalLong.of(Math.max(0, left));
   }
 
+  /** Returns whether nothing shows yet if the open calls hang, or their dependency is slow. */
+  boolean isNextAProbe() {
+    return limit.permits() > 1
+        && holders.size() >= window
+        && holders.firstEntry().getValue().number() > overtaken;
+  }
+
   /** Grants a permit, which must be available. */
-  void acquire(C call, long now) {
-    if (holders.size() >= limit.permits()) {
+  void acquire(C call, long timeout, long now) {
+    boolean isProbe = isNextAProbe();
+    if (isProbe) {
+      quietSince = now;
+    }
+    if (holders.size() >= window) {
       var oldest = holders.pollFirstEntry();
       stragglers.put(oldest.getKey(), oldest.getValue());
     }
-    holders.put(call, new Grant(++grants, now));
+    holders.put(call, new Grant(++grants, now, timeout, isProbe));
   }
 
   /** Takes a call's permit back, if it has one. */
   void release(C call, boolean hasSucceeded, long now) {
     Grant grant = holders.containsKey(call) ? holders.remove(call) : stragglers.remove(call);
     if (grant != null && hasSucceeded) {
-      latestSuccessfulGrant = Math.max(latestSuccessfulGrant, grant.number());
-      lastSuccessAt = now;
+      boolean isProof = grant.isProbe() && now - grant.time() < limit.stragglerAfter().toNanos();
+      overtaken = Math.max(overtaken, grant.number() - (isProof ? 0 : 2L * limit.permits()));
+      quietSince = now;
+      if (window < limit.permits() && now - grant.time() < grant.timeout() / 2) {
+        window++;
+      }
+    } else if (grant != null
+        && now - grant.time() >= grant.timeout()
+        && grant.number() > overtaken
+        && limit.maxStragglers() > 0) {
+      window = Math.max(1, window - 1);
     }
   }
 

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = API.Status.INTERNAL)
 public final class Runner {
+  /** A success can shorten the wait for a straggler, and does not reset the timer. */
+  private static final long MAX_TIMER_NANOS = Duration.ofSeconds(1).toNanos();
+
   final CallEnvironment environment;
   final String kind;
   final String name;
@@ -134,6 +137,14 @@ public final class Runner {
     return awaitingPermit.isEmpty() && permits.isAvailable(environment.clock.nanos());
   }
 
+  /**
+   * Returns whether a caller that fetches its items should now take the newest; see {@link
+   * CallLimit}.
+   */
+  public synchronized boolean isNextAProbe() {
+    return permits.isNextAProbe();
+  }
+
   /** Completes when {@link #isAvailable} is true, for a caller that fetches its items. */
   public CompletionStage<Done> whenAvailable() {
     CompletionStage<Done> stage;
@@ -169,8 +180,9 @@ public final class Runner {
     synchronized (this) {
       long now = environment.clock.nanos();
       while (!awaitingPermit.isEmpty() && permits.isAvailable(now)) {
-        Call<?> call = awaitingPermit.removeFirst();
-        permits.acquire(call, now);
+        Call<?> call =
+            permits.isNextAProbe() ? awaitingPermit.removeLast() : awaitingPermit.removeFirst();
+        permits.acquire(call, Actors.capped(call.attempt().timeout()).toNanos(), now);
         turns.add(call);
       }
       if (permits.isAvailable(now)) {
@@ -191,7 +203,7 @@ public final class Runner {
   private void awaitStraggler(long nanos) {
     isTimerSet = true;
     environment.schedule(
-        Duration.ofNanos(nanos).plusMillis(1),
+        Duration.ofNanos(Math.min(nanos, MAX_TIMER_NANOS)).plusMillis(1),
         () -> {
           synchronized (this) {
             isTimerSet = false;

@@ -6,13 +6,15 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class PermitsTest {
+  private static final long TIMEOUT = 1_000;
+
   private final Permits<Integer> permits =
       new Permits<>(new CallLimit(4, 20, Duration.ofNanos(10)), 0);
   private int calls;
 
   private void fill(long now) {
     while (permits.isAvailable(now)) {
-      permits.acquire(calls++, now);
+      permits.acquire(calls++, TIMEOUT, now);
     }
   }
 
@@ -26,18 +28,37 @@ class PermitsTest {
   }
 
   @Test
-  void dependencyThatHangsGetsAQuarterOfTheStragglers() {
-    for (long now = 0; now < 1_000; now++) {
+  void dependencyThatHangsGetsProbesAtGrowingIntervals() {
+    for (long now = 0; now <= 10 + 20 + 30 + 39; now++) {
       fill(now);
     }
-    assertThat(permits.open()).isEqualTo(4 + 5);
-    assertThat(permits.nanosUntilAvailable(1_000)).isEmpty();
+    assertThat(permits.open()).isEqualTo(4 + 3);
+  }
+
+  @Test
+  void slowDependencyGetsOnlyAFewProbes() {
+    for (int now = 0; now < 10_000; now++) {
+      if (now % 25 == 24) {
+        permits.release(now / 25, true, now);
+      }
+      fill(now);
+      assertThat(permits.open()).isLessThanOrEqualTo(4 + 2);
+    }
+  }
+
+  @Test
+  void probeThatSucceedsAtOnceFreesAllPermits() {
+    fill(0);
+    fill(10);
+    permits.release(4, true, 11);
+    fill(11);
+    assertThat(permits.open()).isEqualTo(4 + 4);
   }
 
   @Test
   void overtakenCallsPassTheirPermitsOnUpToTheLimit() {
     for (int now = 0; now < 1_000 && permits.isAvailable(now); now++) {
-      permits.acquire(now, now);
+      permits.acquire(now, TIMEOUT, now);
       if (now % 5 != 0) {
         permits.release(now, true, now);
       }
@@ -48,7 +69,7 @@ class PermitsTest {
   @Test
   void strictLimitHasNoStragglers() {
     var strict = new Permits<Integer>(CallLimit.strict(1), 0);
-    strict.acquire(1, 0);
+    strict.acquire(1, TIMEOUT, 0);
     assertThat(strict.isAvailable(Long.MAX_VALUE)).isFalse();
     strict.release(1, false, 1);
     assertThat(strict.isAvailable(1)).isTrue();

@@ -21,8 +21,8 @@ public record WorkerSettings(
   private static final String PATH = "troupe.coordination.jobs";
   private static final int MAX_CONCURRENCY = 1_000;
 
-  /** One job at a time, and up to four stragglers: a single permit is never overtaken. */
-  private static final CallLimit DEFAULT_LIMIT = new CallLimit(1, 16, Duration.ofSeconds(25));
+  /** One job at a time, and up to four stragglers. */
+  private static final CallLimit DEFAULT_LIMIT = new CallLimit(1, 4, Duration.ofSeconds(25));
 
   public WorkerSettings {
     if (!timeout.isPositive()) {

@@ -157,8 +157,8 @@ final class Backlog {
     untrack(item);
   }
 
-  Optional<Item> nextFirstAttempt() {
-    return Optional.ofNullable(firstAttempts.poll());
+  Optional<Item> nextFirstAttempt(boolean isNewest) {
+    return Optional.ofNullable(isNewest ? firstAttempts.pollLast() : firstAttempts.poll());
   }
 
   boolean hasRetries() {

@@ -21,12 +21,12 @@ final class InFlight {
   }
 
   /** Takes the next item to send from the backlog. */
-  Optional<Item> next(Backlog backlog, long now) {
+  Optional<Item> next(Backlog backlog, boolean isProbe, long now) {
     if (limit.maxStragglers() > 0) {
       retries.removeIf(it -> it.isBusyFor(limit.stragglerAfter(), now));
     }
-    return retry(backlog, limit.permits() / 4)
-        .or(backlog::nextFirstAttempt)
+    return retry(backlog, isProbe ? 0 : limit.permits() / 4)
+        .or(() -> backlog.nextFirstAttempt(isProbe))
         .or(() -> retry(backlog, Math.ceilDiv(limit.permits(), 2)));
   }
 

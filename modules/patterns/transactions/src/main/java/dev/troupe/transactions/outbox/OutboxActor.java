@@ -314,7 +314,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     long now = node.monotonic().nanos();
     // Calls that have ended free their permits before the actor has received their outcomes.
     while (inFlight.size() < settings.limit().permits() + settings.maxStragglers() && hasPermit()) {
-      Item item = inFlight.next(intake.backlog, now).orElse(null);
+      Item item = inFlight.next(intake.backlog, sender.runner.isNextAProbe(), now).orElse(null);
       if (item == null) {
         if (intake.backlog.hasRetries()) {
           schedule(Tick.RESUME_RETRIES, settings.limit().stragglerAfter());

@@ -279,7 +279,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
         yield endAttempt(state, reply.key(), state.answered(reply, now));
       }
       case Called(var key, var outcome) ->
-          persistAndRun(effects.called(state, key, outcome, now))
+          endAttempt(state, key, effects.called(state, key, outcome, now))
               .thenRun(
                   s -> {
                     if (outcome.settlesRequest()) {
@@ -387,7 +387,8 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   }
 
   /** Persists the outcome of an attempt, after which its saga needs no recovery permit. */
-  private Effect<Wire, SagaState> endAttempt(SagaState state, RequestKey key, List<Event> events) {
+  private EffectBuilder<Wire, SagaState> endAttempt(
+      SagaState state, RequestKey key, List<Event> events) {
     Optional<RequestKey> saga = state.table().asked(key).map(PendingRequest::id);
     return persistAndRun(events).thenRun(s -> releasePermit(saga));
   }

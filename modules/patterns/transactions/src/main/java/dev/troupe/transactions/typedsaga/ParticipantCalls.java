@@ -19,7 +19,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  */
 final class ParticipantCalls {
   static final Duration OVERTAKEN_AFTER = Duration.ofMillis(50);
-  private static final int MAX_STRAGGLERS = 8_000;
+  private static final int MAX_STRAGGLERS = 2_000;
 
   private final ActorSystem<?> system;
   private final String name;

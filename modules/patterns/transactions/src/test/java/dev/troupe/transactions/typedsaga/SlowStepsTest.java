@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.IntSummaryStatistics;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -112,6 +113,28 @@ class SlowStepsTest extends OneNodeOfSagas {
     assertThat(after(ofMinutes(1), 149).status()).isEqualTo(COMPLETED);
     assertThat(open.getCount()).isEqualTo(150);
     assertThat(open.getMax()).isEqualTo(64);
+  }
+
+  /**
+   * The first 64 calls alone take longer than the timeout, and the provider performs every
+   * duplicate.
+   */
+  @Test
+  void providerThatIsTooSlowForTheDefaultLimitCatchesUp() {
+    var busyUntil = new AtomicLong();
+    flow.step(
+            "charge",
+            it -> {
+              calls.add("request");
+              long now = sim.time().toSeconds();
+              Thread.sleep(ofSeconds(busyUntil.updateAndGet(end -> Math.max(end, now) + 5) - now));
+            })
+        .asPivot();
+    start(200);
+    sim.runFor(ofMinutes(30));
+    assertThat(IntStream.range(0, 200))
+        .allMatch(it -> after(Duration.ZERO, it).status() == COMPLETED);
+    assertThat(calls).hasSizeLessThan(200 + 2 * 64);
   }
 
   @Test
