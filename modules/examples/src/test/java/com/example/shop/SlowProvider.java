@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -39,7 +40,7 @@ final class SlowProvider implements AutoCloseable {
 
   SlowProvider(Duration slowest) throws IOException {
     this.slowest = slowest;
-    server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 1_000);
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1_000);
     server.setExecutor(Thread::startVirtualThread);
     server.createContext("/", this::serve);
     server.start();
