@@ -16,7 +16,8 @@ import org.apiguardian.api.API;
  *
  * <p>A dependency goes on with the calls that were interrupted, so replacing them would lengthen
  * its queue. Each call that times out without being overtaken therefore takes a permit away, and
- * each success within half the timeout returns one. A strict limit stays as it is.
+ * each success returns one, or a quarter of one if it took over half the timeout. A strict limit
+ * stays as it is.
  *
  * <p>With one permit, nothing can overtake. The order is then kept, and a call is a straggler after
  * {@code stragglerAfter}.

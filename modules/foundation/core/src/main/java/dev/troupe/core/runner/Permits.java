@@ -15,7 +15,7 @@ final class Permits<C> {
   private long grants;
 
   /** The number of permits, less those that timeouts have taken. */
-  private int window;
+  private double window;
 
   /** The grants up to this number have been overtaken. */
   private long overtaken;
@@ -81,9 +81,8 @@ final class Permits<C> {
       boolean isProof = grant.isProbe() && now - grant.time() < limit.stragglerAfter().toNanos();
       overtaken = Math.max(overtaken, grant.number() - (isProof ? 0 : 2L * limit.permits()));
       quietSince = now;
-      if (window < limit.permits() && now - grant.time() < grant.timeout() / 2) {
-        window++;
-      }
+      boolean isQuick = now - grant.time() < grant.timeout() / 2;
+      window = Math.min(limit.permits(), window + (isQuick ? 1 : 0.25));
     } else if (grant != null
         && now - grant.time() >= grant.timeout()
         && grant.number() > overtaken

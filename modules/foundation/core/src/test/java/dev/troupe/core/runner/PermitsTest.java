@@ -67,6 +67,24 @@ class PermitsTest {
   }
 
   @Test
+  void slowSuccessesRestoreThePermitsThatTimeoutsTook() {
+    fill(0);
+    for (int call = 0; call < 4; call++) {
+      permits.release(call, false, TIMEOUT);
+    }
+    fill(TIMEOUT);
+    assertThat(permits.open()).isEqualTo(1);
+    for (int round = 1; round <= 8; round++) {
+      long now = TIMEOUT + 900L * round;
+      for (int call = 0; call < calls; call++) {
+        permits.release(call, true, now);
+      }
+      fill(now);
+    }
+    assertThat(permits.open()).isEqualTo(4);
+  }
+
+  @Test
   void strictLimitHasNoStragglers() {
     var strict = new Permits<Integer>(CallLimit.strict(1), 0);
     strict.acquire(1, TIMEOUT, 0);
