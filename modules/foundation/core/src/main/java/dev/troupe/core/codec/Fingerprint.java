@@ -5,6 +5,8 @@ import static java.util.stream.Collectors.joining;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.core.Bytes;
 import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Hashes a canonical form of a value. The hashes are stored, so that form must never change. */
 final class Fingerprint {
@@ -23,6 +25,7 @@ final class Fingerprint {
       case OBJECT ->
           node.propertyStream()
               .filter(field -> !(isBean(node) && isUnset(field.getValue())))
+              .filter(field -> !isDefaultPrimitive(node, field.getKey(), field.getValue()))
               .map(field -> text(field.getKey()) + canonical(field.getValue()))
               .sorted()
               .collect(joining(",", "{", "}"));
@@ -39,6 +42,19 @@ final class Fingerprint {
   /** Whether a field has the value that it gets from data of a build without that field. */
   private boolean isUnset(JsonNode value) {
     return value.isNull() || (value.isContainerNode() && value.isEmpty() && !isBean(value));
+  }
+
+  private boolean isDefaultPrimitive(JsonNode parent, String name, JsonNode value) {
+    boolean isDefault =
+        value.isNumber() ? value.doubleValue() == 0 : value.isBoolean() && !value.booleanValue();
+    return isDefault
+        && tree.beanAt(parent).stream()
+            .flatMap(
+                bean ->
+                    Stream.<Class<?>>iterate(
+                        bean.getClass(), Objects::nonNull, Class::getSuperclass))
+            .flatMap(type -> Stream.of(type.getDeclaredFields()))
+            .anyMatch(field -> field.getName().equals(name) && field.getType().isPrimitive());
   }
 
   private boolean isBean(JsonNode node) {

@@ -23,6 +23,8 @@ class FingerprintTest {
 
   record LaterLine(long count, String item, Optional<String> note, List<String> tags) {}
 
+  record GiftLine(String item, int count, boolean gift, long discount) {}
+
   record Order(Set<String> tags, Set<Line> lines, Map<String, Set<Integer>> sizes) {}
 
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
@@ -61,6 +63,7 @@ class FingerprintTest {
   void unsetFieldsAndTheFormOfNumbersDoNotCount() {
     assertThat(of(List.of(new LaterLine(1, "a", Optional.empty(), List.of()))))
         .isEqualTo(of(List.of(new Line("a", 1))));
+    assertThat(of(new GiftLine("a", 1, false, 0))).isEqualTo(of(new Line("a", 1)));
     assertThat(of(new BigDecimal("10.00"))).isEqualTo(of(10));
   }
 
