@@ -50,6 +50,21 @@ record EventCall(Call<Done> call, LentConnection connection) {
     return hasEnded();
   }
 
+  /**
+   * Blocks until the call has ended, and returns false if it is a straggler. Waiting for the
+   * database, as behind a short table lock, is no reason to reorder events, so it has the whole
+   * timeout.
+   */
+  boolean endsBeforeEviction(ViewLimits limits) {
+    long rounds = Math.max(1, limits.applyTimeout().dividedBy(limits.stragglerAfter()) - 1);
+    while (!endsWithin(limits.stragglerAfter())) {
+      if (--rounds == 0 || !connection.isInStatement()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** Blocks without a timeout, and keeps the server from ending the transaction as idle. */
   void awaitEnd(Connection transaction, Duration pingInterval) {
     while (!endsWithin(pingInterval)) {

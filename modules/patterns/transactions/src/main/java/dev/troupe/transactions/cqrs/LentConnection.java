@@ -99,6 +99,10 @@ final class LentConnection {
     return Done.done();
   }
 
+  boolean isInStatement() {
+    return inUse.isLocked();
+  }
+
   boolean isRevoked() {
     return isRevoked;
   }

@@ -76,7 +76,7 @@ final class Stragglers {
     } else if (!call.endsWithin(firstWait(attempt)) && call.connection().takeBackIfUnused()) {
       keep(it, call);
       return false;
-    } else if (!call.endsWithin(limits.stragglerAfter())) {
+    } else if (!call.endsBeforeEviction(limits)) {
       throw evict(it, call, new EventFailure.Evicted());
     }
     call.requireSuccess(it);

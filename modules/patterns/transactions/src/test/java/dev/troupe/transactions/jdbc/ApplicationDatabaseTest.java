@@ -324,6 +324,27 @@ class ApplicationDatabaseTest {
     awaitRows("SELECT 1 FROM pg_namespace WHERE nspname = 'dumped_1'", 0);
   }
 
+  @Test
+  void eventThatWaitsForTheDatabaseIsNotOvertaken() throws Exception {
+    Transactions.get(kit.system())
+        .view("ordered")
+        .tag("counts")
+        .create("CREATE TABLE events (place SERIAL, name TEXT)")
+        .on(
+            String.class,
+            "INSERT INTO events (name) SELECT ? FROM pg_sleep(?)",
+            it -> List.of(it, it.equals("ada") ? 3 : 0))
+        .start(database);
+    for (String name : List.of("ada", "bob")) {
+      var persisted = new CompletableFuture<Long>();
+      kit.spawn(new Counter(name)).tell(persisted);
+      await(persisted);
+    }
+    awaitRows(
+        "SELECT 1 FROM ordered_1.events a, ordered_1.events b WHERE a.name < b.name AND a.place < b.place",
+        1);
+  }
+
   /** Persists its name, and completes the command. */
   private static final class Counter
       extends EventSourcedBehavior<CompletableFuture<Long>, String, Long> {
