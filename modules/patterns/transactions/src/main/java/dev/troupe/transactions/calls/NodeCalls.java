@@ -16,6 +16,7 @@ import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.Done;
@@ -69,7 +70,9 @@ public final class NodeCalls implements StepCalls {
     if (!serves(name)) {
       String actor = Placement.actorName(Participant.key(name).name());
       runners.register(name, concurrency, service);
-      var endpoint = new ServiceEndpoint(placement.system(), name, runners, tracker);
+      var endpoint =
+          new ServiceEndpoint(
+              placement.system(), name, runners, tracker, new ConcurrentSkipListMap<>());
       endpoints.add(
           placement
               .system()

@@ -2,11 +2,13 @@ package dev.troupe.transactions.calls;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.Setback;
 import java.time.Duration;
+import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -15,17 +17,22 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /**
  * Offers a service as a participant to the nodes that do not run it. It acknowledges each request,
  * so that the shard resends it without using an attempt until the call has ended.
+ *
+ * @param latestOfOverdueSteps the latest request of each step that has exceeded its timeout
  */
 record ServiceEndpoint(
     ActorSystem<?> system,
     String service,
     StepRunners runners,
-    ActorRef<CallProtocol.Message> tracker) {
+    ActorRef<CallProtocol.Message> tracker,
+    Map<String, Perform> latestOfOverdueSteps) {
   /** Makes the other nodes look for another endpoint, whose node then adopts the open calls. */
   record Stop() implements Wire {}
 
   /** A remote shard does not report that it has stored an outcome. This outlasts its move. */
   private static final Duration OUTCOME_TTL = Duration.ofSeconds(30);
+
+  private static final Duration OVERDUE_TTL = Duration.ofDays(1);
 
   Behavior<Wire> behavior() {
     return Behaviors.receive(Wire.class)
@@ -35,6 +42,7 @@ record ServiceEndpoint(
   }
 
   private Behavior<Wire> perform(Perform request) {
+    latestOfOverdueSteps.replace(stepOf(request), request);
     new Setback(Setback.Kind.DRAINING, "'%s' is running on another node".formatted(request.what()))
         .sendFor(request);
     tracker.tell(
@@ -42,7 +50,7 @@ record ServiceEndpoint(
             request.key(),
             true,
             () -> runners.call(service, request),
-            result -> {},
+            result -> compensateAgain(request),
             outcome -> reply(request, outcome)));
     return Behaviors.same();
   }
@@ -56,11 +64,42 @@ record ServiceEndpoint(
       case FAILED -> new Setback(Setback.Kind.FAILED, outcome.reason()).sendFor(request);
       case UNREADABLE ->
           Setback.unreadable(service, request.what(), outcome.reason()).sendFor(request);
-      case OPEN, NOT_STARTED -> {}
+      case OPEN -> {
+        if (latestOfOverdueSteps.put(stepOf(request), request) == null) {
+          Actors.schedule(system, OVERDUE_TTL, () -> latestOfOverdueSteps.remove(stepOf(request)));
+        }
+      }
+      case NOT_STARTED -> {}
     }
     if (outcome.settlesRequest()) {
       Actors.schedule(
           system, OUTCOME_TTL, () -> tracker.tell(new CallProtocol.Discard(request.key())));
+    }
+  }
+
+  private static String stepOf(Perform request) {
+    return request.saga() + "/" + request.step();
+  }
+
+  /**
+   * Like {@link LateCompensation}, but once, because the step's retry policy is on another node.
+   */
+  private void compensateAgain(Perform succeeded) {
+    String step = stepOf(succeeded);
+    Perform latest = latestOfOverdueSteps.getOrDefault(step, succeeded);
+    if (!latest.what().equals(succeeded.what())) {
+      var trace = Troupe.get(system).node().trace();
+      runners
+          .call(service, latest)
+          .result()
+          .whenComplete(
+              (done, failure) ->
+                  trace.emit(
+                      failure == null ? "late-step-compensated" : "late-step-not-compensated",
+                      "step",
+                      step,
+                      "reason",
+                      "" + failure));
     }
   }
 }
