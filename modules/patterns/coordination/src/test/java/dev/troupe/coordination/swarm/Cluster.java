@@ -82,6 +82,7 @@ final class Cluster {
                   trailing-entries = 5
                   max-sessions = %d
                 }
+                troupe.calls.abandon-after = 1s
                 troupe.coordination {
                   lease-ttl = 3s, timeout = 6s, job-timeout = 5s, max-entries = %d, history = %d
                 }
