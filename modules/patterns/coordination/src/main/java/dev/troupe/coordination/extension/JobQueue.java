@@ -81,8 +81,8 @@ public final class JobQueue<T> {
 
   /**
    * Returns a view whose workers each run this many jobs at once, from 1 to 1,000, and never more.
-   * By default a worker runs one at a time, apart from up to four jobs that have taken more than 25
-   * seconds.
+   * By default a worker runs one at a time, apart from up to four jobs that have timed out or, with
+   * {@link #handle}, have taken more than 25 seconds.
    */
   public JobQueue<T> withConcurrency(int concurrency) {
     return with(worker.withConcurrency(concurrency));
@@ -196,8 +196,9 @@ public final class JobQueue<T> {
    * @return stops the worker once its running jobs have ended
    */
   public Cancellable handle(Procedure<Attempt<T>> work) {
-    return process(
-        attempt ->
+    return start(
+        worker,
+        (attempt, claim) ->
             Callbacks.stage(
                 () -> {
                   work.apply(attempt);
@@ -217,6 +218,12 @@ public final class JobQueue<T> {
    * if its stage succeeds.
    */
   public Cancellable process(BiFunction<Attempt<T>, Ownership, ? extends CompletionStage<?>> work) {
+    return start(worker.serialUntilTimeout(), work);
+  }
+
+  private Cancellable start(
+      WorkerSettings settings,
+      BiFunction<Attempt<T>, Ownership, ? extends CompletionStage<?>> work) {
     Worker.Reader reader =
         job -> {
           var attempt =
@@ -231,7 +238,7 @@ public final class JobQueue<T> {
             Worker.until(
                 shutdown,
                 cancelled,
-                Worker.create(service.protocol(), name, worker, service.clockDrift, reader)),
+                Worker.create(service.protocol(), name, settings, service.clockDrift, reader)),
             OwnThreads.DISPATCHER,
             () -> {
               shutdown.complete(service.drained);

@@ -55,6 +55,7 @@ final class RunningJob implements Ownership {
 
   /** Asks the work to stop in every way that there is. */
   void interrupt() {
+    hasSeenLoss = true; // Code often swallows an interrupt, and returns.
     call.ifPresent(Call::withdraw);
     lose();
     call.ifPresent(Call::interrupt);
@@ -72,7 +73,7 @@ final class RunningJob implements Ownership {
         .thenApply(result -> requireComplete());
   }
 
-  /** Work that returns after it was told to stop may have done only a part of the job. */
+  /** Work that returns after it was asked to stop may have done only a part of the job. */
   private Done requireComplete() {
     if (hasSeenLoss) {
       throw new CancellationException("the job's function stopped because its claim was lost");

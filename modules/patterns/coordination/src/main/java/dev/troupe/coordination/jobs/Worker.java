@@ -154,7 +154,11 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
       Function<Taken, CompletionStage<?>> work) {
     var settings = WorkerSettings.from(coordination.system().settings().config());
     return create(
-        coordination, queue, settings.withTimeout(jobTimeout), 0, job -> claim -> work.apply(job));
+        coordination,
+        queue,
+        settings.withTimeout(jobTimeout).serialUntilTimeout(),
+        0,
+        job -> claim -> work.apply(job));
   }
 
   /** Creates a worker whose claims allow for this clock drift. */

@@ -58,4 +58,12 @@ public record WorkerSettings(
   public WorkerSettings withTimeout(Duration other) {
     return new WorkerSettings(retry, limit, other, retention);
   }
+
+  /**
+   * Returns settings under which a default worker runs no job beside one that has not timed out.
+   */
+  public WorkerSettings serialUntilTimeout() {
+    return new WorkerSettings(
+        retry, new CallLimit(limit.permits(), limit.maxStragglers(), timeout), timeout, retention);
+  }
 }

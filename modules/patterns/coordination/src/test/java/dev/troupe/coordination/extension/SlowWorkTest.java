@@ -124,15 +124,40 @@ class SlowWorkTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'', 5", "troupe.coordination.jobs.concurrency = 1, 1"})
-  void onlyTheDefaultConcurrencyHasRoomForStragglers(String settings, int open) {
+  @CsvSource({"'', true, 5", "'', false, 1", "troupe.coordination.jobs.concurrency = 1, true, 1"})
+  void onlyADefaultBlockingWorkerPassesAJobBeforeItsTimeout(
+      String settings, boolean blocks, int open) {
     start(settings, "a", "b", "c", "d", "e", "f");
-    worker("n2", it -> it.process(this::work));
+    worker(
+        "n2",
+        it ->
+            blocks
+                ? it.handle(job -> work(job).toCompletableFuture().join())
+                : it.process(this::work));
     sim.runFor(ofSeconds(20));
     assertThat(started).hasSize(1);
     sim.runFor(Duration.ofMinutes(2));
     assertThat(started).hasSize(open);
     replyAndExpectCompletion(6);
+  }
+
+  @Test
+  void jobThatSwallowsTheInterruptOfAShutdownIsReturned() {
+    start("", "a");
+    worker(
+        "n2",
+        it ->
+            it.handle(
+                job -> {
+                  try {
+                    reply.get();
+                  } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                  }
+                }));
+    sim.node("n2").stop();
+    sim.runFor(ofSeconds(15));
+    assertThat(jobs()).extracting(Job.Details::state).containsExactly("ready");
   }
 
   @Test
