@@ -28,6 +28,7 @@ final class RunningJob implements Ownership {
   Optional<Call<?>> call = Optional.empty();
 
   private volatile boolean hasSeenLoss;
+  private volatile boolean isInFunction;
   private volatile boolean hasEnded;
   private final HeldLease lease;
   private final Coordination coordination;
@@ -55,7 +56,9 @@ final class RunningJob implements Ownership {
 
   /** Asks the work to stop in every way that there is. */
   void interrupt() {
-    hasSeenLoss = true; // Code often swallows an interrupt, and returns.
+    if (isInFunction) {
+      hasSeenLoss = true; // Code often swallows an interrupt, and returns.
+    }
     call.ifPresent(Call::withdraw);
     lose();
     call.ifPresent(Call::interrupt);
@@ -69,7 +72,10 @@ final class RunningJob implements Ownership {
   CompletionStage<Done> run(Worker.Reader reader) {
     var work = reader.read(job);
     isRead = true;
-    return Objects.requireNonNull(work.apply(this), "the job's function returned null")
+    isInFunction = true;
+    var stage = work.apply(this);
+    isInFunction = false;
+    return Objects.requireNonNull(stage, "the job's function returned null")
         .thenApply(result -> requireComplete());
   }
 
