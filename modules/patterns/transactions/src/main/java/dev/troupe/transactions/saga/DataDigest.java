@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.TreeSet;
 import java.util.zip.CRC32;
 
@@ -25,9 +26,15 @@ final class DataDigest {
   static long of(Facts data) {
     var fields = new TreeSet<String>();
     long values = 0;
+    var enclosing = new ArrayDeque<Long>();
     try (JsonParser parser = JSON.createParser(data.find(LocalStep.JSON).orElse(""))) {
       for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-        if (token.isScalarValue()) {
+        if (token.isStructStart()) {
+          enclosing.push(values);
+          values = 0;
+        } else if (token.isStructEnd()) {
+          values = enclosing.pop() + (values == 0 ? 0 : checksum(Long.toString(values)));
+        } else if (token.isScalarValue()) {
           String field = pathOf(parser.getParsingContext());
           String entry =
               field

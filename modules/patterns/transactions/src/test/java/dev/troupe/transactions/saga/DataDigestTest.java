@@ -13,6 +13,7 @@ class DataDigestTest {
           """
           {"cents":1}                       | {"cents":2}                         | true
           {"from":"a","to":"b"}             | {"from":"b","to":"a"}               | true
+          [{"a":1,"n":1},{"a":2,"n":2}]     | [{"a":1,"n":2},{"a":2,"n":1}]       | true
           {"items":[1]}                     | {"items":[1,1]}                     | true
           {"a":1.0,"set":[1,2]}             | {"set":[2,1],"a":1}                 | false
           {"cents":1}                       | {"cents":1,"added":0}               | false
