@@ -114,6 +114,12 @@ class MovingCallsTest {
               charges.add(call.idempotencyKey());
               Thread.sleep(ofSeconds(seconds));
             });
+    assertThat(outcomesWhileTheServiceMoves(order, cards)).containsOnly(SagaStatus.COMPLETED);
+    assertThat(charges).hasSize(WAVE).allMatch(it -> it.endsWith("/charge/charge"));
+  }
+
+  private List<SagaStatus> outcomesWhileTheServiceMoves(
+      SagaDefinition order, SagaService<Integer> cards) {
     try (var sim =
         Simulation.seeded(1).config(SETTINGS).nodes(3, node -> Behaviors.empty()).start()) {
       sim.eventually(ofMinutes(1), "a cluster", sim.cluster()::isWhole);
@@ -125,8 +131,28 @@ class MovingCallsTest {
           .call("serve", it -> Transactions.get(it).service("cards", Integer.class, cards));
       sim.runFor(ofSeconds(5)).node("n1").stop();
       sim.eventually(ofSeconds(30), "all finish", () -> outcomes.size() == WAVE);
-      assertThat(outcomes).containsOnly(SagaStatus.COMPLETED);
-      assertThat(charges).hasSize(WAVE).allMatch(it -> it.endsWith("/charge/charge"));
+      return outcomes;
     }
+  }
+
+  @Test
+  void refundAfterADeadlineAwaitsTheChargeOnALeavingNode() {
+    var order =
+        SagaDefinition.named("order", 1)
+            .deadline(ofSeconds(10))
+            .step(Step.of("cards", "charge").undoneBy("refund"))
+            .build();
+    SagaService<Integer> cards =
+        SagaService.blocking(
+            (call, seconds) -> {
+              if (call.action().equals("charge")) {
+                Thread.sleep(ofSeconds(seconds));
+                charges.add(call.stepId());
+              } else {
+                refunds.add(Optional.of(call.stepId()).filter(charges::remove));
+              }
+            });
+    assertThat(outcomesWhileTheServiceMoves(order, cards)).containsOnly(SagaStatus.COMPENSATED);
+    assertThat(refunds).hasSize(WAVE).allMatch(Optional::isPresent);
   }
 }

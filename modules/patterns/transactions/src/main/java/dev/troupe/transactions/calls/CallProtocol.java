@@ -28,6 +28,7 @@ final class CallProtocol {
    */
   record Start(
       RequestKey request,
+      String step,
       boolean isResent,
       Supplier<Call<CallOutcome>> call,
       Consumer<Facts> onSuccessAfterAbandonment,
@@ -48,7 +49,10 @@ final class CallProtocol {
   record SucceededAfterAbandonment(Start start, CallOutcome outcome) implements Message {}
 
   /** Asks another node which of these requests it has called. */
-  record Query(List<RequestKey> requests, ActorRef<QueryReply> replyTo) implements Message, Wire {}
+  record Query(List<Wanted> requests, ActorRef<QueryReply> replyTo) implements Message, Wire {}
+
+  /** A request also counts as open while another of its step is, which it must not overtake. */
+  record Wanted(RequestKey request, String step) {}
 
   record QueryReply(ActorRef<Message> tracker, boolean draining, List<Found> calls)
       implements Wire {}

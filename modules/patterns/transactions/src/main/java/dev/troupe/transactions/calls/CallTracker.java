@@ -16,6 +16,7 @@ import dev.troupe.transactions.calls.CallProtocol.Reported;
 import dev.troupe.transactions.calls.CallProtocol.Start;
 import dev.troupe.transactions.calls.CallProtocol.SucceededAfterAbandonment;
 import dev.troupe.transactions.calls.CallProtocol.Tick;
+import dev.troupe.transactions.calls.CallProtocol.Wanted;
 import dev.troupe.transactions.calls.CallProtocol.Withdraw;
 import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.CallOutcome.Kind;
@@ -73,6 +74,7 @@ final class CallTracker {
   private final OtherTrackers others;
   private final MonotonicClock clock;
   private final Map<RequestKey, State> requests = new LinkedHashMap<>();
+  private final Map<String, RequestKey> searchesByStep = new LinkedHashMap<>();
   private final Set<RequestKey> toQuery = new LinkedHashSet<>();
   private final List<CompletableFuture<Done>> drains = new ArrayList<>();
   private boolean isQuerying;
@@ -139,6 +141,10 @@ final class CallTracker {
     } else if (start.isResent()) {
       requests.put(key, new Searching(start, Optional.empty(), 0));
       toQuery.add(key);
+      // A step that is being compensated must not be called any more.
+      Optional.ofNullable(searchesByStep.put(start.step(), key))
+          .filter(earlier -> !earlier.equals(key))
+          .ifPresent(this::withdraw);
     } else {
       call(start);
     }
@@ -200,19 +206,26 @@ final class CallTracker {
     }
   }
 
-  private List<Found> find(List<RequestKey> keys) {
+  private List<Found> find(List<Wanted> wanted) {
+    var openSteps = new LinkedHashSet<String>();
+    for (State state : requests.values()) {
+      if (state instanceof Calling it) {
+        openSteps.add(it.start().step());
+      }
+    }
     var found = new ArrayList<Found>();
-    for (RequestKey key : keys) {
-      if (requests.get(key) instanceof Calling) {
-        found.add(new Found(key, OPEN));
-      } else if (requests.get(key) instanceof Settled it) {
-        found.add(new Found(key, it.outcome()));
+    for (Wanted one : wanted) {
+      if (requests.get(one.request()) instanceof Settled it) {
+        found.add(new Found(one.request(), it.outcome()));
+      } else if (openSteps.contains(one.step())) {
+        found.add(new Found(one.request(), OPEN));
       }
     }
     return found;
   }
 
   private void tick() {
+    searchesByStep.values().removeIf(it -> !requests.containsKey(it));
     requests.values().removeIf(it -> isSettledFor(it, OUTCOME_TTL));
     requests.keySet().stream()
         .filter(it -> requests.get(it) instanceof Searching)
@@ -227,7 +240,17 @@ final class CallTracker {
       isQuerying = true;
       var keys = toQuery.stream().limit(CallProtocol.MAX_KEYS).toList();
       keys.forEach(toQuery::remove);
-      others.query(keys).thenAccept(replies -> self.tell(new Queried(keys, replies)));
+      var wanted = new ArrayList<Wanted>();
+      for (RequestKey key : keys) {
+        if (requests.get(key) instanceof Searching it) {
+          wanted.add(new Wanted(key, it.start().step()));
+        }
+      }
+      others
+          .query(wanted)
+          .thenAccept(
+              replies ->
+                  self.tell(new Queried(wanted.stream().map(Wanted::request).toList(), replies)));
     }
   }
 

@@ -91,6 +91,7 @@ public final class NodeCalls implements StepCalls {
     tracker.tell(
         new CallProtocol.Start(
             invocation.request().key(),
+            invocation.stepId(),
             invocation.isResent(),
             () -> runners.call(invocation),
             result -> lateCompensation.ifNeeded(invocation, result),

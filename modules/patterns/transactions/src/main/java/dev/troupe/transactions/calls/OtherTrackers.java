@@ -1,10 +1,10 @@
 package dev.troupe.transactions.calls;
 
 import dev.troupe.core.ask.Asks;
-import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.calls.CallProtocol.Message;
 import dev.troupe.transactions.calls.CallProtocol.Query;
 import dev.troupe.transactions.calls.CallProtocol.QueryReply;
+import dev.troupe.transactions.calls.CallProtocol.Wanted;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ record OtherTrackers(ActorSystem<?> system) {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   /** Returns the replies of the reachable trackers. It never fails. */
-  CompletionStage<List<QueryReply>> query(List<RequestKey> requests) {
+  CompletionStage<List<QueryReply>> query(List<Wanted> requests) {
     CompletionStage<List<QueryReply>> all = CompletableFuture.completedStage(List.of());
     for (Member member : members()) {
       if (!Cluster.get(system).state().getUnreachable().contains(member)) {
@@ -37,7 +37,7 @@ record OtherTrackers(ActorSystem<?> system) {
   }
 
   /** Resolves the tracker first, because an earlier release could not deserialize the query. */
-  private CompletionStage<List<QueryReply>> query(Address member, List<RequestKey> requests) {
+  private CompletionStage<List<QueryReply>> query(Address member, List<Wanted> requests) {
     return system
         .classicSystem()
         .actorSelection(member + "/system/" + CallProtocol.ACTOR)

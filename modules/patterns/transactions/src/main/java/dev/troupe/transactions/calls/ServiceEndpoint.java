@@ -2,6 +2,7 @@ package dev.troupe.transactions.calls;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.Participant;
@@ -48,9 +49,10 @@ record ServiceEndpoint(
     tracker.tell(
         new CallProtocol.Start(
             request.key(),
+            stepOf(request),
             true,
             () -> runners.call(service, request),
-            result -> compensateAgain(request),
+            result -> compensateAgain(request, 1),
             outcome -> reply(request, outcome)));
     return Behaviors.same();
   }
@@ -82,24 +84,35 @@ record ServiceEndpoint(
   }
 
   /**
-   * Like {@link LateCompensation}, but once, because the step's retry policy is on another node.
+   * Like {@link LateCompensation}, with the default policy, because the step's is on another node.
    */
-  private void compensateAgain(Perform succeeded) {
+  private void compensateAgain(Perform succeeded, int attempt) {
     String step = stepOf(succeeded);
     Perform latest = latestOfOverdueSteps.getOrDefault(step, succeeded);
-    if (!latest.what().equals(succeeded.what())) {
-      var trace = Troupe.get(system).node().trace();
-      runners
-          .call(service, latest)
-          .result()
-          .whenComplete(
-              (done, failure) ->
-                  trace.emit(
-                      failure == null ? "late-step-compensated" : "late-step-not-compensated",
-                      "step",
-                      step,
-                      "reason",
-                      "" + failure));
+    if (latest.what().equals(succeeded.what())) {
+      return;
     }
+    var trace = Troupe.get(system).node().trace();
+    runners
+        .call(service, latest)
+        .result()
+        .whenComplete(
+            (done, failure) -> {
+              if (failure == null) {
+                trace.emit("late-step-compensated", "step", step);
+              } else if (RetryPolicy.DEFAULT.retries(attempt, failure)) {
+                Actors.schedule(
+                    system,
+                    RetryPolicy.DEFAULT.delay(attempt, 0.5),
+                    () -> compensateAgain(succeeded, attempt + 1));
+              } else {
+                trace.emit(
+                    "late-step-not-compensated",
+                    "step",
+                    step,
+                    "reason",
+                    CallOutcome.of(failure).reason());
+              }
+            });
   }
 }

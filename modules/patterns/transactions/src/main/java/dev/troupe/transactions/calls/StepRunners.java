@@ -65,7 +65,9 @@ final class StepRunners {
   Call<CallOutcome> call(String service, Perform it) {
     var request = new Request(it.key(), service, it.what(), it.facts());
     var attempt = new Attempt(it.saga() + "/" + it.step(), it.what(), 1, settings.timeout());
-    return logged(callService(request, attempt), it.saga(), request);
+    var call = callService(request, attempt);
+    call.interceptInterrupts(interrupt -> {}); // The step's own timeout may be longer.
+    return logged(call, it.saga(), request);
   }
 
   private Call<CallOutcome> callService(Request request, Attempt attempt) {
