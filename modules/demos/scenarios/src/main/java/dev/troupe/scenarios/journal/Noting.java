@@ -95,6 +95,7 @@ public final class Noting {
         .nodeSetting("troupe.journal.segment-size", "16KiB")
         .nodeSetting("troupe.journal.checkpoint-interval", "16KiB")
         .nodeSetting("troupe.outbox.timeout", "1s")
+        .nodeSetting("troupe.calls.abandon-after", "1s")
         .nodeSetting("troupe.outbox.exponential-max-wait-duration", "1s")
         .twin(
             "outbox",

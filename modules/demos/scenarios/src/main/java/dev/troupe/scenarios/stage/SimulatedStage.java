@@ -42,6 +42,7 @@ public final class SimulatedStage implements Stage {
       List.of(
           "journal",
           "outbox",
+          "calls",
           "cqrs",
           "replicated-log",
           "coordination",
