@@ -32,8 +32,12 @@ final class Gauges {
     this.trace = trace;
   }
 
-  Part part(String event, String kind, String name) {
-    return new Part(new Series(event, kind, name));
+  Part open(String kind, String name) {
+    return new Part(new Series("calls-open", kind, name));
+  }
+
+  Part waiting(String kind, String name) {
+    return new Part(new Series("calls-waiting", kind, name));
   }
 
   private synchronized void add(Series series, int change) {

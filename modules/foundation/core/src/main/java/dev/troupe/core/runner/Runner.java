@@ -58,8 +58,8 @@ public final class Runner {
     this.kind = kind;
     this.name = name;
     this.turns = new Turns(environment, turn);
-    this.open = environment.gauges.part("calls-open", kind, name);
-    this.waiting = environment.gauges.part("calls-waiting", kind, name);
+    this.open = environment.gauges.open(kind, name);
+    this.waiting = environment.gauges.waiting(kind, name);
     this.permits = new Permits<>(limit, environment.clock.nanos());
   }
 
