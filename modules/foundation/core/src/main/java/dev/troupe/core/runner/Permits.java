@@ -17,6 +17,9 @@ final class Permits<C> {
   /** The number of permits, less those that timeouts have taken. */
   private double window;
 
+  /** The latency without queueing: the shortest since the window last held a single call. */
+  private long baseline;
+
   /** The grants up to this number have been overtaken. */
   private long overtaken;
 
@@ -81,13 +84,24 @@ final class Permits<C> {
       boolean isProof = grant.isProbe() && now - grant.time() < limit.stragglerAfter().toNanos();
       overtaken = Math.max(overtaken, grant.number() - (isProof ? 0 : 2L * limit.permits()));
       quietSince = now;
-      boolean isQuick = now - grant.time() < grant.timeout() / 2;
-      window = Math.min(limit.permits(), window + (isQuick ? 1 : 0.25));
+      adaptWindow(now - grant.time(), grant.timeout());
     } else if (grant != null
         && now - grant.time() >= grant.timeout()
         && grant.number() > overtaken
         && limit.maxStragglers() > 0) {
       window = Math.max(1, window - 1);
+    }
+  }
+
+  /**
+   * Widens a narrowed window while queueing uses under a third of the time that the timeout leaves.
+   * The window doubles before its effect shows.
+   */
+  private void adaptWindow(long latency, long timeout) {
+    baseline = window <= 1 ? latency : Math.min(baseline, latency);
+    if (window < limit.permits()) {
+      boolean hasHeadroom = latency - baseline <= Math.max(0, timeout - baseline) / 3;
+      window = Math.clamp(window + (hasHeadroom ? 1 : -0.25), 1, limit.permits());
     }
   }
 
