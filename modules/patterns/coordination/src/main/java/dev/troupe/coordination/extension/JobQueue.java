@@ -81,8 +81,8 @@ public final class JobQueue<T> {
 
   /**
    * Returns a view whose workers each run this many jobs at once, from 1 to 1,000, and never more.
-   * By default a worker runs one at a time, apart from up to four jobs that have timed out or, with
-   * {@link #handle}, have taken more than 25 seconds.
+   * By default a worker runs one at a time, apart from up to four jobs that have taken more than 25
+   * seconds.
    */
   public JobQueue<T> withConcurrency(int concurrency) {
     return with(worker.withConcurrency(concurrency));
@@ -206,7 +206,10 @@ public final class JobQueue<T> {
                 }));
   }
 
-  /** Like {@link #handle}, for work that returns a stage. */
+  /**
+   * Like {@link #handle}, for work that returns a stage. Unless you set a concurrency, the function
+   * is not called again before it has returned or timed out.
+   */
   public Cancellable process(Function<Attempt<T>, ? extends CompletionStage<?>> work) {
     return process((attempt, claim) -> work.apply(attempt));
   }
@@ -218,7 +221,7 @@ public final class JobQueue<T> {
    * if its stage succeeds.
    */
   public Cancellable process(BiFunction<Attempt<T>, Ownership, ? extends CompletionStage<?>> work) {
-    return start(worker.serialUntilTimeout(), work);
+    return start(worker.singleThreadedByDefault(), work);
   }
 
   private Cancellable start(

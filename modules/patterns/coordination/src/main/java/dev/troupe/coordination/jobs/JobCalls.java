@@ -6,6 +6,7 @@ import dev.troupe.core.runner.Attempt;
 import dev.troupe.core.runner.Runner;
 import dev.troupe.core.runner.UnsavedCalls;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 
@@ -20,10 +21,13 @@ final class JobCalls {
   private static final PerSystem<UnsavedCalls<JobKey>> UNSAVED =
       new PerSystem<>(system -> new UnsavedCalls<>());
 
-  final Runner runner;
+  private final Runner runner;
   private final QueueClient client;
   private final Worker.Reader reader;
   private final UnsavedCalls<JobKey> unsaved;
+
+  /** Completes when a single-threaded worker may call its function again. */
+  private CompletableFuture<Done> returned = CompletableFuture.completedFuture(Done.done());
 
   JobCalls(QueueClient client, Worker.Reader reader) {
     var system = client.coordination().system();
@@ -32,6 +36,15 @@ final class JobCalls {
     this.client = client;
     this.reader = reader;
     this.unsaved = UNSAVED.in(system);
+  }
+
+  /** Returns whether another job would start at once. */
+  boolean isAvailable() {
+    return returned.isDone() && runner.isAvailable();
+  }
+
+  CompletionStage<Done> whenAvailable() {
+    return returned.thenCompose(done -> runner.whenAvailable());
   }
 
   /**
@@ -50,16 +63,28 @@ final class JobCalls {
 
   private CompletionStage<Done> start(JobKey key, RunningJob attempt) {
     Job.Taken job = attempt.job;
+    var returns = new CompletableFuture<Done>();
+    if (client.settings().singleThreaded()) {
+      returned = returns;
+    }
     var call =
         runner.callAsync(
             new Attempt(
                 Long.toString(job.job()), "run", job.attempt(), client.settings().timeout()),
-            () -> attempt.run(reader));
+            () -> {
+              try {
+                return attempt.run(reader);
+              } finally {
+                returns.complete(Done.done());
+              }
+            });
+    call.result().whenComplete((value, failure) -> returns.complete(Done.done()));
     attempt.call = Optional.of(call);
     call.onTimeout(
         () -> {
           attempt.hasTimedOut = true;
           attempt.lose();
+          returns.complete(Done.done());
         });
     return unsaved.add(key, call, () -> complete(key, job));
   }

@@ -326,9 +326,9 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
         || timers.isTimerActive(Signal.RESUME)) {
       return;
     }
-    if (!calls.runner.isAvailable()) {
+    if (!calls.isAvailable()) {
       awaitsPermit = true;
-      getContext().pipeToSelf(calls.runner.whenAvailable(), (done, never) -> Signal.PERMIT);
+      getContext().pipeToSelf(calls.whenAvailable(), (done, never) -> Signal.PERMIT);
       return;
     }
     long now = now();

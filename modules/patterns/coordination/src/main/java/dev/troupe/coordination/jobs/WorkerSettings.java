@@ -14,10 +14,16 @@ import org.apiguardian.api.API;
  *
  * @param timeout of one attempt
  * @param retention of dead letters; zero for no limit
+ * @param singleThreaded whether a job waits until the function of the previous one has returned or
+ *     timed out
  */
 @API(status = API.Status.INTERNAL)
 public record WorkerSettings(
-    RetryPolicy retry, CallLimit limit, Duration timeout, Duration retention) {
+    RetryPolicy retry,
+    CallLimit limit,
+    Duration timeout,
+    Duration retention,
+    boolean singleThreaded) {
   private static final String PATH = "troupe.coordination.jobs";
   private static final int MAX_CONCURRENCY = 1_000;
 
@@ -40,11 +46,12 @@ public record WorkerSettings(
         RetryPolicy.from(config, PATH),
         isChosen ? CallLimit.strict(concurrency) : DEFAULT_LIMIT,
         CoordinationSettings.from(config).jobTimeout(),
-        keys.duration(PATH + ".dead-letter-retention", Duration.ZERO));
+        keys.duration(PATH + ".dead-letter-retention", Duration.ZERO),
+        false);
   }
 
   public WorkerSettings withRetry(RetryPolicy other) {
-    return new WorkerSettings(other, limit, timeout, retention);
+    return new WorkerSettings(other, limit, timeout, retention, singleThreaded);
   }
 
   public WorkerSettings withConcurrency(int other) {
@@ -52,18 +59,23 @@ public record WorkerSettings(
       throw new IllegalArgumentException(
           "invalid concurrency %d: use 1 to %d".formatted(other, MAX_CONCURRENCY));
     }
-    return new WorkerSettings(retry, CallLimit.strict(other), timeout, retention);
+    return new WorkerSettings(retry, CallLimit.strict(other), timeout, retention, singleThreaded);
   }
 
   public WorkerSettings withTimeout(Duration other) {
-    return new WorkerSettings(retry, limit, other, retention);
+    return new WorkerSettings(retry, limit, other, retention, singleThreaded);
+  }
+
+  /** Returns settings under which a default worker overlaps only the stages of its jobs. */
+  public WorkerSettings singleThreadedByDefault() {
+    return new WorkerSettings(retry, limit, timeout, retention, limit.equals(DEFAULT_LIMIT));
   }
 
   /**
    * Returns settings under which a default worker runs no job beside one that has not timed out.
    */
-  public WorkerSettings serialUntilTimeout() {
-    return new WorkerSettings(
-        retry, new CallLimit(limit.permits(), limit.maxStragglers(), timeout), timeout, retention);
+  WorkerSettings serialUntilTimeout() {
+    var serial = new CallLimit(limit.permits(), limit.maxStragglers(), timeout);
+    return new WorkerSettings(retry, serial, timeout, retention, singleThreaded);
   }
 }

@@ -124,9 +124,8 @@ class SlowWorkTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'', true, 5", "'', false, 1", "troupe.coordination.jobs.concurrency = 1, true, 1"})
-  void onlyADefaultBlockingWorkerPassesAJobBeforeItsTimeout(
-      String settings, boolean blocks, int open) {
+  @CsvSource({"'', true, 5", "'', false, 5", "troupe.coordination.jobs.concurrency = 1, true, 1"})
+  void onlyADefaultWorkerPassesAJobThatHangs(String settings, boolean blocks, int open) {
     start(settings, "a", "b", "c", "d", "e", "f");
     worker(
         "n2",
@@ -139,6 +138,15 @@ class SlowWorkTest {
     sim.runFor(Duration.ofMinutes(2));
     assertThat(started).hasSize(open);
     replyAndExpectCompletion(6);
+  }
+
+  @Test
+  void defaultWorkerNeverRunsTheFunctionOfProcessOnTwoThreads() {
+    start("", "a", "b");
+    worker("n2", it -> it.process(job -> completedStage(work(job).toCompletableFuture().join())));
+    sim.runFor(Duration.ofMinutes(2));
+    assertThat(jobs()).extracting(Job.Details::state).containsExactly("taken", "ready");
+    replyAndExpectCompletion(2);
   }
 
   @Test
