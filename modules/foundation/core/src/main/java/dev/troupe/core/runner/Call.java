@@ -60,6 +60,10 @@ public final class Call<T extends @Nullable Object> {
     this.code = code;
   }
 
+  String kind() {
+    return runner.kind;
+  }
+
   public Attempt attempt() {
     return attempt;
   }

@@ -56,6 +56,10 @@ final class CallEnvironment {
     unfinished.remove(call);
   }
 
+  synchronized List<Call<?>> unfinished() {
+    return List.copyOf(unfinished);
+  }
+
   /** The JVM may outlive the actor system, whose calls must not go on unobserved. */
   private void terminate() {
     List<Call<?>> calls;

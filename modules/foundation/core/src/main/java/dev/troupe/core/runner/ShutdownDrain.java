@@ -1,5 +1,6 @@
 package dev.troupe.core.runner;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -34,6 +35,17 @@ public final class ShutdownDrain {
                 ? CompletableFuture.completedStage(Done.done())
                 : drain.get().handle((result, failure) -> Done.done());
     return shutdown.addCancellableTask(PHASE, name, task);
+  }
+
+  /**
+   * Completes when the calls of these kinds that exist now have ended, for what they may still use.
+   */
+  public static CompletionStage<?> afterCalls(ActorSystem<?> system, String... kinds) {
+    return CompletableFuture.allOf(
+        CallEnvironment.INSTANCE.in(system).unfinished().stream()
+            .filter(it -> List.of(kinds).contains(it.kind()))
+            .map(it -> it.result().handle((value, failure) -> Done.done()).toCompletableFuture())
+            .toArray(CompletableFuture<?>[]::new));
   }
 
   /** Downing and Troupe's failures are the reasons that have an exit code. */

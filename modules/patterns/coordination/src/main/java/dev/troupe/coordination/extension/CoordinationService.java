@@ -99,7 +99,11 @@ public final class CoordinationService implements Extension {
     ShutdownDrain.whenPlanned(
         system,
         "troupe-coordination",
-        () -> workers.stopAll().thenCompose(jobs -> tasks.stopAll()));
+        () ->
+            workers
+                .stopAll()
+                .thenCompose(jobs -> ShutdownDrain.afterCalls(system, "saga", "service", "outbox"))
+                .thenCompose(calls -> tasks.stopAll()));
   }
 
   /** Returns the extension, and starts it on first use. */
