@@ -4,6 +4,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.junit.SimulationTest;
@@ -104,6 +105,36 @@ class MovingCallsTest {
   }
 
   @Test
+  void stepCanTakeALockWhileItsNodeDrains() {
+    try (var sim =
+        Simulation.seeded(1).config(SETTINGS).nodes(3, node -> Behaviors.empty()).start()) {
+      sim.eventually(ofMinutes(1), "a cluster", sim.cluster()::isWhole);
+      sim.node("n3")
+          .call(
+              "define",
+              system -> {
+                var flow = new SagaFlow<>("order", 1, Integer.class);
+                flow.step(
+                        "charge",
+                        it -> {
+                          Thread.sleep(ofSeconds(it.data()));
+                          CoordinationService.get(system)
+                              .callWithLock(
+                                  it.stepId(), ofSeconds(9), lock -> charges.add(it.stepId()))
+                              .toCompletableFuture()
+                              .get();
+                        })
+                    .asPivot();
+                Transactions.get(system).sagas(flow);
+              });
+      place(sim.runFor(ofSeconds(10)), "a", 10);
+      sim.node("n3").stop();
+      sim.eventually(ofSeconds(30), "the node exits", () -> !sim.node("n3").isUp());
+      assertThat(charges).hasSize(WAVE);
+    }
+  }
+
+  @Test
   void serviceOnOtherNodesIsCalledOnceWhileTheyStop() {
     var once =
         Step.of("cards", "charge").retried(RetryPolicy.DEFAULT.withMaxAttempts(1), ofSeconds(2));
@@ -154,5 +185,38 @@ class MovingCallsTest {
             });
     assertThat(outcomesWhileTheServiceMoves(order, cards)).containsOnly(SagaStatus.COMPENSATED);
     assertThat(refunds).hasSize(WAVE).allMatch(Optional::isPresent);
+  }
+
+  @Test
+  void abandonedChargeOnAnotherNodeParksItsCompensatedSaga() {
+    var order =
+        SagaDefinition.named("order", 1)
+            .deadline(ofSeconds(1))
+            .step(Step.of("cards", "charge").undoneBy("refund"))
+            .build();
+    SagaService<Integer> cards =
+        SagaService.blocking(
+            (call, seconds) ->
+                Thread.sleep(ofSeconds(call.action().equals("charge") ? seconds : 0)));
+    String impatient = SETTINGS + "troupe { calls.abandon-after = 2s, saga.call-timeout = 2s }";
+    try (var sim =
+        Simulation.seeded(1).config(impatient).nodes(3, node -> Behaviors.empty()).start()) {
+      sim.eventually(ofMinutes(1), "a cluster", sim.cluster()::isWhole);
+      sim.node("n1")
+          .call("serve", it -> Transactions.get(it).service("cards", Integer.class, cards));
+      sim.node("n3").call("define", it -> Transactions.get(it).sagas(Integer.class, order));
+      var outcomes = place(sim.runFor(ofSeconds(10)), "a", 20);
+      sim.runFor(ofSeconds(25));
+      assertThat(outcomes).hasSize(WAVE).containsOnly(SagaStatus.COMPENSATED);
+      sim.node("n3")
+          .call(
+              "list",
+              it ->
+                  orders(it)
+                      .deadLetterQueue()
+                      .list(WAVE)
+                      .thenAccept(all -> all.forEach(one -> charges.add(one.id()))));
+      sim.eventually(ofSeconds(5), "all are parked", () -> charges.size() == WAVE);
+    }
   }
 }

@@ -8,6 +8,7 @@ import dev.troupe.transactions.cqrs.ViewBuilder;
 import dev.troupe.transactions.outbox.OutboxBuilder;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.SagaDefinition;
+import dev.troupe.transactions.typedsaga.LateSuccessSender;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaParticipant;
 import dev.troupe.transactions.typedsaga.SagaService;
@@ -78,7 +79,7 @@ public final class Transactions implements Extension {
 
   private synchronized NodeCalls calls() {
     if (calls == null) {
-      calls = new NodeCalls(placement, id -> Sagas.find(placement, id));
+      calls = new NodeCalls(placement, new LateSuccessSender(placement)::send);
     }
     return calls;
   }

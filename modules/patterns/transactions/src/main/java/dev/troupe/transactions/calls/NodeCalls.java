@@ -7,18 +7,15 @@ import dev.troupe.core.runner.ShutdownDrain;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.Facts;
+import dev.troupe.transactions.saga.LateSuccess;
 import dev.troupe.transactions.saga.Participant;
-import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.StepCalls;
 import java.util.ArrayDeque;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apiguardian.api.API;
@@ -33,20 +30,18 @@ public final class NodeCalls implements StepCalls {
 
   private final Placement placement;
   private final StepRunners runners;
-  private final LateCompensation lateCompensation;
+  private final Consumer<LateSuccess> onLateSuccess;
   private final Queue<ActorRef<Wire>> endpoints = new ArrayDeque<>();
   private final ActorRef<CallProtocol.Message> tracker;
 
   /**
-   * @param findSaga reads a saga by its id, wherever it runs
+   * @param onLateSuccess passes the success to its saga, wherever that runs
    */
-  public NodeCalls(
-      Placement placement,
-      Function<RequestKey, CompletionStage<Optional<Saga.Standing>>> findSaga) {
+  public NodeCalls(Placement placement, Consumer<LateSuccess> onLateSuccess) {
     var system = placement.system();
     this.placement = placement;
     this.runners = new StepRunners(system);
-    this.lateCompensation = new LateCompensation(system, runners, findSaga);
+    this.onLateSuccess = onLateSuccess;
     var behavior = CallTracker.create(placement::handOverTo);
     this.tracker =
         system.systemActorOf(
@@ -70,9 +65,7 @@ public final class NodeCalls implements StepCalls {
     if (!serves(name)) {
       String actor = Placement.actorName(Participant.key(name).name());
       runners.register(name, concurrency, service);
-      var endpoint =
-          new ServiceEndpoint(
-              placement.system(), name, runners, tracker, new ConcurrentSkipListMap<>());
+      var endpoint = new ServiceEndpoint(placement.system(), name, runners, tracker, onLateSuccess);
       endpoints.add(
           placement
               .system()
@@ -94,7 +87,7 @@ public final class NodeCalls implements StepCalls {
             invocation.stepId(),
             invocation.isResent(),
             () -> runners.call(invocation),
-            result -> lateCompensation.ifNeeded(invocation, result),
+            result -> onLateSuccess.accept(invocation.succeededLate(result)),
             listener));
   }
 

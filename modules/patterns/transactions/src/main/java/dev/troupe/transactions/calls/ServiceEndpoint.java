@@ -2,14 +2,16 @@ package dev.troupe.transactions.calls;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
-import dev.troupe.core.extension.RetryPolicy;
-import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.saga.CallOutcome;
+import dev.troupe.transactions.saga.Facts;
+import dev.troupe.transactions.saga.LateSuccess;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.Setback;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -18,22 +20,18 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /**
  * Offers a service as a participant to the nodes that do not run it. It acknowledges each request,
  * so that the shard resends it without using an attempt until the call has ended.
- *
- * @param latestOfOverdueSteps the latest request of each step that has exceeded its timeout
  */
 record ServiceEndpoint(
     ActorSystem<?> system,
     String service,
     StepRunners runners,
     ActorRef<CallProtocol.Message> tracker,
-    Map<String, Perform> latestOfOverdueSteps) {
+    Consumer<LateSuccess> onLateSuccess) {
   /** Makes the other nodes look for another endpoint, whose node then adopts the open calls. */
   record Stop() implements Wire {}
 
   /** A remote shard does not report that it has stored an outcome. This outlasts its move. */
   private static final Duration OUTCOME_TTL = Duration.ofSeconds(30);
-
-  private static final Duration OVERDUE_TTL = Duration.ofDays(1);
 
   Behavior<Wire> behavior() {
     return Behaviors.receive(Wire.class)
@@ -43,16 +41,15 @@ record ServiceEndpoint(
   }
 
   private Behavior<Wire> perform(Perform request) {
-    latestOfOverdueSteps.replace(stepOf(request), request);
     new Setback(Setback.Kind.DRAINING, "'%s' is running on another node".formatted(request.what()))
         .sendFor(request);
     tracker.tell(
         new CallProtocol.Start(
             request.key(),
-            stepOf(request),
+            request.saga() + "/" + request.step(),
             true,
             () -> runners.call(service, request),
-            result -> compensateAgain(request, 1),
+            result -> succeededLate(request, result),
             outcome -> reply(request, outcome)));
     return Behaviors.same();
   }
@@ -66,12 +63,7 @@ record ServiceEndpoint(
       case FAILED -> new Setback(Setback.Kind.FAILED, outcome.reason()).sendFor(request);
       case UNREADABLE ->
           Setback.unreadable(service, request.what(), outcome.reason()).sendFor(request);
-      case OPEN -> {
-        if (latestOfOverdueSteps.put(stepOf(request), request) == null) {
-          Actors.schedule(system, OVERDUE_TTL, () -> latestOfOverdueSteps.remove(stepOf(request)));
-        }
-      }
-      case NOT_STARTED -> {}
+      case OPEN, NOT_STARTED -> {}
     }
     if (outcome.settlesRequest()) {
       Actors.schedule(
@@ -79,40 +71,9 @@ record ServiceEndpoint(
     }
   }
 
-  private static String stepOf(Perform request) {
-    return request.saga() + "/" + request.step();
-  }
-
-  /**
-   * Like {@link LateCompensation}, with the default policy, because the step's is on another node.
-   */
-  private void compensateAgain(Perform succeeded, int attempt) {
-    String step = stepOf(succeeded);
-    Perform latest = latestOfOverdueSteps.getOrDefault(step, succeeded);
-    if (latest.what().equals(succeeded.what())) {
-      return;
-    }
-    var trace = Troupe.get(system).node().trace();
-    runners
-        .call(service, latest)
-        .result()
-        .whenComplete(
-            (done, failure) -> {
-              if (failure == null) {
-                trace.emit("late-step-compensated", "step", step);
-              } else if (RetryPolicy.DEFAULT.retries(attempt, failure)) {
-                Actors.schedule(
-                    system,
-                    RetryPolicy.DEFAULT.delay(attempt, 0.5),
-                    () -> compensateAgain(succeeded, attempt + 1));
-              } else {
-                trace.emit(
-                    "late-step-not-compensated",
-                    "step",
-                    step,
-                    "reason",
-                    CallOutcome.of(failure).reason());
-              }
-            });
+  private void succeededLate(Perform request, Facts result) {
+    var saga = RequestKey.of(request.saga().replaceFirst("/1$", ""));
+    onLateSuccess.accept(
+        new LateSuccess(saga, request.step(), request.what(), result, request.facts(), List.of()));
   }
 }

@@ -20,6 +20,9 @@ public sealed interface Intervention extends Wire {
   /** Compensates a saga that has not requested its pivot. */
   record Cancel(RequestKey id, String reason, ActorRef<Reply> replyTo) implements Intervention {}
 
+  record RecordSuccess(RequestKey id, LateSuccess success, ActorRef<Reply> replyTo)
+      implements Intervention {}
+
   record Reply(Verdict verdict) implements Wire {}
 
   enum Verdict {

@@ -15,17 +15,19 @@ record Interventions(SagaState state, Instant now) {
    */
   Decision<Reply> decide(Intervention command, boolean isUpgraded) {
     Optional<Progress> saga = state.table().find(command.id());
-    if (saga.isEmpty()) {
-      return only(
-          switch (state.table().get(command.id())) {
-            case Saga.NoSuchSaga it -> Verdict.NO_SUCH_SAGA;
-            case Saga.Standing it when command instanceof Intervention.Signal -> Verdict.EVICTED;
-            case Saga.Standing it -> acceptedIf(it.status() == SagaStatus.COMPENSATED);
-          });
-    }
     return switch (command) {
+      case Intervention.RecordSuccess it -> new LateSuccesses(state, now).decide(it.success());
+      case Intervention it when saga.isEmpty() -> only(withoutSteps(it));
       case Intervention.Signal it -> signal(saga.get(), it);
       case Intervention.Cancel it -> cancel(saga.get(), it.reason(), isUpgraded);
+    };
+  }
+
+  private Verdict withoutSteps(Intervention command) {
+    return switch (state.table().get(command.id())) {
+      case Saga.NoSuchSaga it -> Verdict.NO_SUCH_SAGA;
+      case Saga.Standing it when command instanceof Intervention.Signal -> Verdict.EVICTED;
+      case Saga.Standing it -> acceptedIf(it.status() == SagaStatus.COMPENSATED);
     };
   }
 

@@ -79,7 +79,8 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
             @Type(Saga.Resume.class),
             @Type(Saga.Abandon.class),
             @Type(Intervention.Signal.class),
-            @Type(Intervention.Cancel.class)
+            @Type(Intervention.Cancel.class),
+            @Type(Intervention.RecordSuccess.class)
           })
           Wire content)
       implements Partitions.Addressed, Message {

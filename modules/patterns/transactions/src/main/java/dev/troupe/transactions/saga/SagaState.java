@@ -372,6 +372,14 @@ final class SagaState {
     return definitions.find(saga.definition(), saga.version()).filter(it -> fits(it, saga));
   }
 
+  Optional<SagaDefinition> definition(Saga.Standing evicted) {
+    return definitions.find(evicted.definition(), evicted.version());
+  }
+
+  boolean hadOtherData(RequestKey evicted, Facts data) {
+    return finished.hadOtherData(evicted, data);
+  }
+
   /** Detects a definition that was edited without a new version, so that the saga cannot go on. */
   private boolean fits(SagaDefinition definition, Progress saga) {
     return definition.steps().equals(saga.steps().stream().map(StepProgress::name).toList())

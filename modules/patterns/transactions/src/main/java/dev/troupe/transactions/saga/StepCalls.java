@@ -1,6 +1,5 @@
 package dev.troupe.transactions.saga;
 
-import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.idempotent.RequestKey;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,12 +32,14 @@ public interface StepCalls {
       return saga.id() + "/" + step.name();
     }
 
-    public Step.Action action() {
-      return isCompensation ? step.inheritingCompensation() : step.action();
+    /** A compensation with the step's result is another request than one without it. */
+    public String idempotencyKey() {
+      boolean hasResult = !saga.step(step.name()).results().equals(Facts.NONE);
+      return !isCompensation ? stepId() : stepId() + (hasResult ? "/undo-result" : "/undo");
     }
 
-    public RetryPolicy policy() {
-      return action().policy();
+    public Step.Action action() {
+      return isCompensation ? step.inheritingCompensation() : step.action();
     }
 
     /** Returns the timeout, unless the step leaves it to {@code troupe.saga.call-timeout}. */
@@ -46,14 +47,9 @@ public interface StepCalls {
       return action().hasDefaultRetry() ? Optional.empty() : Optional.of(action().timeout());
     }
 
-    /** Returns an attempt to compensate this step, which has had the given result. */
-    public Invocation compensation(Facts result, int number) {
-      Progress done = saga.apply(new Saga.StepDone(saga.id(), step.name(), result, saga.since()));
-      Step.Action undo = step.undo().orElseThrow();
-      var undoing =
-          new Request(
-              request.key(), step.participant(), undo.what(), undo.request().apply(done.known()));
-      return new Invocation(done, step, true, undoing, number, false);
+    public LateSuccess succeededLate(Facts result) {
+      var results = saga.steps().stream().map(StepProgress::results).toList();
+      return new LateSuccess(saga.id(), step.name(), request.what(), result, saga.facts(), results);
     }
   }
 

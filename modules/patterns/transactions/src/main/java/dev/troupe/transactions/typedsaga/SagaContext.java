@@ -39,7 +39,7 @@ public final class SagaContext<T> {
    * differs between a step and its compensation. In the step, it equals {@link #stepId}.
    */
   public String idempotencyKey() {
-    return invocation.isCompensation() ? stepId() + "/undo" : stepId();
+    return invocation.idempotencyKey();
   }
 
   /**

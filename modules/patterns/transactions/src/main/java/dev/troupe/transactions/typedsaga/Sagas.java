@@ -203,12 +203,6 @@ public final class Sagas<T> {
     return call(it -> find(it, id(key)));
   }
 
-  @API(status = API.Status.INTERNAL)
-  public static CompletionStage<Optional<Saga.Standing>> find(Placement placement, RequestKey id) {
-    return Resender.call(
-        placement, "saga-" + Failures.definitionOf(id.client()), it -> find(it, id));
-  }
-
   static CompletionStage<Optional<Saga.Standing>> find(Resender actor, RequestKey id) {
     return actor
         .<Saga.GetReply>ask(

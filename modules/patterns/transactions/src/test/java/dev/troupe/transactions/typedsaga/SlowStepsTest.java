@@ -87,15 +87,6 @@ class SlowStepsTest extends OneNodeOfSagas {
   }
 
   @Test
-  void abandonedCallThatSucceedsAfterItsCompensationIsCompensatedAgain() {
-    charge(ofMinutes(20));
-    start(1);
-    cancel(0);
-    assertThat(after(ofMinutes(30), 0).status()).isEqualTo(COMPENSATED);
-    assertThat(calls).containsExactly("refund unknown", "payment 0", "refund payment 0");
-  }
-
-  @Test
   void burstWaitsForPermitsWithoutUsingAttempts() {
     var busyUntil = new AtomicLong();
     var open = new IntSummaryStatistics();

@@ -1,0 +1,106 @@
+package dev.troupe.transactions.saga;
+
+import dev.troupe.transactions.saga.Intervention.Reply;
+import dev.troupe.transactions.saga.Intervention.Verdict;
+import dev.troupe.transactions.saga.Saga.Event;
+import dev.troupe.transactions.saga.SagaState.Decision;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides what a {@link LateSuccess} does to its saga. A saga that can still use the result
+ * continues with it.
+ *
+ * <p>A saga that was compensated without the result is parked, even if it has finished. Only the
+ * provider knows whether the refund came before the charge or after it. A second refund with the
+ * same key might be ignored, and one with a new key might pay twice.
+ */
+record LateSuccesses(SagaState state, Instant now) {
+  /** Stands for the result of a step that has none, so that its compensation gets a new key. */
+  private static final Facts SUCCEEDED = Facts.of("succeeded", "true");
+
+  Decision<Reply> decide(LateSuccess success) {
+    if (!(state.table().get(success.saga()) instanceof Saga.Standing saga)
+        || saga.status() == SagaStatus.COMPLETED
+        || saga.status() == SagaStatus.ABANDONED) {
+      return Decision.of(new Reply(Verdict.TOO_LATE));
+    }
+    Optional<Progress> resident = state.table().find(saga.id());
+    return (resident.isPresent() ? state.definition(resident.get()) : state.definition(saga))
+        .filter(it -> it.steps().contains(success.step()))
+        .map(it -> new Decision<>(events(success, saga, it), new Reply(Verdict.ACCEPTED)))
+        .orElseGet(() -> Decision.of(new Reply(Verdict.NEEDS_DEPLOY)));
+  }
+
+  private List<Event> events(LateSuccess success, Saga.Standing saga, SagaDefinition definition) {
+    Step step = definition.step(success.step());
+    Optional<Progress> resident = state.table().find(saga.id());
+    if (!step.action().what().equals(success.action())
+        || resident.filter(it -> !lacksSuccess(it.step(step.name()))).isPresent()) {
+      return List.of();
+    }
+    if (resident
+        .filter(it -> !it.turned() || it.step(step.name()).status() == StepStatus.DOING)
+        .isPresent()) {
+      return state.followed(
+          new Saga.StepDone(saga.id(), step.name(), success.result(), now), resident.get(), now);
+    }
+    if (step.leavesNothing()) {
+      return List.of();
+    }
+    var events =
+        new ArrayList<Event>(resident.isPresent() ? List.of() : restore(success, saga, definition));
+    Facts result = success.result().equals(Facts.NONE) ? SUCCEEDED : success.result();
+    events.add(new Saga.StepDone(saga.id(), step.name(), result, now));
+    events.add(new Saga.SagaParked(saga.id(), reason(step), now));
+    return events;
+  }
+
+  /** A success clears the step's note, and the events of a compensation keep it. */
+  private static boolean lacksSuccess(StepProgress step) {
+    return switch (step.status()) {
+      case PENDING, DONE -> false;
+      case DOING, UNKNOWN, REFUSED -> true;
+      case COMPENSATING, COMPENSATED, COMPENSATION_FAILED ->
+          step.results().equals(Facts.NONE) && !step.note().isEmpty();
+    };
+  }
+
+  /** Returns the events that bring an evicted saga back, with its earlier steps compensated. */
+  private List<Event> restore(LateSuccess success, Saga.Standing saga, SagaDefinition definition) {
+    List<String> steps = definition.steps();
+    Facts data = state.hadOtherData(saga.id(), success.data()) ? Facts.NONE : success.data();
+    var events = new ArrayList<Event>();
+    events.add(
+        new Saga.SagaStarted(
+            saga.id(),
+            saga.definition(),
+            saga.version(),
+            data,
+            steps,
+            Optional.empty(),
+            saga.started()));
+    events.add(new Saga.SagaTurned(saga.id(), saga.note(), saga.since()));
+    var results = success.earlierResults().iterator();
+    for (String step : steps.subList(0, steps.indexOf(success.step()))) {
+      events.add(
+          new Saga.StepDone(
+              saga.id(), step, results.hasNext() ? results.next() : Facts.NONE, saga.since()));
+      if (definition.step(step).undo().isPresent()) {
+        events.add(new Saga.CompensationDone(saga.id(), step, saga.since()));
+      }
+    }
+    return events;
+  }
+
+  private static String reason(Step step) {
+    String remedy =
+        step.undo().isPresent()
+            ? "If its effect remains, resume the saga to compensate it again; otherwise abandon the saga"
+            : "It has no compensation, so repair its effect by hand and abandon the saga";
+    return Saga.cut(
+        "'%s' has succeeded after the saga had given up on it. %s".formatted(step.name(), remedy));
+  }
+}

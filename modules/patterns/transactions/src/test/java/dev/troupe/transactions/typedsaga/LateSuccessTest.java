@@ -1,0 +1,118 @@
+package dev.troupe.transactions.typedsaga;
+
+import static dev.troupe.transactions.saga.SagaStatus.ABANDONED;
+import static dev.troupe.transactions.saga.SagaStatus.COMPENSATED;
+import static dev.troupe.transactions.saga.SagaStatus.PARKED;
+import static dev.troupe.transactions.typedsaga.SagasTest.call;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.core.extension.RejectedException;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A charge is abandoned after 12 minutes, and succeeds after 20. */
+class LateSuccessTest extends OneNodeOfSagas {
+  private final Set<String> keys = new LinkedHashSet<>();
+
+  /** The provider ignores a key that it has seen. */
+  private void send(SagaContext<Integer> step, String request) {
+    if (step.data() == 0 && keys.add(step.idempotencyKey())) {
+      calls.add(request);
+    }
+  }
+
+  private String charge(SagaContext<Integer> step) {
+    return step.data() == 0 ? slowly(ofMinutes(20), "payment") : "other";
+  }
+
+  private void startAndCancel() {
+    start(1);
+    call(sim, it -> sagas.cancel("0", "test"));
+  }
+
+  private void resume() {
+    assertThat(call(sim, it -> sagas.deadLetterQueue().retry("0"))).isEqualTo(true);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void compensatedSagaIsParkedDurablyAndResumingItRefunds(boolean isEvicted) {
+    settings = "troupe.saga { shards = 1, max-finished = 1 }";
+    var stock =
+        flow.step("reserve", String.class, it -> "stock")
+            .compensatedBy((it, held) -> calls.add("release"));
+    flow.step("charge", String.class, this::charge)
+        .compensatedBy(
+            (it, paid) ->
+                send(it, "refund %s for %s".formatted(paid.orElse("nothing"), it.get(stock))));
+    startAndCancel();
+    assertThat(after(ofMinutes(15), 0).status()).isEqualTo(COMPENSATED);
+    if (isEvicted) {
+      call(sim, it -> sagas.run("1", 1, ofSeconds(5)));
+      assertThat(after(ofSeconds(1), 0).steps()).isEmpty();
+    }
+    SagaFlowTest.restartAfter(sim.runFor(ofMinutes(6)), ofSeconds(1));
+    assertThat(after(ofSeconds(5), 0).status()).isEqualTo(PARKED);
+    resume();
+    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(COMPENSATED);
+    assertThat(calls)
+        .containsExactly(
+            "refund nothing for stock", "release", "payment", "refund payment for stock");
+  }
+
+  @Test
+  void stepWithoutAResultGetsANewKeyToo() {
+    flow.step("charge", this::charge).compensatedBy((it, none) -> send(it, "refund"));
+    startAndCancel();
+    sim.runFor(ofMinutes(21));
+    resume();
+    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(COMPENSATED);
+    assertThat(calls).containsExactly("refund", "payment", "refund");
+  }
+
+  @Test
+  void refundThatIsStillRetriedDoesNotChangeItsRequest() {
+    flow.step("charge", String.class, this::charge)
+        .compensatedBy(
+            (it, paid) ->
+                send(it, "refund " + paid.orElseThrow(() -> new IOException("still in progress"))));
+    startAndCancel();
+    assertThat(after(ofMinutes(21), 0).status()).isEqualTo(PARKED);
+    resume();
+    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(COMPENSATED);
+    assertThat(calls).containsExactly("payment", "refund payment");
+  }
+
+  @Test
+  void resultThatARetryHasRevealedParksNothing() {
+    flow.step("charge", String.class, it -> keys.add("first") ? charge(it) : "payment")
+        .compensatedBy((it, paid) -> send(it, "refund " + paid.orElseThrow()));
+    flow.check("approved", it -> false);
+    start(1);
+    assertThat(after(ofMinutes(21), 0).status()).isEqualTo(COMPENSATED);
+    assertThat(calls).containsExactly("refund payment", "payment");
+  }
+
+  @Test
+  void pivotWhoseRetryWasRefusedParksItsSaga() {
+    flow.step(
+            "charge",
+            it -> {
+              if (!keys.add("first")) {
+                throw new RejectedException("duplicate");
+              }
+              charge(it);
+            })
+        .asPivot();
+    start(1);
+    assertThat(after(ofMinutes(21), 0).note()).contains("'charge' has succeeded", "by hand");
+    call(sim, it -> sagas.deadLetterQueue().drop("0"));
+    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(ABANDONED);
+  }
+}
