@@ -17,8 +17,8 @@ final class Permits<C> {
   /** The number of permits, less those that timeouts have taken. */
   private double window;
 
-  /** The latency without queueing: the shortest since the window last held a single call. */
-  private long baseline;
+  /** The latency without queueing: the shortest since the window was full size, or one call. */
+  private long baseline = Long.MAX_VALUE;
 
   /** The grants up to this number have been overtaken. */
   private long overtaken;
@@ -98,7 +98,7 @@ final class Permits<C> {
    * The window doubles before its effect shows.
    */
   private void adaptWindow(long latency, long timeout) {
-    baseline = window <= 1 ? latency : Math.min(baseline, latency);
+    baseline = window <= 1 || window >= limit.permits() ? latency : Math.min(baseline, latency);
     if (window < limit.permits()) {
       boolean hasHeadroom = latency - baseline <= Math.max(0, timeout - baseline) / 3;
       window = Math.clamp(window + (hasHeadroom ? 1 : -0.25), 1, limit.permits());

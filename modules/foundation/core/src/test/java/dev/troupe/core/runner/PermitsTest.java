@@ -85,6 +85,17 @@ class PermitsTest {
   }
 
   @Test
+  void oneTimeoutAmongSlowSuccessesCostsNoPermitForLong() {
+    fill(0);
+    permits.release(0, false, TIMEOUT);
+    for (int call = 1; call < 4; call++) {
+      permits.release(call, true, TIMEOUT);
+    }
+    fill(TIMEOUT);
+    assertThat(permits.open()).isEqualTo(4);
+  }
+
+  @Test
   void strictLimitHasNoStragglers() {
     var strict = new Permits<Integer>(CallLimit.strict(1), 0);
     strict.acquire(1, TIMEOUT, 0);

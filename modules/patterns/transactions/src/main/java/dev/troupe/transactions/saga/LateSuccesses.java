@@ -95,11 +95,12 @@ record LateSuccesses(SagaState state, Instant now) {
     return events;
   }
 
+  /** The compensation of a service would have the same key again. */
   private static String reason(Step step) {
     String remedy =
-        step.undo().isPresent()
+        step.undo().isPresent() && step.participant().equals(LocalStep.CALLS)
             ? "If its effect remains, resume the saga to compensate it again; otherwise abandon the saga"
-            : "It has no compensation, so repair its effect by hand and abandon the saga";
+            : "If its effect remains, undo it by hand. Then abandon the saga";
     return Saga.cut(
         "'%s' has succeeded after the saga had given up on it. %s".formatted(step.name(), remedy));
   }
