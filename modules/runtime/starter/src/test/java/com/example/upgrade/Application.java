@@ -36,6 +36,7 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.pattern.Patterns;
 import org.h2.jdbcx.JdbcConnectionPool;
 
 /**
@@ -133,13 +134,7 @@ public final class Application {
       writes.put(name, id -> participant.perform(id, name, new Item(id)));
       reads.put(name, () -> await(participant.state("all")).all());
     }
-    transactions.service(
-        "gate",
-        Item.class,
-        (call, item) ->
-            item.id().endsWith("0") && !Files.exists(Path.of(GATE))
-                ? new CompletableFuture<>()
-                : CompletableFuture.completedStage(item));
+    transactions.service("gate", Item.class, (call, item) -> passGate(item));
     var sagas =
         transactions.sagas(
             Item.class,
@@ -157,6 +152,12 @@ public final class Application {
           found.values().removeIf(it -> await(it).orElseThrow().status() != SagaStatus.COMPLETED);
           return List.copyOf(found.keySet());
         });
+  }
+
+  private CompletionStage<Item> passGate(Item item) {
+    return item.id().endsWith("0") && !Files.exists(Path.of(GATE))
+        ? Patterns.after(Duration.ofSeconds(1), system, () -> passGate(item))
+        : CompletableFuture.completedStage(item);
   }
 
   private void startOutboxAndView() {
