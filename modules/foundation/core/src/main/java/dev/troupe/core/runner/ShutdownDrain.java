@@ -38,7 +38,8 @@ public final class ShutdownDrain {
   }
 
   /**
-   * Completes when the calls of these kinds that exist now have ended, for what they may still use.
+   * Completes when the current calls of these kinds have ended. A service that they may use, such
+   * as locks, stops only then.
    */
   public static CompletionStage<?> afterCalls(ActorSystem<?> system, String... kinds) {
     return CompletableFuture.allOf(

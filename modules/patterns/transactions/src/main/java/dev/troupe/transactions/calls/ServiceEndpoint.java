@@ -74,6 +74,13 @@ record ServiceEndpoint(
   private void succeededLate(Perform request, Facts result) {
     var saga = RequestKey.of(request.saga().replaceFirst("/1$", ""));
     onLateSuccess.accept(
-        new LateSuccess(saga, request.step(), request.what(), result, request.facts(), List.of()));
+        new LateSuccess(
+            saga,
+            request.key(),
+            request.step(),
+            request.what(),
+            result,
+            request.facts(),
+            List.of()));
   }
 }

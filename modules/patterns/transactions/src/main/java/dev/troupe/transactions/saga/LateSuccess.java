@@ -14,6 +14,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public record LateSuccess(
     RequestKey saga,
+    RequestKey request,
     String step,
     String action,
     Facts result,

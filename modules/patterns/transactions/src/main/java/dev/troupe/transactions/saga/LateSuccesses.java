@@ -44,14 +44,23 @@ record LateSuccesses(SagaState state, Instant now) {
     if (resident
         .filter(it -> !it.turned() || it.step(step.name()).status() == StepStatus.DOING)
         .isPresent()) {
-      return state.followed(
-          new Saga.StepDone(saga.id(), step.name(), success.result(), now), resident.get(), now);
+      // The key may have expired, and belong to a later saga now.
+      boolean isOwnRequest =
+          resident
+              .get()
+              .step(step.name())
+              .request()
+              .map(Request::key)
+              .equals(Optional.of(success.request()));
+      var done = new Saga.StepDone(saga.id(), step.name(), success.result(), now);
+      return isOwnRequest ? state.followed(done, resident.get(), now) : List.of();
     }
     if (step.leavesNothing()) {
       return List.of();
     }
     var events =
-        new ArrayList<Event>(resident.isPresent() ? List.of() : restore(success, saga, definition));
+        new ArrayList<Event>(
+            saga.status().ended() ? restore(success, saga, definition) : List.of());
     Facts result = success.result().equals(Facts.NONE) ? SUCCEEDED : success.result();
     events.add(new Saga.StepDone(saga.id(), step.name(), result, now));
     events.add(new Saga.SagaParked(saga.id(), reason(step), now));
@@ -68,10 +77,17 @@ record LateSuccesses(SagaState state, Instant now) {
     };
   }
 
-  /** Returns the events that bring an evicted saga back, with its earlier steps compensated. */
+  /**
+   * Returns the events that bring a finished saga back as it was. Even one that is still here needs
+   * them, because a replay with a lower {@code max-finished} evicts it.
+   */
   private List<Event> restore(LateSuccess success, Saga.Standing saga, SagaDefinition definition) {
     List<String> steps = definition.steps();
-    Facts data = state.hadOtherData(saga.id(), success.data()) ? Facts.NONE : success.data();
+    Optional<Progress> resident = state.table().find(saga.id());
+    Facts data =
+        resident.isPresent() || state.hadOtherData(saga.id(), success.data())
+            ? saga.facts()
+            : success.data();
     var events = new ArrayList<Event>();
     events.add(
         new Saga.SagaStarted(
@@ -83,16 +99,47 @@ record LateSuccesses(SagaState state, Instant now) {
             Optional.empty(),
             saga.started()));
     events.add(new Saga.SagaTurned(saga.id(), saga.note(), saga.since()));
-    var results = success.earlierResults().iterator();
-    for (String step : steps.subList(0, steps.indexOf(success.step()))) {
-      events.add(
-          new Saga.StepDone(
-              saga.id(), step, results.hasNext() ? results.next() : Facts.NONE, saga.since()));
-      if (definition.step(step).undo().isPresent()) {
-        events.add(new Saga.CompensationDone(saga.id(), step, saga.since()));
+    for (String name : steps) {
+      StepProgress step =
+          resident.map(it -> it.step(name)).orElseGet(() -> presumed(name, success, definition));
+      if (step.status() == StepStatus.REFUSED) {
+        events.add(new Saga.StepRefused(saga.id(), name, step.note(), step.since()));
+      } else if (lacksSuccess(step)) {
+        events.add(new Saga.StepUnknown(saga.id(), name, step.note(), false, step.since()));
+      } else if (step.status() != StepStatus.PENDING) {
+        events.add(new Saga.StepDone(saga.id(), name, step.results(), step.since()));
+      }
+      if (step.status() == StepStatus.COMPENSATED) {
+        events.add(new Saga.CompensationDone(saga.id(), name, step.since()));
       }
     }
     return events;
+  }
+
+  /**
+   * Returns a step of an evicted saga. The earlier stages had succeeded, and of a parallel step
+   * nothing is known.
+   */
+  private StepProgress presumed(String name, LateSuccess success, SagaDefinition definition) {
+    int stage = definition.place(name) - definition.place(success.step());
+    if (stage > 0) {
+      return StepProgress.pending(name, now);
+    }
+    Facts result =
+        success.earlierResults().stream()
+            .skip(definition.steps().indexOf(name))
+            .findFirst()
+            .orElse(Facts.NONE);
+    StepStatus uncompensated = stage < 0 ? StepStatus.DONE : StepStatus.UNKNOWN;
+    return new StepProgress(
+        name,
+        definition.step(name).undo().isPresent() ? StepStatus.COMPENSATED : uncompensated,
+        Optional.empty(),
+        0,
+        false,
+        result,
+        stage < 0 ? "" : "its outcome was evicted",
+        now);
   }
 
   /** The compensation of a service would have the same key again. */

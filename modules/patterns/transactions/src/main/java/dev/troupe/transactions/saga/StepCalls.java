@@ -32,7 +32,7 @@ public interface StepCalls {
       return saga.id() + "/" + step.name();
     }
 
-    /** A compensation with the step's result is another request than one without it. */
+    /** A compensation with the step's result is a different request from one without it. */
     public String idempotencyKey() {
       boolean hasResult = !saga.step(step.name()).results().equals(Facts.NONE);
       return !isCompensation ? stepId() : stepId() + (hasResult ? "/undo-result" : "/undo");
@@ -49,7 +49,8 @@ public interface StepCalls {
 
     public LateSuccess succeededLate(Facts result) {
       var results = saga.steps().stream().map(StepProgress::results).toList();
-      return new LateSuccess(saga.id(), step.name(), request.what(), result, saga.facts(), results);
+      return new LateSuccess(
+          saga.id(), request.key(), step.name(), request.what(), result, saga.facts(), results);
     }
   }
 

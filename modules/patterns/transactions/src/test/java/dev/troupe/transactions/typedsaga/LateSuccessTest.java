@@ -3,12 +3,18 @@ package dev.troupe.transactions.typedsaga;
 import static dev.troupe.transactions.saga.SagaStatus.ABANDONED;
 import static dev.troupe.transactions.saga.SagaStatus.COMPENSATED;
 import static dev.troupe.transactions.saga.SagaStatus.PARKED;
+import static dev.troupe.transactions.saga.SagaStatus.RUNNING;
 import static dev.troupe.transactions.typedsaga.SagasTest.call;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.SagaDefinition;
+import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.saga.StepStatus;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -43,7 +49,7 @@ class LateSuccessTest extends OneNodeOfSagas {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void compensatedSagaIsParkedDurablyAndResumingItRefunds(boolean isEvicted) {
-    settings = "troupe.saga { shards = 1, max-finished = 1 }";
+    settings = "troupe.saga { shards = 1, max-finished = %d }".formatted(isEvicted ? 1 : 2);
     var stock =
         flow.step("reserve", String.class, it -> "stock")
             .compensatedBy((it, held) -> calls.add("release"));
@@ -53,10 +59,9 @@ class LateSuccessTest extends OneNodeOfSagas {
                 send(it, "refund %s for %s".formatted(paid.orElse("nothing"), it.get(stock))));
     startAndCancel();
     assertThat(after(ofMinutes(15), 0).status()).isEqualTo(COMPENSATED);
-    if (isEvicted) {
-      call(sim, it -> sagas.run("1", 1, ofSeconds(5)));
-      assertThat(after(ofSeconds(1), 0).steps()).isEmpty();
-    }
+    call(sim, it -> sagas.run("1", 1, ofSeconds(5)));
+    assertThat(after(ofSeconds(1), 0).steps().isEmpty()).isEqualTo(isEvicted);
+    sim.node("n1").configure("troupe.saga.max-finished = 1");
     SagaFlowTest.restartAfter(sim.runFor(ofMinutes(6)), ofSeconds(1));
     assertThat(after(ofSeconds(5), 0).status()).isEqualTo(PARKED);
     resume();
@@ -114,5 +119,52 @@ class LateSuccessTest extends OneNodeOfSagas {
     assertThat(after(ofMinutes(21), 0).note()).contains("'charge' has succeeded", "by hand");
     call(sim, it -> sagas.deadLetterQueue().drop("0"));
     assertThat(after(ofSeconds(1), 0).status()).isEqualTo(ABANDONED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void lateSuccessesOfParallelStepsAreAllRecorded(boolean isEvicted) {
+    var both =
+        SagaDefinition.named("both", 1)
+            .deadline(ofSeconds(1))
+            .together(
+                Step.of("cards", "a").undoneBy("undo"), Step.of("cards", "b").undoneBy("undo"))
+            .build();
+    settings = "troupe.saga { shards = 1, max-finished = %d }".formatted(isEvicted ? 1 : 2);
+    participants =
+        it ->
+            it.service(
+                "cards",
+                Integer.class,
+                SagaService.blocking(
+                    (step, minutes) ->
+                        slowly(
+                            ofMinutes(step.action().equals("undo") ? 0 : minutes), step.action())));
+    flow.check("unused", it -> true);
+    start(0);
+    call(sim, it -> Transactions.get(it).sagas(Integer.class, both).start("slow", 20));
+    call(
+        sim.runFor(ofMinutes(15)),
+        it -> Transactions.get(it).sagas(Integer.class, both).start("quick", 0));
+    var saga =
+        (Saga.Standing)
+            call(
+                sim.runFor(ofMinutes(6)),
+                it ->
+                    Transactions.get(it).sagas(Integer.class, both).run("slow", 20, ofSeconds(5)));
+    assertThat(saga.steps()).map(Saga.StepStanding::status).containsOnly(StepStatus.DONE);
+    assertThat(saga.status()).isEqualTo(PARKED);
+  }
+
+  @Test
+  void successIsNotCreditedToALaterSagaWithTheSameKey() {
+    settings =
+        "troupe.saga { shards = 1, max-finished = 1, finished-ttl = 2m, sessions { window = 1m, max-retry-duration = 1m } }";
+    flow.step("charge", String.class, this::charge).compensatedBy((it, paid) -> {});
+    startAndCancel();
+    call(sim.runFor(ofMinutes(16)), it -> sagas.run("1", 1, ofSeconds(5)));
+    call(sim, it -> sagas.start("0", 0));
+    assertThat(after(ofMinutes(5), 0).status()).isEqualTo(RUNNING);
+    assertThat(calls).containsExactly("payment");
   }
 }
