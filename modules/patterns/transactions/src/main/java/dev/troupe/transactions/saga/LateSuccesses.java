@@ -8,14 +8,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Decides what a {@link LateSuccess} does to its saga. A saga that can still use the result
  * continues with it.
  *
- * <p>A saga that was compensated without the result is parked, even if it has finished. Only the
- * provider knows whether the refund came before the charge or after it. A second refund with the
- * same key might be ignored, and one with a new key might pay twice.
+ * <p>A saga that was compensated without the result is parked once its other compensations have
+ * ended, even if it had finished. Only the provider knows whether the refund came before the charge
+ * or after it. A second refund with the same key might be ignored, and one with a new key might pay
+ * twice.
  */
 record LateSuccesses(SagaState state, Instant now) {
   /** Stands for the result of a step that has none, so that its compensation gets a new key. */
@@ -62,9 +64,25 @@ record LateSuccesses(SagaState state, Instant now) {
         new ArrayList<Event>(
             saga.status().ended() ? restore(success, saga, definition) : List.of());
     Facts result = success.result().equals(Facts.NONE) ? SUCCEEDED : success.result();
-    events.add(new Saga.StepDone(saga.id(), step.name(), result, now));
-    events.add(new Saga.SagaParked(saga.id(), reason(step), now));
+    var done = new Saga.StepDone(saga.id(), step.name(), result, now);
+    Progress before = resident.orElseGet(() -> Progress.of((Saga.SagaStarted) events.getFirst()));
+    for (Event event : events) {
+      before = before.apply(event);
+    }
+    events.addAll(state.followed(done, before, now));
+    if (before.status() == SagaStatus.PARKED && before.apply(done).step(step.name()).isLate()) {
+      events.addAll(reconsider(before.apply(done), definition));
+    }
     return events;
+  }
+
+  /**
+   * Updates the reason of a parked saga, or continues it if the late step was its only obstacle.
+   */
+  private List<Event> reconsider(Progress saga, SagaDefinition definition) {
+    return saga.inFlight().isEmpty()
+        ? state.followed(new Saga.SagaTurned(saga.id(), saga.note(), now), saga, now)
+        : List.of(new Saga.SagaParked(saga.id(), reason(saga, definition, saga.note()), now));
   }
 
   /** A success clears the step's note, and the events of a compensation keep it. */
@@ -130,7 +148,10 @@ record LateSuccesses(SagaState state, Instant now) {
             .skip(definition.steps().indexOf(name))
             .findFirst()
             .orElse(Facts.NONE);
-    StepStatus uncompensated = stage < 0 ? StepStatus.DONE : StepStatus.UNKNOWN;
+    // A compensated saga's pivot was refused.
+    StepStatus failed =
+        definition.step(name).leavesNothing() ? StepStatus.UNKNOWN : StepStatus.REFUSED;
+    StepStatus uncompensated = stage < 0 ? StepStatus.DONE : failed;
     return new StepProgress(
         name,
         definition.step(name).undo().isPresent() ? StepStatus.COMPENSATED : uncompensated,
@@ -142,13 +163,31 @@ record LateSuccesses(SagaState state, Instant now) {
         now);
   }
 
-  /** The compensation of a service would have the same key again. */
-  private static String reason(Step step) {
+  /**
+   * Returns the reason for parking a saga, with its late successes.
+   *
+   * @param otherCause empty if they are the only cause
+   */
+  static String reason(Progress saga, SagaDefinition definition, String otherCause) {
+    List<Step> late =
+        saga.steps().stream()
+            .filter(StepProgress::isLate)
+            .map(it -> definition.step(it.name()))
+            .toList();
+    if (late.isEmpty()) {
+      return otherCause;
+    }
+    // The compensation of a service would have the same key again.
     String remedy =
-        step.undo().isPresent() && step.participant().equals(LocalStep.CALLS)
-            ? "If its effect remains, resume the saga to compensate it again; otherwise abandon the saga"
-            : "If its effect remains, undo it by hand. Then abandon the saga";
+        late.stream()
+                .allMatch(it -> it.undo().isPresent() && it.participant().equals(LocalStep.CALLS))
+            ? "If the effect remains, resume the saga to compensate it again; otherwise abandon the saga"
+            : "If the effect remains, undo it by hand. Then abandon the saga";
     return Saga.cut(
-        "'%s' has succeeded after the saga had given up on it. %s".formatted(step.name(), remedy));
+        "'%s' %s succeeded after the saga had given up. %s"
+            .formatted(
+                late.stream().map(Step::name).collect(Collectors.joining("' and '")),
+                late.size() == 1 ? "has" : "have",
+                otherCause.isEmpty() ? remedy : "First resolve this, and resume: " + otherCause));
   }
 }

@@ -126,7 +126,7 @@ final class Planner {
       List<StepProgress> steps =
           saga.of(stage).stream()
               .filter(step -> definition.step(step.name()).undo().isPresent())
-              .filter(step -> !isSkipped(saga, step))
+              .filter(step -> !isSkipped(saga, step) && !step.isLate())
               .toList();
       List<StepProgress> left = having(steps, StepStatus.DONE, StepStatus.UNKNOWN);
       if (!left.isEmpty()) {
@@ -140,7 +140,10 @@ final class Planner {
         return List.of(parked(saga, failed));
       }
     }
-    return List.of(new SagaEnded(saga.id(), SagaStatus.COMPENSATED, now));
+    return List.of(
+        saga.steps().stream().anyMatch(StepProgress::isLate)
+            ? parked(saga, List.of())
+            : new SagaEnded(saga.id(), SagaStatus.COMPENSATED, now));
   }
 
   /**
@@ -220,7 +223,7 @@ final class Planner {
   }
 
   private Event parked(Progress saga, List<StepProgress> failed) {
-    return new SagaParked(saga.id(), reason(failed), now);
+    return new SagaParked(saga.id(), LateSuccesses.reason(saga, definition, reason(failed)), now);
   }
 
   private static String reason(List<StepProgress> failed) {

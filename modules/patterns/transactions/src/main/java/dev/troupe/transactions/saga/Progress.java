@@ -61,6 +61,8 @@ public record Progress(
     Instant at = event.at();
     return switch (event) {
       case SagaStarted e -> of(e);
+      case StepEvent e when turned ->
+          withEach(s -> s.name().equals(e.step()) ? s.applyBackward(e) : s);
       case StepEvent e -> withEach(s -> s.name().equals(e.step()) ? s.apply(e) : s);
       case DeadlinePassed e -> with(steps, true);
       case SagaTurned e -> to(SagaStatus.COMPENSATING, true, e.reason(), at);
@@ -72,6 +74,9 @@ public record Progress(
               "%s: %s (was: %s)".formatted(e.by(), e.reason(), note),
               at);
       case SagaEnded e -> withEach(StepProgress::withoutData).to(e.outcome(), turned, note, at);
+      // An operator who resumes for another reason has not decided about a late success.
+      case SagaResumed e when turned && e.again().isEmpty() && inFlight().isEmpty() ->
+          withEach(StepProgress::acknowledged).to(SagaStatus.COMPENSATING, true, note, at);
       case SagaResumed e ->
           withEach(s -> e.again().contains(s.name()) ? s.again(at) : s)
               .to(turned ? SagaStatus.COMPENSATING : SagaStatus.RUNNING, turned, note, at);

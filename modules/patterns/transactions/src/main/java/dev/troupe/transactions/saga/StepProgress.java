@@ -48,6 +48,28 @@ public record StepProgress(
     return keyLives && (status == StepStatus.UNKNOWN || status == StepStatus.COMPENSATION_FAILED);
   }
 
+  /** Returns whether it has succeeded after its refusal or compensation, and awaits an operator. */
+  boolean isLate() {
+    return status == StepStatus.DONE && !note.isEmpty();
+  }
+
+  /** Applies an event while the saga is compensating. */
+  StepProgress applyBackward(StepEvent event) {
+    boolean wasGivenUp =
+        switch (status) {
+          case REFUSED, COMPENSATING, COMPENSATED, COMPENSATION_FAILED -> true;
+          case PENDING, DOING, DONE, UNKNOWN -> false;
+        };
+    return wasGivenUp && event instanceof StepDone it
+        ? answered(StepStatus.DONE, false, it.results(), "succeeded late", it.at())
+        : apply(event);
+  }
+
+  /** Lets a late success be compensated like any other. */
+  StepProgress acknowledged() {
+    return isLate() ? answered(status, false, results, "", since) : this;
+  }
+
   /** Returns when the step stops waiting; empty unless it sleeps or waits for a signal. */
   Optional<Instant> waitsUntil() {
     return status.inFlight() ? request.flatMap(Request::waitsUntil) : Optional.empty();

@@ -13,6 +13,7 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaDefinition;
+import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.saga.StepStatus;
 import java.io.IOException;
@@ -154,6 +155,7 @@ class LateSuccessTest extends OneNodeOfSagas {
                     Transactions.get(it).sagas(Integer.class, both).run("slow", 20, ofSeconds(5)));
     assertThat(saga.steps()).map(Saga.StepStanding::status).containsOnly(StepStatus.DONE);
     assertThat(saga.status()).isEqualTo(PARKED);
+    assertThat(saga.note()).contains("'a'", "'b'");
   }
 
   @Test
@@ -166,5 +168,36 @@ class LateSuccessTest extends OneNodeOfSagas {
     call(sim, it -> sagas.start("0", 0));
     assertThat(after(ofMinutes(5), 0).status()).isEqualTo(RUNNING);
     assertThat(calls).containsExactly("payment");
+  }
+
+  @Test
+  void otherCompensationsFinishBeforeTheSagaIsParked() {
+    flow.step("invoice", it -> {}).compensatedBy((it, none) -> calls.add("void"));
+    flow.step("reserve", it -> {}).compensatedBy((it, none) -> slowly(ofMinutes(10), "release"));
+    flow.step("charge", String.class, this::charge).compensatedBy((it, paid) -> send(it, "refund"));
+    startAndCancel();
+
+    assertThat(after(ofMinutes(21), 0).status()).isEqualTo(SagaStatus.COMPENSATING);
+    assertThat(after(ofMinutes(2), 0).status()).isEqualTo(PARKED);
+    assertThat(calls).containsExactly("refund", "payment", "release", "void");
+  }
+
+  @Test
+  void resumingAFailedCompensationDoesNotRefundAgain() {
+    flow.step("reserve", it -> {})
+        .compensatedBy(
+            (it, none) -> {
+              if (keys.add("first")) {
+                throw new RejectedException("closed");
+              }
+            });
+    flow.step("charge", String.class, this::charge).compensatedBy((it, paid) -> send(it, "refund"));
+    startAndCancel();
+    assertThat(after(ofMinutes(21), 0).note()).contains("closed", "'charge' has succeeded");
+
+    resume();
+
+    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(PARKED);
+    assertThat(calls).containsExactly("refund", "payment");
   }
 }
