@@ -18,7 +18,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -85,24 +84,21 @@ record Resender(Placement placement, String target, CompletableFuture<?> call) {
       Duration timeout,
       Supplier<RuntimeException> onTimeout) {
     var system = placement.system();
-    var resending = new CompletableFuture<Cancellable>();
+    var resending = new CompletableFuture<Runnable>();
     Function<ActorRef<R>, Done> first =
         replyTo -> {
           Object message = request.apply(replyTo);
           placement.request(target, message, call);
           if (resent.isPresent()) {
             Runnable send = () -> placement.request(target, resent.get().apply(message), call);
-            resending.complete(
-                system
-                    .scheduler()
-                    .scheduleWithFixedDelay(INTERVAL, INTERVAL, send, system.executionContext()));
+            resending.complete(Resends.to(target, system).add(send));
           }
           return Done.done();
         };
-    call.whenComplete((reply, failure) -> resending.thenAccept(Cancellable::cancel));
+    call.whenComplete((reply, failure) -> resending.thenAccept(Runnable::run));
     return Asks.get(system)
         .ask(system.ignoreRef(), first, bounded(timeout))
-        .whenComplete((reply, failure) -> resending.thenAccept(Cancellable::cancel))
+        .whenComplete((reply, failure) -> resending.thenAccept(Runnable::run))
         .exceptionallyCompose(failure -> CompletableFuture.failedStage(onTimeout.get()));
   }
 }
