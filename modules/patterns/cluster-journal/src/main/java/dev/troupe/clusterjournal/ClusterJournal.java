@@ -8,17 +8,20 @@ import dev.troupe.clusterjournal.protocol.ChunkedValue;
 import dev.troupe.clusterjournal.protocol.ChunkedValue.Owner;
 import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.Journal;
-import dev.troupe.clusterjournal.protocol.Journal.Append;
 import dev.troupe.clusterjournal.protocol.Journal.DeleteEvents;
 import dev.troupe.clusterjournal.protocol.Journal.Event;
 import dev.troupe.clusterjournal.protocol.Journal.Page;
 import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
 import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.runtime.ChunkClient;
+import dev.troupe.clusterjournal.runtime.ClusterRows;
 import dev.troupe.clusterjournal.runtime.EncodedWrite;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.journal.pekko.JournalPlugin;
+import dev.troupe.journal.rows.RowChanges;
+import dev.troupe.journal.rows.Rows;
+import dev.troupe.journal.rows.WithRows;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +40,7 @@ import scala.jdk.javaapi.CollectionConverters;
  * The journal plugin {@code troupe.cluster-journal}. It serializes events and sends them to the
  * group of their persistence id.
  */
+@Rows.ProvidedBy(ClusterRows.class)
 public final class ClusterJournal extends JournalPlugin {
 
   private static final int MAX_ID_LENGTH = 512;
@@ -101,14 +105,19 @@ public final class ClusterJournal extends JournalPlugin {
       throw new IllegalArgumentException(tooLong(id));
     }
     var events = new ArrayList<Event>();
+    var rows = new ArrayList<RowChanges>();
     long now = groups.now();
     for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
+      if (event.payload() instanceof WithRows it) {
+        rows.add(it.changes());
+        event = event.withPayload(it.event());
+      }
       // Persistent actors leave the timestamp at 0; a migration passes the original one.
       byte[] encoded = codec.encode(event.timestamp() == 0 ? event.withTimestamp(now) : event);
       var tags = EventCodec.tags(id, event.sequenceNr(), encoded);
       events.add(new Event(event.sequenceNr(), tags, encoded));
     }
-    return EncodedWrite.of(id, events, groups, chunks);
+    return EncodedWrite.of(id, events, rows, groups, chunks);
   }
 
   @API(status = API.Status.INTERNAL)
@@ -148,27 +157,28 @@ public final class ClusterJournal extends JournalPlugin {
   }
 
   /** Packs the writes that were not rejected into as few commands as possible. */
-  private List<List<Event>> pack(List<Accepted> writes, List<Optional<Exception>> results) {
-    var commands = new ArrayList<List<Event>>();
+  private List<List<EncodedWrite>> pack(List<Accepted> writes, List<Optional<Exception>> results) {
+    var commands = new ArrayList<List<EncodedWrite>>();
     long bytes = 0;
     for (Accepted accepted : writes) {
       if (!accepted.write().uploads().isEmpty() && results.get(accepted.index()).isPresent()) {
         continue;
       }
-      long size = EncodedWrite.maxEncodedBytes(accepted.write().events());
+      long size = accepted.write().bytes();
       if (commands.isEmpty() || bytes + size > maxBytes) {
         commands.add(new ArrayList<>());
         bytes = 0;
       }
-      commands.getLast().addAll(accepted.write().events());
+      commands.getLast().add(accepted.write());
       bytes += size;
     }
     return commands;
   }
 
   /** Sends the commands one after the other. */
-  private CompletionStage<Void> append(String id, long writer, List<List<Event>> commands) {
-    return Stages.inTurn(commands, events -> groups.write(id, new Append(id, writer, events)));
+  private CompletionStage<Void> append(String id, long writer, List<List<EncodedWrite>> commands) {
+    return Stages.inTurn(
+        commands, writes -> groups.write(id, EncodedWrite.command(id, writer, writes)));
   }
 
   @Override

@@ -36,17 +36,52 @@ public final class GroupCommit<E, S> {
   /** Or this size, so that with a last event of 64 KiB it still fits into one Raft command. */
   private static final int MAX_BYTES = 32 << 10;
 
+  /**
+   * Turns the events of a batch into those that the journal stores. The event handler must replay
+   * that form.
+   */
+  public interface Format<E, S> {
+    /** Takes an event that the state already has, and returns the number of bytes that it adds. */
+    int add(S state, E event);
+
+    /** Returns the events to persist, and starts the next batch. */
+    List<E> take();
+  }
+
+  /** Stores each event as it is. */
+  private static final class Unchanged<E, S> implements Format<E, S> {
+    private final Serialization serialization;
+    private final List<E> events = new ArrayList<>();
+
+    Unchanged(ActorContext<?> context) {
+      this.serialization = SerializationExtension.get(context.getSystem());
+    }
+
+    @Override
+    public int add(S state, E event) {
+      events.add(event);
+      return size(serialization, event);
+    }
+
+    @Override
+    public List<E> take() {
+      var all = List.copyOf(events);
+      events.clear();
+      return all;
+    }
+  }
+
   /** Queues behind the commands that are waiting. */
   private enum Flush {
     INSTANCE
   }
 
   private final ActorRef<Object> self;
-  private final Serialization serialization;
+  private final Format<E, S> format;
   private final EffectFactories<E, S> effects;
   private final EventHandler<S, E> applyEvent;
-  private final List<E> events = new ArrayList<>();
   private final List<EffectParts<S>> handled = new ArrayList<>();
+  private int events;
   private int bytes;
   private boolean isFlushQueued;
 
@@ -61,8 +96,16 @@ public final class GroupCommit<E, S> {
    */
   public GroupCommit(
       ActorContext<?> context, EffectFactories<E, S> effects, EventHandler<S, E> applyEvent) {
+    this(context, effects, applyEvent, new Unchanged<>(context));
+  }
+
+  public GroupCommit(
+      ActorContext<?> context,
+      EffectFactories<E, S> effects,
+      EventHandler<S, E> applyEvent,
+      Format<E, S> format) {
     this.self = context.getSelf().unsafeUpcast();
-    this.serialization = SerializationExtension.get(context.getSystem());
+    this.format = format;
     this.effects = effects;
     this.applyEvent = applyEvent;
   }
@@ -85,7 +128,7 @@ public final class GroupCommit<E, S> {
         isFlushQueued = false;
         return flush();
       }
-      if (events.isEmpty()) {
+      if (events == 0) {
         ahead = state;
       }
       return add(handler.apply(ahead, command));
@@ -97,14 +140,14 @@ public final class GroupCommit<E, S> {
     var parts = EffectParts.of(effect);
     for (Object event : parts.events()) {
       ahead = applyEvent.apply(ahead, (E) event);
-      events.add((E) event);
-      bytes += size(event);
+      events++;
+      bytes += format.add(ahead, (E) event);
     }
-    if (events.isEmpty()) {
+    if (events == 0) {
       return effect;
     }
     handled.add(parts);
-    if (events.size() >= MAX_EVENTS || bytes >= MAX_BYTES || parts.stops()) {
+    if (events >= MAX_EVENTS || bytes >= MAX_BYTES || parts.stops()) {
       return flush();
     }
     if (!isFlushQueued) {
@@ -115,16 +158,17 @@ public final class GroupCommit<E, S> {
   }
 
   /** An event that cannot be serialized ends the batch, which the journal then rejects. */
-  private int size(Object event) {
+  public static int size(Serialization serialization, Object event) {
     var encoded = serialization.serialize(event);
     return encoded.isSuccess() ? encoded.get().length : MAX_BYTES;
   }
 
   @SuppressWarnings("unchecked") // the write has only the actor's events
   private Effect<E, S> flush() {
-    var all = EffectParts.combine(effects.persist(List.copyOf(events)), handled);
-    appliedAhead = events.size();
-    events.clear();
+    List<E> stored = format.take();
+    var all = EffectParts.combine(effects.persist(stored), handled);
+    appliedAhead = stored.size();
+    events = 0;
     handled.clear();
     bytes = 0;
     return (Effect<E, S>) all;

@@ -2,6 +2,7 @@ package dev.troupe.journal.tools;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import dev.troupe.journal.rows.Rows;
 import dev.troupe.journal.tools.JournalMigration.Plugins;
 import dev.troupe.journal.tools.JournalMigration.Result;
 import dev.troupe.pekko.PluginClient;
@@ -16,6 +17,7 @@ import java.util.function.BiFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.SelectedSnapshot;
@@ -54,6 +56,7 @@ final class EntityMigration {
   private final BiFunction<String, Object, Set<String>> tags;
   private final Serialization serialization;
   private final PluginClient client;
+  private final Optional<RowMigration> rows;
 
   EntityMigration(
       String id,
@@ -67,13 +70,17 @@ final class EntityMigration {
     this.tags = tags;
     this.serialization = SerializationExtension.get(system);
     this.client = new PluginClient(system);
+    this.rows =
+        Rows.of(Adapter.toTyped(system), from.journal())
+            .map(it -> new RowMigration(it, id, client, target.journal(), serialization));
   }
 
   CompletionStage<Result> run() {
     return client.stopAfter(
         copyEvents(1, 0)
             .thenCompose(
-                events -> copySnapshot().thenApply(snapshots -> new Result(1, events, snapshots))));
+                events -> copySnapshot().thenApply(snapshots -> new Result(1, events, snapshots)))
+            .thenCompose(this::copyRows));
   }
 
   /**
@@ -89,7 +96,8 @@ final class EntityMigration {
                 events ->
                     syncDeletions()
                         .thenCompose(done -> syncSnapshot())
-                        .thenApply(snapshots -> new Result(1, events, snapshots))));
+                        .thenApply(snapshots -> new Result(1, events, snapshots)))
+            .thenCompose(this::copyRows));
   }
 
   /**
@@ -121,6 +129,10 @@ final class EntityMigration {
                               ? CompletableFuture.completedStage(total)
                               : syncEvents(next, present, last, total));
             });
+  }
+
+  private CompletionStage<Result> copyRows(Result result) {
+    return rows.map(RowMigration::run).orElse(DONE).thenApply(done -> result);
   }
 
   private CompletionStage<Done> syncDeletions() {

@@ -21,6 +21,9 @@ import org.apache.pekko.stream.javadsl.Source;
  * <p>The target assigns new query offsets, and orders events of different ids differently. Rebuild
  * views, and let outboxes finish before the migration.
  *
+ * <p>Sagas keep some data in rows of the cluster journal. Those are copied with their id, all of
+ * them whenever one has changed, and the sagas import them when they first start on the target.
+ *
  * <p>For a short stop, use {@code syncEvents} and {@code syncStates}. They run while the source is
  * in use (an embedded source: in the same process), and copy only the events, deletions, snapshots
  * and states that have changed:

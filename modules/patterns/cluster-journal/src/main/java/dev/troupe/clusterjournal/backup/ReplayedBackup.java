@@ -26,6 +26,7 @@ import dev.troupe.clusterjournal.protocol.Journal.ReadPart;
 import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
 import dev.troupe.clusterjournal.protocol.Journal.SavePart;
 import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
+import dev.troupe.clusterjournal.protocol.RowRequests;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.protocol.Split;
 import dev.troupe.clusterjournal.state.ReplayedGroup;
@@ -174,6 +175,8 @@ public final class ReplayedBackup implements BackupSource {
     private final Slices slices;
     private final Deque<Entity> page = new ArrayDeque<>();
     private Optional<ReadEntities> next = Optional.of(ReadEntities.FIRST);
+    private Optional<RowRequests.Scan> nextRows = Optional.empty();
+    private String lastId = "";
 
     Cursor(ReplayedGroup group, Slices slices) {
       this.group = group;
@@ -182,8 +185,12 @@ public final class ReplayedBackup implements BackupSource {
 
     /**
      * Returns a part of an entity, after the chunks of its large values and before its snapshot.
+     * Its rows follow its first part.
      */
     Optional<List<Object>> next() throws IOException {
+      if (nextRows.isPresent()) {
+        return Optional.of(rows(nextRows.get()));
+      }
       while (page.isEmpty() && next.isPresent()) {
         Entities read = group.read(next.get().in(slices), Entities.class);
         page.addAll(read.all());
@@ -194,6 +201,10 @@ public final class ReplayedBackup implements BackupSource {
         return Optional.empty();
       }
       String id = entity.id();
+      if (!id.equals(lastId)) {
+        lastId = id;
+        nextRows = Optional.of(rowsAfter(""));
+      }
       var records = new ArrayList<Object>();
       if (entity.state().isPresent()) {
         var state = entity.state().get();
@@ -210,6 +221,18 @@ public final class ReplayedBackup implements BackupSource {
             new SavePart(id, Journal.NO_WRITER, found.snapshot(), part, found.parts(), bytes));
       }
       return Optional.of(records);
+    }
+
+    private RowRequests.Scan rowsAfter(String key) {
+      return new RowRequests.Scan(lastId, "", key, Integer.MAX_VALUE);
+    }
+
+    private List<Object> rows(RowRequests.Scan query) throws IOException {
+      var found = group.read(query, RowRequests.Result.class);
+      nextRows = found.next().map(this::rowsAfter);
+      return found.version() == 0
+          ? List.of()
+          : List.of(new RowRequests.Copy(lastId, found.version(), found.rows()));
     }
 
     private void addChunks(Owner owner, byte[] stored, List<Object> records) throws IOException {

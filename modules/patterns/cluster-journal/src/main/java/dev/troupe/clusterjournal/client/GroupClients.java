@@ -14,6 +14,7 @@ import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.clusterjournal.protocol.Journal.Refused;
 import dev.troupe.clusterjournal.protocol.RefusedException;
 import dev.troupe.clusterjournal.protocol.RefusedException.Code;
+import dev.troupe.clusterjournal.protocol.RowRequests;
 import dev.troupe.clusterjournal.protocol.Split.NotYet;
 import dev.troupe.clusterjournal.replica.Placement;
 import dev.troupe.core.Bytes;
@@ -149,6 +150,7 @@ public final class GroupClients implements GroupRequests {
 
   private static boolean addsData(Change change) {
     return change instanceof Journal.Append
+        || change instanceof RowRequests.Write
         || change instanceof Journal.SavePart
         || change instanceof Journal.SaveChunk
         || change instanceof Journal.SaveState state && !state.deletes();

@@ -19,7 +19,7 @@ import org.apiguardian.api.API;
 public final class Journal {
 
   public static final CborRecords CODEC =
-      new CborRecords(Journal.class, Split.class, Admin.class, Archive.class);
+      new CborRecords(Journal.class, Split.class, Admin.class, Archive.class, RowRequests.class);
 
   /** Begins the reason of a refusal that another member would not repeat. */
   public static final String DAMAGED = "this replica is damaged";
@@ -82,6 +82,7 @@ public final class Journal {
           AdvancePosition,
           SetConsumer,
           Restoration,
+          RowRequests.Write,
           Split.Step,
           Admin.Operation {}
 
@@ -274,7 +275,8 @@ public final class Journal {
   public record ConsumerList(List<ConsumerOffset> all) {}
 
   /** A step of restoring a backup. */
-  public sealed interface Restoration extends Change {}
+  public sealed interface Restoration extends Change
+      permits BeginRestore, Restore, EndRestore, RowRequests.Restore {}
 
   /** Starts a restore into an empty group, which rejects other writes until it ends. */
   public record BeginRestore(long backup) implements Restoration {}
@@ -302,6 +304,9 @@ public final class Journal {
           ReadRestore,
           ReadOrder,
           ReadFiles,
+          RowRequests.Probe,
+          RowRequests.Get,
+          RowRequests.Scan,
           Split.Look,
           Admin.Inquiry {}
 

@@ -81,7 +81,7 @@ public final class SplitDriver {
         if (Failures.isOlderBuild(cause)) {
           state =
               Optional.of(
-                  "waits for feature level 2. Upgrade all nodes, and check troupe.replicated-log.max-feature-level");
+                  "waits for feature level 2, or 4 if it has sagas. Upgrade all nodes, and check troupe.replicated-log.max-feature-level");
         }
         context.getLog().info("The split of {} is delayed: {}", group, cause.getMessage());
       }

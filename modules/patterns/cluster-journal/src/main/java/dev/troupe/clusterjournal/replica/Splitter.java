@@ -10,6 +10,7 @@ import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.GroupRequests;
 import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
 import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
+import dev.troupe.clusterjournal.protocol.RowRequests;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.protocol.Split.Begin;
 import dev.troupe.clusterjournal.protocol.Split.End;
@@ -24,6 +25,7 @@ import dev.troupe.clusterjournal.protocol.Split.Standing;
 import dev.troupe.clusterjournal.protocol.Split.Step;
 import dev.troupe.clusterjournal.protocol.Split.Take;
 import dev.troupe.clusterjournal.protocol.Split.Taking;
+import dev.troupe.clusterjournal.state.EntityKeys;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apiguardian.api.API;
@@ -72,6 +74,19 @@ public record Splitter(GroupRequests groups, int group, int wanted, int parcelBy
                     : groups.change(taker, new Amend(Layout.NONE)));
   }
 
+  /**
+   * Fails if the parcel has rows, and a member of the new group would build Bloom filters that hide
+   * them.
+   */
+  private CompletionStage<Parcel> requireRowsIn(int taker, Parcel parcel) {
+    return parcel.pieces().stream()
+            .anyMatch(it -> EntityKeys.isRowMark(it.key()) || EntityKeys.isRow(it.key()))
+        ? groups
+            .read(taker, GroupRequests.LINEARIZABLE, new RowRequests.Probe())
+            .thenApply(any -> parcel)
+        : completedStage(parcel);
+  }
+
   /** With n groups, group g gives the upper half of its slices to group g + n. */
   private Optional<Share> due(Standing standing, int initialGroups) {
     if (standing.giving().isPresent()) {
@@ -99,6 +114,7 @@ public record Splitter(GroupRequests groups, int group, int wanted, int parcelBy
     return groups
         .read(group, GroupRequests.LINEARIZABLE, new ReadParcel(share, taking.next(), parcelBytes))
         .thenApply(Parcel.class::cast)
+        .thenCompose(parcel -> requireRowsIn(share.group(), parcel))
         .thenCompose(
             parcel -> {
               var taken = take(share, new Take(taking.parcels(), parcel));

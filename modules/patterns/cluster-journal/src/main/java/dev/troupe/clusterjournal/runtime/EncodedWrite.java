@@ -6,7 +6,9 @@ import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Append;
 import dev.troupe.clusterjournal.protocol.Journal.Event;
+import dev.troupe.clusterjournal.protocol.RowRequests;
 import dev.troupe.clusterjournal.runtime.ChunkClient.Upload;
+import dev.troupe.journal.rows.RowChanges;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +22,7 @@ import org.apiguardian.api.API;
  * @param uploads the values of those references
  */
 @API(status = API.Status.INTERNAL)
-public record EncodedWrite(List<Event> events, List<Upload> uploads) {
+public record EncodedWrite(List<Event> events, List<RowChanges> rows, List<Upload> uploads) {
 
   /** Each upload takes at least one round trip, and the write must not time out. */
   private static final int MAX_UPLOADS = 100;
@@ -31,15 +33,20 @@ public record EncodedWrite(List<Event> events, List<Upload> uploads) {
    * @throws IllegalArgumentException if the write is too large, or has too many events or tags
    */
   public static EncodedWrite of(
-      String id, List<Event> events, JournalRuntime groups, ChunkClient chunks) {
-    if (fits(id, events, groups)) {
-      return new EncodedWrite(events, List.of());
+      String id,
+      List<Event> events,
+      List<RowChanges> rows,
+      JournalRuntime groups,
+      ChunkClient chunks) {
+    var whole = new EncodedWrite(events, rows, List.of());
+    long excess = whole.bytes() - groups.maxBytes();
+    if (excess <= 0 || rows.isEmpty() && fits(id, events, groups)) {
+      return whole;
     }
     String what = "the atomic write of %s from event %d".formatted(id, events.getFirst().number());
     ChunkClient.requireWithinLimit(what, payloadBytes(events));
     var replaced = new ArrayList<>(events);
     var uploads = new ArrayList<Upload>();
-    long excess = maxEncodedBytes(events) - groups.maxBytes();
     var largestFirst =
         IntStream.range(0, events.size())
             .boxed()
@@ -57,26 +64,44 @@ public record EncodedWrite(List<Event> events, List<Upload> uploads) {
     if (excess > 0) {
       throw ClusterJournalSettings.tooLarge(
           "%s, without its %d largest events,".formatted(what, MAX_UPLOADS),
-          Math.toIntExact(maxEncodedBytes(replaced)),
+          Math.toIntExact(groups.maxBytes() + excess),
           groups.maxBytes());
     }
-    return new EncodedWrite(replaced, uploads);
+    return new EncodedWrite(replaced, rows, uploads);
   }
 
   /** Encodes the command only if the cheap bounds do not decide. */
   private static boolean fits(String id, List<Event> events, JournalRuntime groups) {
-    int limit = groups.maxBytes();
-    return maxEncodedBytes(events) <= limit
-        || payloadBytes(events) <= limit
-            && Journal.CODEC.bytes(new Append(id, Long.MAX_VALUE, events)).length
-                <= groups.maxCommandBytes();
+    return payloadBytes(events) <= groups.maxBytes()
+        && Journal.CODEC.bytes(new Append(id, Long.MAX_VALUE, events)).length
+            <= groups.maxCommandBytes();
   }
 
   private static long payloadBytes(List<Event> events) {
     return events.stream().mapToLong(event -> event.bytes().length).sum();
   }
 
-  public static long maxEncodedBytes(List<Event> events) {
-    return events.stream().mapToLong(Event::maxEncodedBytes).sum();
+  /** Returns an upper bound of its encoded size. */
+  public long bytes() {
+    long bytes = 0;
+    for (Event event : events) {
+      bytes += event.maxEncodedBytes();
+    }
+    for (RowChanges changes : rows) {
+      bytes += changes.bytes();
+    }
+    return bytes;
+  }
+
+  /** Returns one command for consecutive writes. */
+  public static Journal.Change command(String id, long writer, List<EncodedWrite> writes) {
+    var events = new ArrayList<Event>();
+    var rows = new ArrayList<RowChanges>();
+    for (EncodedWrite write : writes) {
+      events.addAll(write.events);
+      rows.addAll(write.rows);
+    }
+    var append = new Append(id, writer, events);
+    return rows.isEmpty() ? append : new RowRequests.Write(append, rows);
   }
 }

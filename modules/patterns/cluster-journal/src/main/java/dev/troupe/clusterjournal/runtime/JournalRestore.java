@@ -31,6 +31,7 @@ import dev.troupe.clusterjournal.protocol.Journal.ReadRestore;
 import dev.troupe.clusterjournal.protocol.Journal.Refused;
 import dev.troupe.clusterjournal.protocol.Journal.Restorable;
 import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
+import dev.troupe.clusterjournal.protocol.RowRequests;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.replica.GroupFolders;
@@ -212,7 +213,11 @@ public record JournalRestore(ActorSystem<?> system, JournalRuntime groups, Path 
   private CompletionStage<Object> write(long backup, Object record) {
     String id = record instanceof Entity entity ? entity.id() : ((OfId) record).id();
     Change change =
-        record instanceof Entity entity ? new Journal.Restore(backup, entity) : (Change) record;
+        switch (record) {
+          case Entity entity -> new Journal.Restore(backup, entity);
+          case RowRequests.Copy rows -> new RowRequests.Restore(backup, rows);
+          default -> (Change) record;
+        };
     return withRetries(() -> groups.changeEach(Slices.of(id), slices -> change));
   }
 

@@ -345,6 +345,12 @@ public final class JournalRuntime {
     return clients.read(group, GroupRequests.LINEARIZABLE, query);
   }
 
+  /** Runs a query on any replica, preferably this node's, however far behind that is. */
+  <R> CompletionStage<R> readStale(String id, Query query, Class<R> answer) {
+    return ask(id, group -> clients.read(group, GroupRequests.STALE, query))
+        .thenApply(it -> answer.cast(it.answer()));
+  }
+
   /** Runs a query for a recovering actor. Any member that has applied its claim can answer. */
   public <R> CompletionStage<R> readClaimed(String id, Query query, Class<R> answer) {
     return ask(

@@ -32,6 +32,8 @@ final class Compaction implements Survivors {
   private int bits = MAX_BITS;
   private byte[] head = {};
   private long deletedTo;
+  private byte[] rowMarkKey = {0};
+  private EntityRows.Mark rowMark = EntityRows.Mark.NONE;
   private List<ConsumerOffset> consumers = List.of();
   private long heldBytes;
   private boolean wasRestored;
@@ -63,6 +65,14 @@ final class Compaction implements Survivors {
     } else if (PositionIndex.isCount(key) && events.isEmpty()) {
       // Vary the modulus, so that an entry kept by a collision is dropped the next time.
       bits -= (int) (ByteBuffer.wrap(value).getLong() % (1 << 16));
+    } else if (EntityKeys.isRowMark(key)) {
+      rowMarkKey = key;
+      rowMark = EntityRows.Mark.of(value);
+    } else if (EntityKeys.isRow(key)) {
+      // A split can deliver rows before their mark.
+      boolean hasMark =
+          Arrays.equals(key, 0, EntityKeys.idLength(key), rowMarkKey, 0, rowMarkKey.length - 1);
+      return !hasMark || rowMark.isLive(key, value);
     } else if (EntityKeys.isHead(key)) {
       head = key;
       deletedTo = Head.of(value).deletedTo();

@@ -16,8 +16,9 @@ import org.apiguardian.api.API;
  * letter, and numbers (8 bytes each, 4 for a part). The letters are: a for the {@link Head}, which
  * sorts first; d for a durable state; e for an event; i and j for the position at which the id is
  * listed in the {@link PositionIndex}; p and q for a chunk of an event and of a state; s for a
- * snapshot; t for a part of a snapshot. If a snapshot has several parts, its timestamp is between
- * its sequence number and the part number.
+ * snapshot; t for a part of a snapshot; u for the mark of the rows; v for a row, with its
+ * generation (4 bytes) and its name. If a snapshot has several parts, its timestamp is between its
+ * sequence number and the part number.
  */
 @API(status = API.Status.INTERNAL)
 public final class EntityKeys {
@@ -144,6 +145,45 @@ public final class EntityKeys {
     return key('d', 0).array();
   }
 
+  byte[] rowMark() {
+    return key('u', 0).array();
+  }
+
+  byte[] row(int generation, String name) {
+    byte[] text = swapLeadBytes(name.getBytes(StandardCharsets.UTF_8));
+    return key('v', Integer.BYTES + text.length).putInt(generation).put(text).array();
+  }
+
+  static int rowGeneration(byte[] key) {
+    return ByteBuffer.wrap(key).getInt(idLength(key) + 1);
+  }
+
+  static String rowName(byte[] key) {
+    byte[] text = Arrays.copyOfRange(key, idLength(key) + 1 + Integer.BYTES, key.length);
+    return new String(swapLeadBytes(text), StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Swaps 0xee and 0xef with 0xfe and 0xff, so that UTF-8 sorts as Java's strings do: with
+   * surrogates before U+E000.
+   */
+  private static byte[] swapLeadBytes(byte[] text) {
+    for (int i = 0; i < text.length; i++) {
+      if ((text[i] & 0xee) == 0xee) {
+        text[i] ^= 0x10;
+      }
+    }
+    return text;
+  }
+
+  public static boolean isRowMark(byte[] key) {
+    return letter(key) == 'u';
+  }
+
+  public static boolean isRow(byte[] key) {
+    return letter(key) == 'v';
+  }
+
   byte[] listing(byte letter) {
     return key((char) letter, 0).array();
   }
@@ -169,14 +209,14 @@ public final class EntityKeys {
   /**
    * Returns the prefix shared by all keys of the same id and kind, or else the key itself. The
    * order of events and the change log of a split are only scanned, so each is one family and takes
-   * no space in the Bloom filters.
+   * no space in the Bloom filters. Each row is a family of its own, because most lookups find none.
    */
   static byte[] family(byte[] key) {
     if (PositionIndex.isOf(Kind.EVENTS, key) || SliceTransfer.isNote(key)) {
       return Arrays.copyOf(key, 3);
     }
     int end = key.length < 2 ? 0 : 3 + Short.toUnsignedInt(ByteBuffer.wrap(key).getShort());
-    return end > 0 && end < key.length ? Arrays.copyOf(key, end) : key;
+    return end > 0 && end < key.length && !isRow(key) ? Arrays.copyOf(key, end) : key;
   }
 
   /** The number in the key of an event or a snapshot. */
@@ -191,7 +231,7 @@ public final class EntityKeys {
 
   /** Returns a key for data of the whole group. Such keys look like those of the empty id. */
   static byte[] ofGroup(char letter) {
-    if ("adeijpqst".indexOf(letter) >= 0) {
+    if ("adeijpqstuv".indexOf(letter) >= 0) {
       throw new IllegalArgumentException("'%c' is the letter of an entity's key".formatted(letter));
     }
     return new byte[] {0, 0, (byte) letter};

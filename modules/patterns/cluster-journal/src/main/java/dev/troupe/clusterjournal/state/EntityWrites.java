@@ -10,9 +10,11 @@ import dev.troupe.clusterjournal.protocol.Journal.Refused;
 import dev.troupe.clusterjournal.protocol.Journal.SavePart;
 import dev.troupe.clusterjournal.state.EntityKeys.Head;
 import dev.troupe.clusterjournal.state.EntityKeys.StoredEvent;
+import dev.troupe.journal.rows.RowChanges;
 import dev.troupe.log.lsm.LsmTree;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /** Applies the changes that only the holder of an id's latest claim may make. */
@@ -22,9 +24,10 @@ record EntityWrites(
     Writers writers,
     EntityEvents events,
     EntitySnapshots snapshots,
+    EntityRows rows,
     Restoring restoring) {
 
-  Object append(Append append) throws IOException {
+  Object append(Append append, List<RowChanges> changes) throws IOException {
     var keys = new EntityKeys(append.id());
     Head head = events.head(keys);
     if (!writers.allows(head, append.writer())) {
@@ -38,6 +41,11 @@ record EntityWrites(
           ? new Done()
           : new Refused(
               "%s already has a different event %d".formatted(append.id(), first.number()));
+    }
+    if (!changes.isEmpty() && !rows.apply(keys, changes)) {
+      return new Refused(
+          "the rows of %s do not match its events: restore a backup, or erase the id if its events were deleted on purpose"
+              .formatted(append.id()));
     }
     if (head.highest() == 0) {
       order.list(Kind.IDS, append.id());

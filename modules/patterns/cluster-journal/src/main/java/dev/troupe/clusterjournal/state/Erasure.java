@@ -28,6 +28,7 @@ public record Erasure(
     EntityEvents events,
     EntitySnapshots snapshots,
     EntityStates states,
+    EntityRows rows,
     Writers writers) {
 
   public static final int EVENTS_PER_STEP = 1000;
@@ -57,6 +58,7 @@ public record Erasure(
       return head.equals(Head.NONE) ? new Done() : new Fenced(); // NONE: a retry of the last step
     }
     removeEvents(keys, step);
+    rows.erase(keys);
     if (step.upTo() < Long.MAX_VALUE) {
       // Hide the rest, so that neither a recovery nor a backup finds a part of the history.
       tree.put(keys.head(), head.with(head.highest(), head.highest()).bytes());

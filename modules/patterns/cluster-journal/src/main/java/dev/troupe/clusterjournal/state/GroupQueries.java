@@ -4,6 +4,7 @@ import dev.troupe.clusterjournal.protocol.Admin;
 import dev.troupe.clusterjournal.protocol.Admin.Catalog;
 import dev.troupe.clusterjournal.protocol.Admin.PlanErasure;
 import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
+import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Files;
 import dev.troupe.clusterjournal.protocol.Journal.FindSnapshot;
 import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
@@ -20,6 +21,8 @@ import dev.troupe.clusterjournal.protocol.Journal.ReadOrder;
 import dev.troupe.clusterjournal.protocol.Journal.ReadPart;
 import dev.troupe.clusterjournal.protocol.Journal.ReadRestore;
 import dev.troupe.clusterjournal.protocol.Journal.ReadState;
+import dev.troupe.clusterjournal.protocol.RefusedException.Code;
+import dev.troupe.clusterjournal.protocol.RowRequests;
 import dev.troupe.clusterjournal.protocol.Split;
 import java.io.IOException;
 import java.util.Optional;
@@ -61,6 +64,11 @@ record GroupQueries(GroupState state) {
       case ReadState(var id) -> state.states.read(id);
       case ReadHighest(var id) -> new Highest(state.events.head(new EntityKeys(id)).highest());
       case ReadOrder it -> state.positions.read(it, content(it.kind()));
+      case RowRequests.Probe any when state.hasRows() -> new Journal.Done();
+      case RowRequests.Probe any ->
+          throw new IllegalArgumentException(Code.NEEDS_UPGRADE.attachTo(Journal.NEEDS_UPGRADE));
+      case RowRequests.Get it -> state.rows.read(it);
+      case RowRequests.Scan it -> state.rows.read(it);
       case ReadChunk it -> state.chunks.read(it);
       case ReadEvents it -> state.events.read(it);
       case FindSnapshot(var id, var range) -> state.snapshots.newest(new EntityKeys(id), range);

@@ -23,6 +23,7 @@ import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
 import dev.troupe.clusterjournal.protocol.Journal.SavePart;
 import dev.troupe.clusterjournal.protocol.Journal.SaveState;
 import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
+import dev.troupe.clusterjournal.protocol.RowRequests;
 import dev.troupe.clusterjournal.protocol.Split;
 import dev.troupe.clusterjournal.state.EntityKeys.Head;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
@@ -48,6 +49,7 @@ final class GroupState {
   final EntityStates states;
   final EntityChunks chunks;
   final EntityCopies copies;
+  final EntityRows rows;
   final Consumers consumers;
   final SliceOwnership ownership;
   final Restoring restoring;
@@ -68,18 +70,19 @@ final class GroupState {
     this.positions = new PositionIndex(tree);
     this.writers = new Writers(tree);
     this.events = new EntityEvents(tree);
+    this.rows = new EntityRows(tree, events);
     this.snapshots = new EntitySnapshots(tree);
     this.states = new EntityStates(tree, positions);
     this.chunks = new EntityChunks(tree, events, states, writers);
     this.copies = new EntityCopies(tree, positions, events, snapshots, states);
     this.consumers = new Consumers(tree);
     this.layout = new StoredLayout(tree);
-    this.erasure = new Erasure(tree, positions, events, snapshots, states, writers);
+    this.erasure = new Erasure(tree, positions, events, snapshots, states, rows, writers);
     this.downed = new DownedMembers(tree);
     this.helper = helper;
     this.ownership = new SliceOwnership(tree, positions, () -> applied);
-    this.restoring = new Restoring(tree, positions, copies, ownership, writers);
-    this.writes = new EntityWrites(tree, positions, writers, events, snapshots, restoring);
+    this.restoring = new Restoring(tree, positions, copies, rows, ownership, writers);
+    this.writes = new EntityWrites(tree, positions, writers, events, snapshots, rows, restoring);
     this.files = new GroupFiles(storage, tree, helper);
   }
 
@@ -97,6 +100,10 @@ final class GroupState {
     layout.reload();
   }
 
+  boolean hasRows() {
+    return featureLevel >= FeatureLevel.LEVEL_4;
+  }
+
   boolean isUnused() throws IOException {
     return layout.initialGroups() == 0 && !restoring.use().hasData();
   }
@@ -111,6 +118,7 @@ final class GroupState {
     if (change instanceof DeleteEvents
         || change instanceof DeleteSnapshots
         || change instanceof SaveState
+        || change instanceof RowRequests.Write
         || change instanceof SetConsumer
         || change instanceof Erase
         || change instanceof Split.End) {
@@ -125,7 +133,8 @@ final class GroupState {
     }
     return switch (change) {
       case Claim claim -> claim(claim);
-      case Append append -> writes.append(append);
+      case Append append -> writes.append(append, List.of());
+      case RowRequests.Write(var append, var changes) -> writes.append(append, changes);
       case DeleteEvents(var id, long writer, long upTo) -> writes.deleteEvents(id, writer, upTo);
       case SaveState state when chunks.wereErased(state) ->
           new Refused(state.id() + " was erased while its state was being written");

@@ -10,6 +10,7 @@ import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
 import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
 import dev.troupe.clusterjournal.protocol.RefusedException.Code;
+import dev.troupe.clusterjournal.protocol.RowRequests;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.StateMachine;
@@ -92,7 +93,9 @@ public final class JournalMachine implements StateMachine {
         }
         if (change instanceof SetConsumer && level < FeatureLevel.LEVEL_1
             || change instanceof Admin.Operation it && level < it.requiredFeatureLevel()
-            || change instanceof SaveChunk && level < FeatureLevel.LEVEL_2) {
+            || change instanceof SaveChunk && level < FeatureLevel.LEVEL_2
+            || (change instanceof RowRequests.Write || change instanceof RowRequests.Restore)
+                && level < FeatureLevel.LEVEL_4) {
           return Optional.of(Code.NEEDS_UPGRADE.attachTo(Journal.NEEDS_UPGRADE));
         }
       }

@@ -17,6 +17,7 @@ import dev.troupe.clusterjournal.protocol.Journal.Restore;
 import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
 import dev.troupe.clusterjournal.protocol.Journal.SavePart;
 import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
+import dev.troupe.clusterjournal.protocol.RowRequests;
 import dev.troupe.clusterjournal.protocol.Split.Standing;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.core.extension.Callbacks;
@@ -60,6 +61,7 @@ final class Restoring {
   private final LsmTree tree;
   private final PositionIndex order;
   private final EntityCopies copies;
+  private final EntityRows rows;
   private final SliceOwnership shares;
   private final Writers writers;
 
@@ -70,11 +72,13 @@ final class Restoring {
       LsmTree tree,
       PositionIndex order,
       EntityCopies copies,
+      EntityRows rows,
       SliceOwnership shares,
       Writers writers) {
     this.tree = tree;
     this.order = order;
     this.copies = copies;
+    this.rows = rows;
     this.shares = shares;
     this.writers = writers;
   }
@@ -172,6 +176,7 @@ final class Restoring {
         put(new Backup(backup, false));
       }
       case Restore(long backup, var entity) when isComing(backup) -> copies.put(entity);
+      case RowRequests.Restore(long backup, var copy) when isComing(backup) -> rows.restore(copy);
       case EndRestore(long backup, long position) when isComing(backup) -> {
         order.pass(position);
         put(new Backup(backup, true));

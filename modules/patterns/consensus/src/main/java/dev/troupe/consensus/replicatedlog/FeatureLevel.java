@@ -39,8 +39,11 @@ public final class FeatureLevel {
   /** The level after {@link #LEVEL_2}. */
   public static final int LEVEL_3 = 3;
 
+  /** The level after {@link #LEVEL_3}. */
+  public static final int LEVEL_4 = 4;
+
   /** The highest level that this build supports. It grows, so never gate a change on it. */
-  public static final int NEWEST = LEVEL_3;
+  public static final int NEWEST = LEVEL_4;
 
   private FeatureLevel() {}
 }

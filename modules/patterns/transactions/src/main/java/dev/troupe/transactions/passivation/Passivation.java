@@ -31,8 +31,7 @@ import org.apache.pekko.persistence.typed.javadsl.EffectFactories;
 import org.apiguardian.api.API;
 
 /**
- * Passivates and activates the items of one actor. That actor fails with its children, runs each
- * {@link Continuation} as a command, and calls {@link #maintain} after its writes.
+ * Keeps the idle items of one actor in pages, for its {@link ItemStore}.
  *
  * @param <S> the actor's state
  */
@@ -43,6 +42,15 @@ public final class Passivation<S> {
    * @param due when it must be activated, in epoch milliseconds
    */
   public record Item(String key, byte[] value, long due) {
+    static boolean fits(String key) {
+      return key.getBytes(StandardCharsets.UTF_8).length <= MAX_KEY_BYTES;
+    }
+
+    /** Returns whether it is small enough to be stored. */
+    public boolean fits() {
+      return fits(key) && bytes() <= PAGE_BYTES;
+    }
+
     private int keyBytes() {
       return key.getBytes(StandardCharsets.UTF_8).length;
     }
@@ -106,13 +114,14 @@ public final class Passivation<S> {
   private Map<Page, List<Item>> loaded = Collections.emptyMap();
 
   private boolean isBusy;
+  private Optional<Continuation<S>> successor = Optional.empty();
   private long wakesAt = Long.MAX_VALUE;
 
   /**
    * @param toMessage wraps a continuation for the actor
    * @param maxIdle the number of idle items that stay in the heap
    */
-  public <M> Passivation(
+  <M> Passivation(
       ActorContext<M> context,
       TimerScheduler<M> timers,
       PersistenceId id,
@@ -134,7 +143,7 @@ public final class Passivation<S> {
    * @param again handles the command from its start, because the state can change during a read
    * @param next receives the items that are passivated
    */
-  public Effect<Wire, S> find(
+  Effect<Wire, S> find(
       S state,
       List<String> keys,
       Continuation<S> again,
@@ -157,7 +166,7 @@ public final class Passivation<S> {
   }
 
   /** Like {@link #find}, for the first passivated items above a key. */
-  public Effect<Wire, S> list(
+  Effect<Wire, S> list(
       S state,
       String after,
       int limit,
@@ -171,7 +180,7 @@ public final class Passivation<S> {
   }
 
   /** Brings items back into the heap, and continues. */
-  public Effect<Wire, S> activate(List<Item> found, Continuation<S> next) {
+  Effect<Wire, S> activate(List<Item> found, Continuation<S> next) {
     return effects
         .persist(found.stream().map(items::activation).toList())
         .thenRun(
@@ -181,7 +190,7 @@ public final class Passivation<S> {
             });
   }
 
-  private Effect<Wire, S> read(
+  Effect<Wire, S> read(
       S state,
       List<Page> needed,
       Continuation<S> again,
@@ -219,8 +228,8 @@ public final class Passivation<S> {
   /**
    * Starts to activate what is due or to passivate what is too much, unless that is in progress.
    */
-  public void maintain(S state) {
-    if (!isBusy) {
+  void maintain(S state) {
+    if (!isBusy && successor.isEmpty()) {
       nextKey(state)
           .ifPresentOrElse(
               key -> {
@@ -229,6 +238,22 @@ public final class Passivation<S> {
               },
               () -> items.pages(state).nextDue().ifPresent(this::wakeFor));
     }
+  }
+
+  boolean isBusy() {
+    return isBusy;
+  }
+
+  /** Writes no further page, and continues when the last one is written. */
+  void retire(Continuation<S> next) {
+    successor = Optional.of(next);
+    if (!isBusy) {
+      self.accept(next);
+    }
+  }
+
+  void delete(Page page) {
+    store.delete(page);
   }
 
   /** Returns a key whose page needs work. */
@@ -310,7 +335,7 @@ public final class Passivation<S> {
         i < candidates.size() && bytes < 4 * PAGE_BYTES && keyBytes < BATCH_KEY_BYTES;
         i++) {
       Item item = items.encode(state, candidates.get(i));
-      if (item.keyBytes() > MAX_KEY_BYTES || item.bytes() > PAGE_BYTES) {
+      if (!item.fits()) {
         idle.remove(item.key()); // It stays in the heap.
       } else {
         selected.add(item);
@@ -351,6 +376,7 @@ public final class Passivation<S> {
             later -> {
               old.ifPresent(store::delete);
               isBusy = false;
+              successor.ifPresent(self);
               maintain(later);
             });
   }

@@ -255,6 +255,7 @@ final class PartitionCoordinator {
     for (Peer peer : hosts) {
       if (peer.report.isLeaving()
           || peer.is(MemberStatus.removed())
+          || shared.hasAllowedRows && peer.report.featureLevel() == 0
           || isConfined && peer != self) {
         allocation.revoke(peer);
       } else if (peer.isReachable && (peer == self || peer.is(MemberStatus.up()))) {
@@ -265,7 +266,7 @@ final class PartitionCoordinator {
     allocation.balance(count, eligible);
     var owners =
         IntStream.range(0, count).mapToObj(it -> allocation.ownerOf(it).map(peer -> peer.host));
-    var next = new Table(layout, owners.toList(), isUpgraded());
+    var next = new Table(layout, owners.toList(), isUpgraded(), allowsRows(hosts));
     if (correctClocks(
             hosts.stream().filter(it -> it == self || !it.is(MemberStatus.removed())).toList())
         || !next.equals(table)) {
@@ -280,14 +281,23 @@ final class PartitionCoordinator {
   }
 
   /** A voter that is away may return with its old build. */
-  private boolean isUpgraded() {
+  private boolean areAllKnown() {
     long members = peers.values().stream().filter(it -> !it.is(MemberStatus.removed())).count();
-    boolean areAllKnown =
-        !has(Kind.UNKNOWN)
-            && (cluster == null || members >= config.getList("troupe.voters").size());
+    return !has(Kind.UNKNOWN)
+        && (cluster == null || members >= config.getList("troupe.voters").size());
+  }
+
+  private boolean allowsRows(List<Peer> hosts) {
+    return shared.hasAllowedRows
+        || isUpgraded()
+            && areAllKnown()
+            && hosts.stream().allMatch(it -> it.report.featureLevel() >= FeatureLevel.LEVEL_4);
+  }
+
+  private boolean isUpgraded() {
     return config.getInt("troupe.replicated-log.max-feature-level") >= FeatureLevel.LEVEL_3
         && !has(Kind.UNPARTITIONED)
-        && (areAllKnown || shared.wasUpgraded);
+        && (areAllKnown() || shared.wasUpgraded);
   }
 
   /** Moves the hosts to the median of their clocks, and returns whether that changes anything. */

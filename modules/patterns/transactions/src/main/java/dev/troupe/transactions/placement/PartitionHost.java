@@ -1,5 +1,6 @@
 package dev.troupe.transactions.placement;
 
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.transactions.placement.Partitions.Addressed;
@@ -49,6 +50,7 @@ final class PartitionHost {
    * @param session changes with the coordinator, so that a former one's delayed table is ignored
    * @param version of the last table in this session
    * @param held the partitions that run here, or may start here
+   * @param featureLevel the highest that the host may use; 0 from a build that cannot read rows
    */
   record Report(
       ActorRef<Object> host,
@@ -56,7 +58,8 @@ final class PartitionHost {
       long version,
       List<Integer> held,
       boolean isLeaving,
-      long timeMillis)
+      long timeMillis,
+      int featureLevel)
       implements Wire {}
 
   record Assign(long session, long version, Table table, long correctionMillis) implements Wire {}
@@ -259,6 +262,7 @@ final class PartitionHost {
       version = next.version();
       shared.table = next.table();
       shared.wasUpgraded = next.table().isUpgraded();
+      shared.hasAllowedRows |= next.table().allowsRows();
       shared.correctionMillis = next.correctionMillis();
       reconcile();
     }
@@ -308,7 +312,15 @@ final class PartitionHost {
               version,
               held,
               left != null,
-              shared.ownTime().toEpochMilli()));
+              shared.ownTime().toEpochMilli(),
+              Math.clamp(
+                  context
+                      .getSystem()
+                      .settings()
+                      .config()
+                      .getInt("troupe.replicated-log.max-feature-level"),
+                  1,
+                  FeatureLevel.NEWEST)));
     }
   }
 

@@ -55,9 +55,14 @@ public final class Partitions {
    *
    * @param hosts the host of each partition; empty while it moves
    * @param isUpgraded whether stored formats may be used that commit 8d105fb8 cannot read
+   * @param allowsRows whether every host has feature level 4
    */
-  record Table(List<Integer> layout, List<Optional<ActorRef<Object>>> hosts, boolean isUpgraded) {
-    static final Table NONE = new Table(List.of(), List.of(), false);
+  record Table(
+      List<Integer> layout,
+      List<Optional<ActorRef<Object>>> hosts,
+      boolean isUpgraded,
+      boolean allowsRows) {
+    static final Table NONE = new Table(List.of(), List.of(), false, false);
 
     Optional<ActorRef<Object>> hostOf(int partition) {
       return partition < hosts.size() ? hosts.get(partition) : Optional.empty();
@@ -77,6 +82,8 @@ public final class Partitions {
 
   /** The last decision of any coordinator. It outlasts the table. */
   volatile boolean wasUpgraded;
+
+  volatile boolean hasAllowedRows;
 
   Partitions(NodeContext node) {
     this.monotonic = node.monotonic();
@@ -104,6 +111,11 @@ public final class Partitions {
    */
   public boolean isUpgraded() {
     return table.isUpgraded();
+  }
+
+  /** Returns whether every node that may run a partition can read rows and compact events. */
+  public boolean allowsRows() {
+    return table.allowsRows();
   }
 
   /** Returns the time on which most hosts agree, to within a minute. */

@@ -6,6 +6,7 @@ import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.settings.SettingsException;
+import dev.troupe.journal.rows.JournalClass;
 import dev.troupe.pekko.PluginAccess;
 import java.time.Duration;
 import java.util.List;
@@ -61,6 +62,13 @@ public final class Placement {
   private static final String NAME = "[A-Za-z0-9_-]{1,64}";
   private static final String JOURNAL = "pekko.persistence.journal.plugin";
 
+  /** The plugins whose events only their own node has. */
+  private static final List<String> LOCAL_JOURNALS =
+      List.of(
+          "dev.troupe.journal.LogJournal",
+          "org.apache.pekko.persistence.journal.inmem.InmemJournal",
+          "org.apache.pekko.persistence.journal.leveldb.LeveldbJournal");
+
   private final ActorSystem<?> system;
   private final Config config;
   private final String journal;
@@ -78,7 +86,14 @@ public final class Placement {
     this.journal = config.getString(JOURNAL);
     this.isCluster = system.settings().classicSettings().HasCluster();
     this.isShared =
-        isCluster && !journal.matches("|troupe\\.journal|pekko\\.persistence\\.journal\\..*");
+        isCluster
+            && !journal.isEmpty()
+            && JournalClass.of(system, journal).filter(Placement::isLocal).isEmpty();
+  }
+
+  private static boolean isLocal(Class<?> plugin) {
+    return LOCAL_JOURNALS.contains(plugin.getName())
+        || plugin.getSuperclass() != null && isLocal(plugin.getSuperclass());
   }
 
   public Props sagaDispatcher() {

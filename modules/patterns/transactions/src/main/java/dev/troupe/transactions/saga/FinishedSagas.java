@@ -7,6 +7,7 @@ import dev.troupe.transactions.saga.SagaSnapshot.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ final class FinishedSagas {
   private final Optional<SagaHost> host;
   private final int capacity;
   private final Duration window;
-  private final long ttlMillis;
+  final long ttlMillis;
 
   /** By client name, in the order in which the sagas finished. */
   private final SequencedMap<String, Outcome> outcomes = new LinkedHashMap<>();
@@ -32,9 +33,7 @@ final class FinishedSagas {
     this.host = host;
     this.capacity = sessions.maxClients();
     this.window = sessions.window();
-    // A participant that still remembers a saga would skip the steps of a new one with its key.
-    this.ttlMillis =
-        Math.max(2 * window.toMillis(), host.map(SagaHost::finishedTtl).orElse(window).toMillis());
+    this.ttlMillis = ttlMillis(sessions, host);
   }
 
   /** Returns whether this class deduplicates the id. The sessions deduplicate all others. */
@@ -45,26 +44,46 @@ final class FinishedSagas {
   void add(Progress saga, Instant now) {
     if (covers(saga.id())) {
 
-      StepProgress last = saga.steps().getLast();
-      put(
-          saga.id().client(),
-          new Outcome(
-              saga.version(),
-              saga.status(),
-              saga.note(),
-              saga.started().toEpochMilli(),
-              saga.since().toEpochMilli(),
-              last.name().equals(LocalStep.RESULT)
-                  ? last.results().find(LocalStep.JSON).orElse(null)
-                  : null,
-              DataDigest.of(saga.facts())));
+      put(saga.id().client(), outcomeOf(saga));
     }
     while (!outcomes.isEmpty() && oldestAge(now) > ttlMillis || weight > capacity && !isFull(now)) {
       weight -= outcomes.pollFirstEntry().getValue().weight();
     }
   }
 
-  private void put(String key, Outcome outcome) {
+  static Outcome outcomeOf(Progress saga) {
+    StepProgress last = saga.steps().getLast();
+    return new Outcome(
+        saga.version(),
+        saga.status(),
+        saga.note(),
+        saga.started().toEpochMilli(),
+        saga.since().toEpochMilli(),
+        last.name().equals(LocalStep.RESULT)
+            ? last.results().find(LocalStep.JSON).orElse(null)
+            : null,
+        DataDigest.of(saga.facts()));
+  }
+
+  /** Returns the entries by key, the oldest first. */
+  SequencedMap<String, Outcome> all() {
+    return Collections.unmodifiableSequencedMap(outcomes);
+  }
+
+  void remove(RequestKey id) {
+    if (contains(id)) {
+      weight -= outcomes.remove(id.client()).weight();
+    }
+  }
+
+  /** A participant that still remembers a saga would skip the steps of a new one with its key. */
+  static long ttlMillis(SessionSettings sessions, Optional<SagaHost> host) {
+    return Math.max(
+        2 * sessions.window().toMillis(),
+        host.map(SagaHost::finishedTtl).orElse(Duration.ZERO).toMillis());
+  }
+
+  void put(String key, Outcome outcome) {
     Outcome replaced = outcomes.putLast(key, outcome);
     weight += outcome.weight() - (replaced == null ? 0 : replaced.weight());
   }

@@ -9,7 +9,7 @@ import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
-import dev.troupe.transactions.passivation.Pages;
+import dev.troupe.transactions.passivation.ItemStore;
 import dev.troupe.transactions.passivation.Passivation;
 import dev.troupe.transactions.placement.Partitions;
 import dev.troupe.transactions.saga.Saga.Abandon;
@@ -19,7 +19,6 @@ import dev.troupe.transactions.saga.Saga.Get;
 import dev.troupe.transactions.saga.Saga.ListSagas;
 import dev.troupe.transactions.saga.Saga.Resume;
 import dev.troupe.transactions.saga.Saga.Start;
-import dev.troupe.transactions.saga.SagaSnapshots.WithPages;
 import dev.troupe.transactions.saga.SagaState.Decision;
 import dev.troupe.transactions.saga.scheduling.Recovery;
 import dev.troupe.transactions.saga.scheduling.SagaTimers;
@@ -145,7 +144,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   private final Optional<GroupCommit<Wire, SagaState>> group;
 
   private final WaitingSagas waiting;
-  private final Passivation<SagaState> passivation;
+  private final ItemStore<SagaState> store;
   private final List<Integer> layout;
   private final Instant began;
   private final long beganNanos;
@@ -184,14 +183,22 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     this.self = context.getSelf();
     var replies = context.messageAdapter(Participant.Reply.class, Replied::new);
     this.effects = new SagaEffects(spec, self, replies, timers);
-    this.group = host.map(it -> new GroupCommit<>(context, Effect(), SagaState::apply));
+    this.group =
+        host.map(
+            it ->
+                new GroupCommit<>(
+                    context, Effect(), SagaState::apply, new EventBatch.Format(context)));
     this.layout = host.map(it -> it.partitions().layout()).orElse(List.of());
     this.waiting =
-        new WaitingSagas(SerializationExtension.get(context.getSystem()), effects, this::now);
+        new WaitingSagas(
+            SerializationExtension.get(context.getSystem()),
+            effects,
+            this::now,
+            host,
+            FinishedSagas.ttlMillis(spec.settings().sessions(), host));
     int maxResident = host.map(SagaHost::maxResident).orElse(0);
-    this.passivation =
-        new Passivation<>(
-            context, scheduler, persistenceId(), Effect(), waiting, Continue::new, maxResident);
+    this.store =
+        new ItemStore<>(this, context, scheduler, Effect(), waiting, Continue::new, maxResident);
     this.began = spec.node().wall().now();
     this.beganNanos = spec.node().monotonic().nanos();
   }
@@ -240,18 +247,8 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   @Override
   public SnapshotAdapter<SagaState> snapshotAdapter() {
-    return snapshotsAs(Wire.class, SagaShard::snapshot, this::restore);
-  }
-
-  private static Wire snapshot(SagaState state) {
-    Pages pages = state.table().pages();
-    return pages.size() == 0 ? state.snapshot() : new WithPages(state.snapshot(), pages.snapshot());
-  }
-
-  private SagaState restore(Wire snapshot) {
-    return snapshot instanceof WithPages it
-        ? emptyState().restore(it.resident()).apply(it.pages())
-        : emptyState().restore((SagaSnapshot) snapshot);
+    return snapshotsAs(
+        Wire.class, SagaSnapshots::of, it -> SagaSnapshots.restore(it, emptyState()));
   }
 
   @Override
@@ -320,38 +317,59 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
       boolean includesWaiting =
           query.status().orElse(SagaStatus.RUNNING) == SagaStatus.RUNNING && query.limit() > 0;
       int limit = includesWaiting ? Math.min(query.limit(), Saga.MOST_PER_PAGE) + 1 : 0;
-      return passivation.list(
+      return store.list(
           state,
           query.after().map(RequestKey::client).orElse(""),
           limit,
           again,
-          found ->
+          (later, found) ->
               Effect()
-                  .reply(query.replyTo(), state.table().list(query, waiting.decode(state, found))));
+                  .reply(query.replyTo(), later.table().list(query, waiting.decode(later, found))));
     }
     RequestKey id = SpreadOrchestrator.idOf(message.content());
     boolean isKnown = state.knows(message.content());
-    return passivation.find(
+    return store.find(
         state,
         isKnown || id.sequence() != 1 ? List.of() : List.of(id.client()),
         again,
         found -> {
+          if (found.isPresent()) {
+            return handleStored(state, found.get(), message.content(), again);
+          }
           Optional<ToShard> next = isKnown ? Optional.empty() : message.next(layout);
-          Partitions partitions = host.orElseThrow().partitions();
-          return switch (message.content()) {
-            case Get it when !found.isEmpty() ->
-                Effect().reply(it.replyTo(), waiting.decode(state, found).getFirst().standing());
-            case Wire it when !found.isEmpty() -> passivation.activate(found, again);
-            case Wire it when next.isPresent() ->
-                Effect().none().thenRun(() -> partitions.tell(next.get()));
-            case SpreadOrchestrator.Run(var it) -> run(state, it);
-            case Intervention it ->
-                answer(
-                    new Interventions(state, now()).decide(it, partitions.isUpgraded()),
-                    it.replyTo());
-            default -> handleCommand(state, (Saga.Command) message.content(), now());
-          };
+          return next.isPresent()
+              ? Effect().none().thenRun(() -> host.orElseThrow().partitions().tell(next.get()))
+              : dispatch(state, message.content());
         });
+  }
+
+  /** Only a command that can change a stored saga brings it back into the heap. */
+  private Effect<Wire, SagaState> handleStored(
+      SagaState state,
+      ItemStore.Stored saga,
+      Wire command,
+      Passivation.Continuation<SagaState> again) {
+    if (saga.isFinished() && !(command instanceof Intervention.RecordSuccess)) {
+      SagaState alone = emptyState();
+      alone.table().add(saga.item());
+      return dispatch(alone, command);
+    }
+    return command instanceof Get it
+        ? Effect()
+            .reply(it.replyTo(), waiting.decode(state, List.of(saga.item())).getFirst().standing())
+        : store.activate(state, saga, again);
+  }
+
+  private Effect<Wire, SagaState> dispatch(SagaState state, Wire command) {
+    return switch (command) {
+      case SpreadOrchestrator.Run(var it) -> run(state, it);
+      case Intervention it ->
+          answer(
+              new Interventions(state, now())
+                  .decide(it, host.orElseThrow().partitions().isUpgraded()),
+              it.replyTo());
+      default -> handleCommand(state, (Saga.Command) command, now());
+    };
   }
 
   private Effect<Wire, SagaState> run(SagaState state, Start command) {
@@ -382,8 +400,9 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   /** Pages are a format that commit 8d105fb8 cannot read. */
   private void maintain(SagaState state) {
     if (state.table().pages().size() > 0
+        || state.table().rows().inUse()
         || host.filter(it -> it.partitions().isUpgraded()).isPresent()) {
-      passivation.maintain(state);
+      store.maintain(state);
     }
   }
 
@@ -413,7 +432,10 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
       }
       case Resume c -> answer(state.resume(c, now), c.replyTo());
       case Abandon c -> answer(state.abandon(c, now), c.replyTo());
-      case Get c -> Effect().none().thenRun(s -> c.replyTo().tell(s.table().get(c.id())));
+      // The replies are built now, because the rest of the batch may move the saga out of the heap.
+      case Get c -> Effect().reply(c.replyTo(), state.table().get(c.id()));
+      case AwaitEnd c when state.table().find(c.id()).filter(Progress::isActive).isEmpty() ->
+          Effect().reply(c.replyTo(), state.table().get(c.id()));
       case AwaitEnd c -> Effect().none().thenRun(s -> effects.await(s, c));
       case ListSagas c -> Effect().none().thenRun(s -> c.replyTo().tell(s.table().list(c)));
     };

@@ -4,6 +4,8 @@ import dev.troupe.core.Wire;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.idempotent.Sessions;
+import dev.troupe.journal.rows.WithRows;
+import dev.troupe.transactions.passivation.ItemsMoved;
 import dev.troupe.transactions.passivation.Pages;
 import dev.troupe.transactions.saga.Saga.Abandon;
 import dev.troupe.transactions.saga.Saga.Accepted;
@@ -122,7 +124,9 @@ final class SagaState {
       return starts.find(id, now);
     }
     if (!finished.contains(id)) {
-      return finished.isFull(now) ? new Sessions.Full<>() : new Sessions.Unseen<>();
+      return finished.isFull(now) && !table.rows().inUse()
+          ? new Sessions.Full<>()
+          : new Sessions.Unseen<>();
     }
     return finished
         .find(id)
@@ -401,7 +405,9 @@ final class SagaState {
   // Events and snapshots
 
   SagaState apply(Wire event) {
-    switch (event) {
+    switch (WithRows.unwrap(event)) {
+      case EventBatch it -> it.forEach(table::dataOf, this::apply);
+      case ItemsMoved it -> table.apply(it);
       case WaitingSagas.Activated it -> table.activate(it.saga());
       case Pages.Rewritten it -> table.passivate(it);
       default -> table.apply((Event) event);

@@ -1,13 +1,17 @@
 package dev.troupe.transactions.saga;
 
 import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.transactions.passivation.ItemsMoved;
 import dev.troupe.transactions.passivation.Pages;
+import dev.troupe.transactions.passivation.Passivation.Item;
+import dev.troupe.transactions.passivation.RowState;
 import dev.troupe.transactions.saga.Saga.Event;
 import dev.troupe.transactions.saga.Saga.GetReply;
 import dev.troupe.transactions.saga.Saga.ListSagas;
 import dev.troupe.transactions.saga.Saga.NoSuchSaga;
 import dev.troupe.transactions.saga.Saga.Page;
 import dev.troupe.transactions.saga.Saga.SagaStarted;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -33,6 +37,12 @@ final class SagaTable {
   private final Setbacks setbacks = new Setbacks();
   private final FinishedSagas finished;
   private final Pages pages = new Pages();
+  private final RecentSagas recent = new RecentSagas();
+
+  /** Those of {@link #ended} that have keys, and so can move to rows. */
+  private final SequencedSet<String> endedKeys = new LinkedHashSet<>();
+
+  private RowState rows = RowState.NONE;
   private long sequence;
 
   /**
@@ -66,23 +76,97 @@ final class SagaTable {
     }
   }
 
-  void apply(Event event) {
-    Progress before = sagas.get(event.saga());
-    Progress after =
-        event instanceof SagaStarted started ? Progress.of(started) : before.apply(event);
-    if (before != null) {
-      leave(before);
-      ended.remove(before.id()); // its id was reused after a lower limit had evicted it
+  RowState rows() {
+    return rows;
+  }
+
+  RecentSagas recent() {
+    return recent;
+  }
+
+  FinishedSagas outcomes() {
+    return finished;
+  }
+
+  SequencedSet<String> endedKeys() {
+    return endedKeys;
+  }
+
+  /** Returns a saga's data, to which the requests in its events can refer. */
+  Facts dataOf(RequestKey id) {
+    return sagas.get(id).facts();
+  }
+
+  void apply(ItemsMoved event) {
+    rows = event.rows();
+    for (String key : event.out()) {
+      var id = RequestKey.of(key);
+      Optional<Progress> saga = find(id);
+      remove(id);
+      setbacks.waiting().remove(key);
+      saga.filter(it -> it.status().ended()).map(Progress::summary).ifPresent(recent::add);
     }
+    event.in().forEach(this::add);
+    recent.expireUpTo(rows.inUse() ? event.at() - finished.ttlMillis : Long.MAX_VALUE);
+    evict(Instant.ofEpochMilli(event.at()));
+  }
+
+  /** Adds a saga from its row, unless a later saga with its key is here. */
+  void add(Item item) {
+    var id = RequestKey.of(item.key());
+    if (find(id).filter(it -> !it.status().ended()).isEmpty()) {
+      remove(id);
+      SagaFormat.saga(item)
+          .ifPresentOrElse(
+              saga -> {
+                enter(saga);
+                setbacks.update(saga);
+                noteIfEnded(saga);
+              },
+              () -> finished.put(item.key(), SagaFormat.outcome(item)));
+    }
+  }
+
+  void apply(Event event) {
+    Progress after =
+        event instanceof SagaStarted started
+            ? Progress.of(started)
+            : sagas.get(event.saga()).apply(event);
+    remove(after.id());
     enter(after);
     setbacks.apply(event, after);
     if (after.status().ended()) {
-      ended.add(after.id());
-      while (ended.size() > maxFinished) {
-        Progress evicted = sagas.remove(ended.removeFirst());
-        leave(evicted);
-        finished.add(evicted, event.at());
-      }
+      noteIfEnded(after);
+      evict(event.at());
+    }
+  }
+
+  private void noteIfEnded(Progress saga) {
+    if (saga.status().ended() && ended.add(saga.id()) && finished.covers(saga.id())) {
+      endedKeys.add(saga.id().client());
+    }
+  }
+
+  private void evict(Instant now) {
+    while (ended.size() > maxFinished) {
+      Progress evicted = sagas.get(ended.getFirst());
+      remove(evicted.id());
+      finished.add(evicted, now);
+    }
+    recent.keepLast(maxFinished - ended.size());
+  }
+
+  /** Removes whatever the heap has under this id. */
+  private void remove(RequestKey id) {
+    Progress saga = sagas.remove(id);
+    if (saga == null) {
+      finished.remove(id);
+      recent.remove(id);
+      return;
+    }
+    leave(saga);
+    if (ended.remove(id) && finished.covers(id)) {
+      endedKeys.remove(id.client());
     }
   }
 
@@ -163,12 +247,12 @@ final class SagaTable {
    */
   Page list(ListSagas query, List<Progress> passivated) {
     var count = new TreeMap<SagaStatus, Long>();
-    if (pages.items() > 0) {
-      count.put(SagaStatus.RUNNING, pages.items());
+    if (pages.items() + rows.items() > 0) {
+      count.put(SagaStatus.RUNNING, pages.items() + rows.items());
     }
     var summaries = passivated.stream().map(Progress::summary).toList();
     return ListAggregator.merged(
-        List.of(list(query), new Page(summaries, false, count)), query.limit());
+        List.of(list(query), recent.list(query), new Page(summaries, false, count)), query.limit());
   }
 
   Page list(ListSagas query) {
@@ -203,7 +287,12 @@ final class SagaTable {
   void restore(long lastSequence, List<Progress> all, List<RequestKey> allEnded) {
     all.forEach(this::enter);
     all.forEach(setbacks::update);
-    ended.addAll(allEnded);
+    allEnded.forEach(id -> noteIfEnded(sagas.get(id)));
     sequence = lastSequence;
+  }
+
+  void restore(RowState stored, List<Saga.Summary> summaries) {
+    rows = stored;
+    summaries.forEach(recent::add);
   }
 }

@@ -24,6 +24,7 @@ final class Waiters {
     this.maxWaiters = maxWaiters;
   }
 
+  /** Ignores a saga that the same batch has passivated. Its client asks again. */
   void add(SagaTable table, AwaitEnd request) {
     boolean isActive = table.find(request.id()).filter(Progress::isActive).isPresent();
     if (isActive && size >= maxWaiters && !table.setbacks().contains(request.id())) {
@@ -36,8 +37,8 @@ final class Waiters {
     if (isActive && size < maxWaiters) {
       var waiters = clients.computeIfAbsent(request.id(), id -> new LinkedHashSet<>());
       size += waiters.add(request.replyTo()) ? 1 : 0; // a resent request takes no second place
-    } else {
-      request.replyTo().tell(table.get(request.id()));
+    } else if (table.get(request.id()) instanceof Saga.Standing saga) {
+      request.replyTo().tell(saga);
     }
   }
 

@@ -2,18 +2,26 @@ package dev.troupe.transactions.saga;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.transactions.passivation.ItemStore;
 import dev.troupe.transactions.passivation.Pages;
-import dev.troupe.transactions.passivation.Passivation;
 import dev.troupe.transactions.passivation.Passivation.Item;
+import dev.troupe.transactions.passivation.RowState;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.serialization.Serialization;
 
-/** The sagas of a shard that sleep or wait for a signal, as items to passivate. */
-record WaitingSagas(Serialization serialization, SagaEffects effects, Supplier<Instant> clock)
-    implements Passivation.Items<SagaState> {
+/** The sagas of a shard as stored items. One that sleeps or waits for a signal is idle. */
+record WaitingSagas(
+    Serialization serialization,
+    SagaEffects effects,
+    Supplier<Instant> clock,
+    Optional<SagaHost> host,
+    long ttlMillis)
+    implements ItemStore.Items<SagaState> {
 
   /** The persisted event that brings a saga back into the heap, and its form in a page. */
   record Activated(Progress saga) implements Wire {}
@@ -47,7 +55,12 @@ record WaitingSagas(Serialization serialization, SagaEffects effects, Supplier<I
   /** Returns the sagas as a query reports them. */
   List<Progress> decode(SagaState state, List<Item> items) {
     var setbacks = state.table().setbacks();
-    return items.stream().map(it -> setbacks.explained(activation(it).saga())).toList();
+    return items.stream()
+        .map(
+            it ->
+                SagaFormat.isOfRow(it) ? SagaFormat.saga(it).orElseThrow() : activation(it).saga())
+        .map(setbacks::explained)
+        .toList();
   }
 
   @Override
@@ -68,5 +81,70 @@ record WaitingSagas(Serialization serialization, SagaEffects effects, Supplier<I
   @Override
   public Instant now() {
     return clock.get();
+  }
+
+  @Override
+  public RowState rows(SagaState state) {
+    return state.table().rows();
+  }
+
+  @Override
+  public boolean wantsRows(SagaState state) {
+    return state.size() > 0 && host.orElseThrow().partitions().allowsRows();
+  }
+
+  @Override
+  public Item encodeIdle(SagaState state, String key) {
+    return SagaFormat.item(state.table().find(RequestKey.of(key)).orElseThrow());
+  }
+
+  @Override
+  public Item fromPage(Item item) {
+    return SagaFormat.item(activation(item).saga());
+  }
+
+  @Override
+  public Stream<String> finished(SagaState state) {
+    return Stream.concat(
+        state.table().outcomes().all().keySet().stream(), state.table().endedKeys().stream());
+  }
+
+  @Override
+  public int finishedCount(SagaState state) {
+    return state.table().outcomes().size() + state.table().endedKeys().size();
+  }
+
+  /** Of a saga with very many large results, only the outcome is kept. */
+  @Override
+  public Optional<Item> encodeFinished(SagaState state, String key) {
+    return state
+        .table()
+        .find(RequestKey.of(key))
+        .filter(it -> it.status().ended())
+        .map(
+            saga ->
+                Optional.of(SagaFormat.item(saga))
+                    .filter(Item::fits)
+                    .orElseGet(() -> SagaFormat.item(key, FinishedSagas.outcomeOf(saga))))
+        .or(
+            () ->
+                Optional.ofNullable(state.table().outcomes().all().get(key))
+                    .map(it -> SagaFormat.item(key, it)));
+  }
+
+  @Override
+  public long nextExpiry(SagaState state) {
+    SagaTable table = state.table();
+    if (table.outcomes().size() > 0) {
+      return table.outcomes().all().firstEntry().getValue().finished() + ttlMillis;
+    }
+    return table.endedKeys().isEmpty()
+        ? Long.MAX_VALUE
+        : table
+                .find(RequestKey.of(table.endedKeys().getFirst()))
+                .orElseThrow()
+                .since()
+                .toEpochMilli()
+            + ttlMillis;
   }
 }

@@ -3,9 +3,10 @@ package dev.troupe.transactions.typedsaga;
 import dev.troupe.core.Wire;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.transactions.passivation.ItemStore;
 import dev.troupe.transactions.passivation.Pages;
-import dev.troupe.transactions.passivation.Passivation;
 import dev.troupe.transactions.passivation.Passivation.Item;
+import dev.troupe.transactions.passivation.RowState;
 import dev.troupe.transactions.saga.Saga;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,7 @@ record OutcomeExpiry(
     PendingChanges changes,
     Duration window,
     boolean passivatesOutcomes)
-    implements Passivation.Items<PartitionState> {
+    implements ItemStore.Items<PartitionState> {
 
   sealed interface Message {
     String saga();
@@ -138,5 +139,16 @@ record OutcomeExpiry(
   @Override
   public Instant now() {
     return participant.partitions().now();
+  }
+
+  @Override
+  public RowState rows(PartitionState state) {
+    return state.rows;
+  }
+
+  @Override
+  public boolean wantsRows(PartitionState state) {
+    return (state.pages.size() > 0 || state.idle.size() > participant.maxResident() / 2)
+        && participant.partitions().allowsRows();
   }
 }

@@ -6,8 +6,9 @@ import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.retention.PersistentActor;
-import dev.troupe.transactions.passivation.Passivation;
+import dev.troupe.transactions.passivation.ItemStore;
 import dev.troupe.transactions.passivation.Passivation.Continuation;
+import dev.troupe.transactions.passivation.RowsFormat;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.SagaSettings;
@@ -15,6 +16,7 @@ import dev.troupe.transactions.typedsaga.ParticipantProtocol.Pin;
 import dev.troupe.transactions.typedsaga.ParticipantProtocol.Seal;
 import dev.troupe.transactions.typedsaga.ParticipantProtocol.ToPartition;
 import dev.troupe.transactions.typedsaga.ParticipantState.Action;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +55,7 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
   private final PendingChanges changes;
   private final Failures failures;
   private final OutcomeExpiry expiry;
-  private final Passivation<PartitionState> passivation;
+  private final ItemStore<PartitionState> passivation;
   private final GroupCommit<Wire, PartitionState> group;
 
   /** False once the original partition is known to be split and to have none. */
@@ -85,15 +87,10 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
         new OutcomeExpiry(
             context, timers, participant, changes, settings.sessions().window(), !isOriginal);
     this.passivation =
-        new Passivation<>(
-            context,
-            timers,
-            persistenceId(),
-            Effect(),
-            expiry,
-            Continue::new,
-            participant.maxResident());
-    this.group = new GroupCommit<>(context, Effect(), PartitionState::apply);
+        new ItemStore<>(
+            this, context, timers, Effect(), expiry, Continue::new, participant.maxResident());
+    this.group =
+        new GroupCommit<>(context, Effect(), PartitionState::apply, new RowsFormat<>(context));
   }
 
   private static PersistenceId id(String name, int partition) {
@@ -175,13 +172,23 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
   private Effect<Wire, PartitionState> withItems(
       PartitionState state, ToPartition request, Continuation<PartitionState> next) {
     Continuation<PartitionState> again = later -> withItems(later, request, next);
-    // One at a time, because two might not fit into one write.
     return passivation.find(
         state,
         state.missing(request.key(), request.saga()),
         again,
-        found ->
-            found.isEmpty() ? next.apply(state) : passivation.activate(found.subList(0, 1), again));
+        found -> {
+          if (found.isEmpty()) {
+            return next.apply(state);
+          }
+          return request.content() instanceof Get it && !isOriginal
+              ? Effect()
+                  .reply(
+                      it.replyTo(),
+                      new Value(
+                          Optional.of(
+                              new String(found.get().item().value(), StandardCharsets.UTF_8))))
+              : passivation.activate(state, found.get(), again);
+        });
   }
 
   private Effect<Wire, PartitionState> persistAndRepeat(List<Wire> events, ToPartition request) {

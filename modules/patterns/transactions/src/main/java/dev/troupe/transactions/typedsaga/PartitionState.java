@@ -3,8 +3,11 @@ package dev.troupe.transactions.typedsaga;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.core.Wire;
+import dev.troupe.journal.rows.WithRows;
+import dev.troupe.transactions.passivation.ItemsMoved;
 import dev.troupe.transactions.passivation.Pages;
 import dev.troupe.transactions.passivation.Passivation.Item;
+import dev.troupe.transactions.passivation.RowState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +21,10 @@ import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The state of one partition of a participant: the items in its heap, and its pages. Mutable. */
+/**
+ * The state of one partition of a participant: the items in its heap, and where the others are.
+ * Mutable.
+ */
 final class PartitionState {
 
   /** The persisted event after which the original partition changes no state. */
@@ -32,6 +38,9 @@ final class PartitionState {
 
   /** Commit 8d105fb8 cannot read this, and so cannot miss the states that are elsewhere. */
   record Snapshot(ParticipantState resident, Pages.Rewritten pages) implements Wire {}
+
+  /** A build without rows cannot read this, and so cannot miss them. */
+  record RowSnapshot(Snapshot rest, RowState rows) implements Wire {}
 
   /** The prefixes of the two kinds of items: the state of a key, and the outcomes of a saga. */
   static final String VALUE = "v";
@@ -47,6 +56,7 @@ final class PartitionState {
   final SequencedSet<String> idle = new LinkedHashSet<>();
 
   boolean isSplit;
+  RowState rows = RowState.NONE;
 
   PartitionState(ParticipantState resident, boolean isSplit) {
     this.resident = resident;
@@ -55,6 +65,11 @@ final class PartitionState {
   }
 
   static PartitionState restore(Wire snapshot) {
+    if (snapshot instanceof RowSnapshot it) {
+      var state = restore(it.rest());
+      state.rows = it.rows();
+      return state;
+    }
     if (snapshot instanceof Snapshot(var resident, var pages)) {
       var state = new PartitionState(resident, true);
       state.pages.apply(pages);
@@ -64,14 +79,26 @@ final class PartitionState {
   }
 
   Wire snapshot() {
-    return isSplit ? new Snapshot(resident, pages.snapshot()) : resident;
+    if (!isSplit) {
+      return resident;
+    }
+    var rest = new Snapshot(resident, pages.snapshot());
+    return rows.inUse() ? new RowSnapshot(rest, rows) : rest;
   }
 
   PartitionState apply(Wire event) {
-    switch (event) {
+    switch (WithRows.unwrap(event)) {
       case Split it -> isSplit = true;
       case Adopted(var key, var json) -> put(key, json);
-      case Activated(var item) -> activate(item);
+      case Activated(var item) -> {
+        pages.activated(item.key());
+        activate(item);
+      }
+      case ItemsMoved it -> {
+        rows = it.rows();
+        it.out().forEach(this::remove);
+        it.in().forEach(this::activate);
+      }
       case Pages.Rewritten it -> {
         pages.apply(it);
         it.passivated().forEach(this::remove);
@@ -110,7 +137,7 @@ final class PartitionState {
     return new ParticipantProtocol.Inherited(
         Optional.ofNullable(resident.values().get(key)),
         new TreeMap<>(saga.map(resident.outcomes()::get).orElseGet(TreeMap::new)),
-        !resident.values().isEmpty() || pages.size() > 0,
+        !resident.values().isEmpty() || pages.size() > 0 || rows.items() > 0,
         !resident.outcomes().isEmpty());
   }
 
@@ -153,7 +180,6 @@ final class PartitionState {
   }
 
   private void activate(Item item) {
-    pages.activated(item.key());
     if (item.key().startsWith(VALUE)) {
       put(item.key().substring(1), new String(item.value(), StandardCharsets.UTF_8));
       return;

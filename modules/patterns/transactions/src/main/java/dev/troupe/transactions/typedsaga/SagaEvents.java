@@ -2,6 +2,7 @@ package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.saga.EventBatch;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaOrchestrator;
 import java.time.Duration;
@@ -40,7 +41,7 @@ final class SagaEvents {
         .currentEventsByPersistenceId(
             PersistenceId.of("saga", owner + "-" + shard).id(), 0, Long.MAX_VALUE)
         .map(EventEnvelope::event)
-        .collectType(Saga.Event.class)
+        .mapConcat(EventBatch::unpack)
         .filter(it -> it.saga().equals(saga))
         .filterNot(
             it -> it instanceof Saga.StepRetried retry && retry.attempt() > MAX_LISTED_ATTEMPTS)

@@ -15,6 +15,7 @@ import dev.troupe.transactions.placement.Partitions;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.SagaHost;
 import dev.troupe.transactions.saga.StepCalls;
+import dev.troupe.transactions.saga.scheduling.SagaTimers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,7 +49,7 @@ record SagaOwner(
         partitions,
         calls,
         FailureReporter.of(system, FailureReporter.Kind.SAGA, definition),
-        keys.duration("troupe.saga.finished-ttl", Duration.ZERO),
+        SagaTimers.bounded(keys.duration("troupe.saga.finished-ttl", Duration.ZERO)),
         keys.integer("troupe.saga.max-failing", 0, 1_000_000),
         keys.integer("troupe.saga.max-resident-sagas", 2, 100_000_000),
         new TreeMap<>());

@@ -196,8 +196,8 @@ public final class Sagas<T> {
 
   /**
    * Returns a saga's state; empty if it was never started, or has outlived {@code
-   * troupe.saga.finished-ttl}. Only the last {@code max-finished} sagas of a shard keep their data
-   * and steps.
+   * troupe.saga.finished-ttl}. Without the cluster journal, only the last {@code max-finished}
+   * sagas of a shard keep their data and steps.
    */
   public CompletionStage<Optional<Saga.Standing>> find(String key) {
     return call(it -> find(it, id(key)));

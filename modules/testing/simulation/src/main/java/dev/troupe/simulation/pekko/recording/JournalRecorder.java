@@ -1,5 +1,6 @@
 package dev.troupe.simulation.pekko.recording;
 
+import dev.troupe.journal.rows.WithRows;
 import dev.troupe.simulation.explain.Actor;
 import dev.troupe.simulation.explain.Description;
 import dev.troupe.simulation.explain.Entry;
@@ -199,9 +200,13 @@ public final class JournalRecorder {
     return isRecovering || !unconfirmed.isEmpty();
   }
 
-  /** Returns an event without its tags. */
+  /** Returns an event without its tags or rows. */
   public static Object valueOf(PersistentRepr event) {
-    return event.payload() instanceof Tagged tagged ? tagged.payload() : event.payload();
+    return switch (event.payload()) {
+      case Tagged it -> it.payload();
+      case WithRows it -> it.event();
+      default -> event.payload();
+    };
   }
 
   private static Description describe(PersistentRepr event) {

@@ -1,0 +1,260 @@
+package dev.troupe.starter.sagas;
+
+import static dev.troupe.transactions.saga.SagaStatus.COMPENSATED;
+import static dev.troupe.transactions.saga.SagaStatus.COMPLETED;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.clusterjournal.JournalAdmin;
+import dev.troupe.journal.rows.Row;
+import dev.troupe.journal.rows.Rows;
+import dev.troupe.journal.tools.JournalMigration;
+import dev.troupe.simulation.junit.SimulationTest;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Sagas and participants whose data is in the journal's rows. */
+@Tag("slow")
+class StoredSagasTest {
+  private static final String SHARD = "saga|saga-order-0";
+
+  @TempDir private Path folder;
+
+  /** Returns the first rows of a shard whose keys have the prefix. */
+  private static List<Row> rows(Shop shop, String prefix) {
+    return shop.await(
+            it ->
+                Rows.of(it, "")
+                    .orElseThrow()
+                    .scan(Rows.Reader.linearizable(SHARD), prefix, "", 1000))
+        .rows();
+  }
+
+  private static String restoring(Path backup) {
+    return Shop.SMALL_HEAP + "troupe.cluster-journal.restore-from = \"%s\"".formatted(backup);
+  }
+
+  @Test
+  void storedSagasAreListedInOrderAndContinueAfterASplit() {
+    try (var shop = new Shop(1, 1, Shop.SMALL_HEAP)) {
+      shop.fill();
+      assertThat(rows(shop, "i")).hasSizeGreaterThan(50).hasSameSizeAs(rows(shop, "t"));
+      assertThat(rows(shop, "f")).isNotEmpty();
+      assertThat(shop.list())
+          .map(it -> it.id().client())
+          .hasSize(300)
+          .doesNotHaveDuplicates()
+          .isSorted();
+      shop.restartAfter(ofSeconds(1), "troupe.cluster-journal.groups = 4");
+      shop.sim.runFor(ofSeconds(30));
+      var status = shop.await(it -> JournalAdmin.get(it).status());
+      assertThat(status.groups()).anyMatch(it -> it.name().equals("cluster-journal-3"));
+      assertThat(status.problems()).noneMatch(it -> it.contains("split"));
+      shop.finish();
+      assertThat(rows(shop, "i")).isEmpty();
+      assertThat(rows(shop, "t")).isEmpty();
+    }
+  }
+
+  @SimulationTest(seeds = 2)
+  void pagesAndOutcomesMoveToRowsAcrossCrashes(long seed) {
+    var random = new Random(seed);
+    try (var shop =
+        new Shop(seed, 1, Shop.SMALL_HEAP + "troupe.saga.max-finished = 5\n" + Shop.LEVEL + 3)) {
+      shop.fill();
+      assertThat(rows(shop, "")).isEmpty();
+      var node = shop.sim.node("n1");
+      node.configure(Shop.LEVEL + 4);
+      for (int crash = 0; crash < 4; crash++) {
+        node.crash();
+        node.restart();
+        shop.statuses(0, 1);
+        shop.sim.runFor(Duration.ofNanos(random.nextInt(8_000_000)));
+      }
+      shop.restartAfter(ofSeconds(1), "");
+      assertThat(rows(shop, "i")).hasSizeGreaterThan(50);
+      shop.finish();
+    }
+  }
+
+  /** Each order is started twice, read, and approved or cancelled, while nodes crash. */
+  @SimulationTest(seeds = 2)
+  void everyOrderTakesEffectOnceWhileShardsMove(long seed) {
+    var random = new Random(seed);
+    try (var shop = new Shop(seed, 3, Shop.SMALL_HEAP)) {
+      for (int round = 0; round < 3; round++) {
+        var victim = shop.sim.node("n" + random.nextInt(2, 4));
+        shop.sim.after(
+            ofMillis(random.nextInt(300)),
+            () -> {
+              victim.crash();
+              victim.restart();
+            });
+        int first = 100 * round;
+        var found =
+            shop.each(
+                0,
+                200,
+                (system, it) -> {
+                  int order = it % 2 == 0 ? first + it / 2 : random.nextInt(first + 100);
+                  var orders = shop.orders(system);
+                  String key = Shop.key(order);
+                  return orders
+                      .start(key, order)
+                      .thenCompose(
+                          started ->
+                              switch (order / 100) {
+                                case 0 ->
+                                    orders
+                                        .signal(key, Shop.APPROVAL, true)
+                                        .thenCompose(any -> orders.find(key));
+                                case 1 ->
+                                    orders.cancel(key, "test").thenCompose(any -> orders.find(key));
+                                default -> orders.find(key);
+                              });
+                });
+        assertThat(found).allMatch(Optional::isPresent);
+        shop.sim.runFor(ofSeconds(1));
+        shop.awaitCluster();
+      }
+      assertThat(shop.statuses(0, 100)).hasSize(100).containsOnly(COMPLETED);
+      assertThat(shop.statuses(100, 200)).hasSize(100).containsOnly(COMPENSATED);
+      assertThat(shop.list()).hasSize(300);
+      assertThat(shop.taken()).containsOnly(2);
+    }
+  }
+
+  @Test
+  void noRowsAreUsedUntilEveryNodeThatRunsSagasCanReadThem() {
+    try (var shop = new Shop(1, 1, Shop.SMALL_HEAP + "shop.closed = on")) {
+      shop.sim.addNode("n2", node -> Behaviors.empty(), Shop.LEVEL + 3);
+      shop.awaitCluster();
+      shop.sim
+          .node("n2")
+          .call(
+              "define",
+              it -> {
+                Shop.stock(it);
+                shop.orders(it);
+              });
+      shop.sim.runFor(ofSeconds(15));
+      shop.place(0, 50);
+      assertThat(rows(shop, "")).isEmpty();
+    }
+  }
+
+  @Test
+  void keyIsKeptForExactlyItsTtlWithoutAnyTraffic() {
+    try (var shop = new Shop(1, 1, Shop.SMALL_HEAP + "troupe.saga.sessions.max-clients = 10")) {
+      shop.place(0, 100);
+      shop.approve(0, 100);
+      shop.restartAfter(ofHours(24).minusMinutes(1), "");
+      assertThat(shop.statuses(0, 100)).hasSize(100);
+      assertThatThrownBy(() -> shop.await(it -> shop.orders(it).start(Shop.key(0), 1)))
+          .hasMessageContaining("exists with other data");
+      shop.sim.runFor(ofMinutes(1));
+      assertThat(shop.statuses(0, 100)).isEmpty();
+      shop.restartAfter(ofHours(26), "");
+      assertThat(rows(shop, "")).isEmpty();
+      assertThat(shop.list()).isEmpty();
+    }
+  }
+
+  @Test
+  void backupIncludesRows() {
+    Path backup = folder.resolve("backup.gz");
+    try (var shop = new Shop(1, 1, Shop.SMALL_HEAP)) {
+      shop.fill();
+      shop.await(it -> JournalAdmin.get(it).backup(backup));
+    }
+    try (var shop = new Shop(2, 1, restoring(backup))) {
+      shop.finish();
+    }
+  }
+
+  /** The build of each format version ran {@link Shop#fill} with {@code max-finished = 40}. */
+  @ParameterizedTest
+  @ValueSource(ints = {5, 6})
+  void sagasOfAnEarlierBackupContinue(int version) {
+    try (var shop =
+        new Shop(
+            1,
+            1,
+            restoring(
+                Path.of("src/test/backups/sagas-version-" + version + ".gz").toAbsolutePath()))) {
+      shop.finish();
+      assertThat(rows(shop, "f")).isNotEmpty();
+    }
+  }
+
+  private static void sync(Shop shop) {
+    shop.await(
+        it ->
+            JournalMigration.syncEvents(
+                PersistenceQuery.get(it)
+                    .getReadJournalFor(
+                        CurrentPersistenceIdsQuery.class, "troupe.cluster-read-journal")
+                    .currentPersistenceIds(),
+                new JournalMigration.Plugins(
+                    "troupe.cluster-journal", "troupe.cluster-snapshot-store"),
+                new JournalMigration.Plugins(
+                    "simulated-database.journal", "simulated-database.snapshot-store"),
+                (id, event) -> Set.of(),
+                it));
+  }
+
+  @Test
+  void sagasMigrateToAJournalWithoutRows() {
+    try (var shop = new Shop(1, 1, Shop.SMALL_HEAP)) {
+      shop.place(0, 50);
+      sync(shop);
+      shop.fill();
+      shop.restartAfter(ofSeconds(1), "shop.closed = on");
+      sync(shop);
+      sync(shop);
+      shop.restartAfter(
+          ofSeconds(1),
+          "shop.closed = off, pekko.persistence { journal.plugin = simulated-database.journal, snapshot-store.plugin = simulated-database.snapshot-store }");
+      shop.finish();
+    }
+  }
+
+  @Test
+  void erasingAShardErasesItsRows() {
+    try (var shop = new Shop(1, 1, Shop.SMALL_HEAP)) {
+      shop.place(0, 50);
+      shop.restartAfter(ofSeconds(1), "shop.closed = on");
+      assertThat(rows(shop, "")).isNotEmpty();
+      shop.await(it -> JournalAdmin.get(it).maintenance().erase(SHARD));
+      shop.restartAfter(ofSeconds(1), "shop.closed = off");
+      shop.place(50, 100);
+      assertThat(shop.list()).hasSizeBetween(60, 90);
+    }
+  }
+
+  @Test
+  void localJournalIsRejectedUnderAnyName() {
+    String local =
+        "shop.closed = on, own-journal.class = dev.troupe.journal.LogJournal, pekko.persistence.journal.plugin = own-journal";
+    try (var shop = new Shop(1, 1, local)) {
+      assertThatThrownBy(() -> shop.place(0, 1))
+          .hasMessageContaining("needs a journal that all nodes share");
+    }
+  }
+}
