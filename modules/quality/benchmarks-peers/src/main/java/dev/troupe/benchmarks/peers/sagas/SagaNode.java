@@ -3,12 +3,14 @@ package dev.troupe.benchmarks.peers.sagas;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.benchmarks.load.ChildJvm;
 import dev.troupe.benchmarks.load.ClosedLoop;
-import dev.troupe.benchmarks.peers.journal.Load;
+import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.benchmarks.results.Usage;
 import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.typedsaga.SagaFlow;
+import dev.troupe.transactions.typedsaga.Sagas;
 import dev.troupe.transactions.typedsaga.Signal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +29,8 @@ public final class SagaNode {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+  private static Measured lastRound;
+
   private SagaNode() {}
 
   /** The argument is the application's settings. */
@@ -39,20 +43,30 @@ public final class SagaNode {
     var flow = new SagaFlow<>("order", 1, Integer.class);
     STEPS.forEach(
         step -> flow.run(step, it -> CompletableFuture.completedStage(step)).leavingNothing());
+    var definition = SagaDefinition.named("definition", 1);
+    STEPS.forEach(step -> definition.step(Step.of("services", step).leavingNothing()));
+    transactions.service(
+        "services", Integer.class, (call, data) -> CompletableFuture.completedStage(data));
     var orders = transactions.sagas(flow);
-    ClosedLoop.Client order =
-        () ->
-            orders
-                    .run(UUID.randomUUID().toString(), 1, TIMEOUT)
-                    .toCompletableFuture()
-                    .get()
-                    .status()
-                == SagaStatus.COMPLETED;
+    var defined = transactions.sagas(Integer.class, definition.build());
     ChildJvm.serve(
         words ->
-            words[0].equals("wait")
-                ? startWaiting(transactions, Integer.parseInt(words[1]), Integer.parseInt(words[2]))
-                : serve(words, order));
+            switch (words[words.length - 1]) {
+              case "waiting" ->
+                  startWaiting(
+                      approvals(transactions),
+                      Integer.parseInt(words[1]),
+                      Integer.parseInt(words[2]));
+              case "approval" -> serve(words, client(approvals(transactions)));
+              case "SagaDefinition" -> serve(words, client(defined));
+              default -> serve(words, client(orders));
+            });
+  }
+
+  private static ClosedLoop.Client client(Sagas<Integer> sagas) {
+    return () ->
+        sagas.run(UUID.randomUUID().toString(), -1, TIMEOUT).toCompletableFuture().get().status()
+            == SagaStatus.COMPLETED;
   }
 
   /** Executes the commands that both systems have. */
@@ -61,25 +75,24 @@ public final class SagaNode {
       case "once" -> order.ask() ? 1 : 0;
       case "run" -> {
         var clients = Collections.nCopies(Integer.parseInt(words[1]), order);
-        yield Load.perSecond(clients, Duration.ofSeconds(Long.parseLong(words[2])));
+        lastRound = ClosedLoop.run(clients, Duration.ofSeconds(Long.parseLong(words[2])));
+        yield lastRound.requireNoFailures().perSecond();
       }
+      case "p99" -> lastRound.millis(0.99);
       case "heap" -> Usage.heapBytes() / 1e6;
       default -> throw new IllegalArgumentException(words[0]);
     };
   }
 
-  /** Starts sagas that each change a key of their own at a participant, and then wait. */
-  private static double startWaiting(Transactions transactions, int first, int end) {
-    var seats =
-        transactions
-            .participant("seats", Integer.class, Integer.class)
-            .statePer("seat-%08d"::formatted, 0)
-            .action("book", (count, seat) -> count + 1)
-            .start();
+  /** Returns sagas that wait for a signal, unless their data is negative. */
+  private static Sagas<Integer> approvals(Transactions transactions) {
     var flow = new SagaFlow<>("approval", 1, Integer.class);
-    flow.step(Step.of("seats", "book").leavingNothing());
-    flow.await(new Signal<>("approval", Boolean.class), Duration.ofDays(30));
-    var approvals = transactions.sagas(flow);
+    flow.await(new Signal<>("approval", Boolean.class), Duration.ofDays(30))
+        .onlyIf(it -> it.data() >= 0);
+    return transactions.sagas(flow);
+  }
+
+  private static double startWaiting(Sagas<Integer> approvals, int first, int end) {
     for (int from = first; from < end; from += 500) {
       var batch =
           new ArrayList<>(IntStream.range(from, Math.min(end, from + 500)).boxed().toList());
@@ -89,13 +102,13 @@ public final class SagaNode {
                 .map(
                     it ->
                         approvals
-                            .start("%08d".formatted(it), it)
+                            .start(new UUID(0x9E3779B97F4A7C15L * it, it).toString(), it)
                             .handle((done, failure) -> failure == null ? it : -1)
                             .toCompletableFuture())
                 .toList();
         batch.removeAll(starts.stream().map(CompletableFuture::join).toList());
       }
     }
-    return seats.state("seat-%08d".formatted(0)).toCompletableFuture().join();
+    return end - first;
   }
 }
