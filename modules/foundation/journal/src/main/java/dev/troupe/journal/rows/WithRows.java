@@ -1,6 +1,5 @@
 package dev.troupe.journal.rows;
 
-import dev.troupe.core.Wire;
 import org.apiguardian.api.API;
 
 /**
@@ -8,8 +7,12 @@ import org.apiguardian.api.API;
  * replays only the event.
  */
 @API(status = API.Status.INTERNAL)
-public record WithRows(Wire event, RowChanges changes) implements Wire {
-  public static Wire unwrap(Wire event) {
+public interface WithRows {
+  Object event();
+
+  RowChanges changes();
+
+  static Object unwrap(Object event) {
     return event instanceof WithRows it ? it.event() : event;
   }
 }

@@ -72,7 +72,7 @@ final class EntityMigration {
     this.client = new PluginClient(system);
     this.rows =
         Rows.of(Adapter.toTyped(system), from.journal())
-            .map(it -> new RowMigration(it, id, client, target.journal(), serialization));
+            .map(it -> new RowMigration(it, id, client, target.journal()));
   }
 
   CompletionStage<Result> run() {

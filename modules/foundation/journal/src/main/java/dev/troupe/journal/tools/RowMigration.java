@@ -4,20 +4,19 @@ import dev.troupe.journal.rows.CopiedRows;
 import dev.troupe.journal.rows.Rows;
 import dev.troupe.pekko.PluginClient;
 import dev.troupe.pekko.PluginClient.Replayed;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.persistence.PersistentRepr;
-import org.apache.pekko.serialization.Serialization;
 
 /**
  * Copies the rows of one id as {@link CopiedRows}, which any journal can store, and reads them
  * back.
  */
-record RowMigration(
-    Rows source, String id, PluginClient client, ActorRef target, Serialization serialization) {
+record RowMigration(Rows source, String id, PluginClient client, ActorRef target) {
   private static final CompletionStage<Done> DONE = CompletableFuture.completedStage(Done.done());
 
   /** Replaces an earlier copy, unless that is complete and current. */
@@ -46,14 +45,20 @@ record RowMigration(
     var rows = new CopiedRows(page.version(), page.rows(), page.next().isEmpty());
     var event =
         PersistentRepr.apply(
-            rows, number, CopiedRows.idFor(id), "", false, ActorRef.noSender(), "migration");
+            rows.encode(),
+            number,
+            CopiedRows.idFor(id),
+            "",
+            false,
+            ActorRef.noSender(),
+            "migration");
     return client
         .write(target, List.of(List.of(event)))
         .thenCompose(written -> read(number))
         .thenCompose(
             stored -> {
               if (stored.events().isEmpty()
-                  || !EntityMigration.isSame(rows, payload(stored), serialization)) {
+                  || !Arrays.equals(rows.encode(), payload(stored).encode())) {
                 throw new IllegalStateException(
                     "cannot migrate %s: the target returns other rows than were written"
                         .formatted(id));
@@ -73,6 +78,6 @@ record RowMigration(
   }
 
   private static CopiedRows payload(Replayed page) {
-    return (CopiedRows) page.events().getFirst().payload();
+    return CopiedRows.decode(page.events().getFirst());
   }
 }

@@ -40,13 +40,16 @@ record RowImport<S>(
 
   private Effect<Wire, S> add(S state, PluginClient.Replayed read) {
     RowState rows = items.rows(state);
-    if (read.events().isEmpty()
-        || !(read.events().getFirst().payload() instanceof CopiedRows copy)
-        || copy.version() != rows.version()) {
-      throw new IllegalStateException(
-          "The journal has the events of %s, but not its rows. Copy the cluster journal to an empty one with JournalMigration, the last time with the application stopped"
-              .formatted(actor.id()));
-    }
+    CopiedRows copy =
+        read.events().stream()
+            .map(CopiedRows::decode)
+            .filter(it -> it.version() == rows.version())
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new IllegalStateException(
+                        "The journal has the events of %s, but not its rows. Copy the cluster journal to an empty one with JournalMigration, the last time with the application stopped"
+                            .formatted(actor.id())));
     long number = read.events().getFirst().sequenceNr();
     List<Item> in = copy.rows().stream().filter(this::isItem).map(ItemRows::item).toList();
     var moved =

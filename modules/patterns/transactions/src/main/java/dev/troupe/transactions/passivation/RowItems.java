@@ -30,6 +30,8 @@ final class RowItems<S> {
   private static final int DUE_PER_WRITE = 32;
   private static final long MAX_SLEEP_MILLIS = Duration.ofDays(1).toMillis();
 
+  private record Write(ItemsMoved event, RowChanges changes) implements WithRows, Wire {}
+
   final RowReader<S> reader;
   private final OwnerActor<S> actor;
   private final ItemStore.Items<S> items;
@@ -265,7 +267,7 @@ final class RowItems<S> {
       RowState next = rows.changed(added);
       var changes = new RowChanges(next.version(), puts, deletes, next.expiredEpoch());
       var events = new ArrayList<>(List.of(more));
-      events.add(new WithRows(new ItemsMoved(next, out, in, now), changes));
+      events.add(new Write(new ItemsMoved(next, out, in, now), changes));
       reader.add(changes);
       return actor.effects().persist(events).thenRun(() -> reader.persisted(next.version()));
     }
