@@ -2,6 +2,7 @@ package dev.troupe.starter.sagas;
 
 import static dev.troupe.transactions.saga.SagaStatus.COMPENSATED;
 import static dev.troupe.transactions.saga.SagaStatus.COMPLETED;
+import static java.time.Duration.ofDays;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
@@ -14,12 +15,18 @@ import dev.troupe.journal.rows.Row;
 import dev.troupe.journal.rows.Rows;
 import dev.troupe.journal.tools.JournalMigration;
 import dev.troupe.simulation.junit.SimulationTest;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.typedsaga.SagaFlow;
+import dev.troupe.transactions.typedsaga.SagaParticipant;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
@@ -33,6 +40,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class StoredSagasTest {
   private static final String SHARD = "saga|saga-order-0";
+  private static final String OTHER_JOURNAL =
+      "pekko.persistence { journal.plugin = simulated-database.journal, snapshot-store.plugin = simulated-database.snapshot-store }";
 
   @TempDir private Path folder;
 
@@ -228,9 +237,7 @@ class StoredSagasTest {
       shop.restartAfter(ofSeconds(1), "shop.closed = on");
       sync(shop);
       sync(shop);
-      shop.restartAfter(
-          ofSeconds(1),
-          "shop.closed = off, pekko.persistence { journal.plugin = simulated-database.journal, snapshot-store.plugin = simulated-database.snapshot-store }");
+      shop.restartAfter(ofSeconds(1), OTHER_JOURNAL + ", shop.closed = off");
       shop.finish();
     }
   }
@@ -255,6 +262,91 @@ class StoredSagasTest {
     try (var shop = new Shop(1, 1, local)) {
       assertThatThrownBy(() -> shop.place(0, 1))
           .hasMessageContaining("needs a journal that all nodes share");
+    }
+  }
+
+  /** Returns long keys with one hash code, which share a partition. */
+  private static String noteKey(int number) {
+    return "\u20ac".repeat(300) + "Aa".repeat(number) + "BB".repeat(8 - number);
+  }
+
+  private static SagaParticipant<Integer, String> notes(ActorSystem<?> system) {
+    return Transactions.get(system)
+        .participant("notes", Integer.class, String.class)
+        .statePer(StoredSagasTest::noteKey, "")
+        .action(
+            "add",
+            (note, number) ->
+                note
+                    + new String(
+                        new Random(note.length()).ints(21_000, 'a', 'z').toArray(), 0, 21_000))
+        .start();
+  }
+
+  @SimulationTest(seeds = 2)
+  void largestStatesChangeOnceWhileTheyMoveToRowsAndToAnotherJournal(long seed) {
+    var random = new Random(seed);
+    try (var shop = new Shop(seed, 1, Shop.SMALL_HEAP + "shop.closed = on\n" + Shop.LEVEL + 3)) {
+      for (int changes = 8; changes <= 24; changes += 8) {
+        shop.each(0, changes, (system, it) -> notes(system).perform("k" + it, "add", it % 8));
+        shop.restartAfter(ofSeconds(1), Shop.LEVEL + 4);
+      }
+      sync(shop);
+      for (int crash = 0; crash < 3; crash++) {
+        shop.restartAfter(ofSeconds(1), OTHER_JOURNAL);
+        shop.await(it -> notes(it).state("none"));
+        shop.sim.node("n1").call("import", system -> notes(system).state(noteKey(0)));
+        shop.sim.runFor(ofMillis(random.nextInt(60)));
+      }
+      assertThat(shop.each(0, 8, (system, it) -> notes(system).state(noteKey(it))))
+          .map(String::length)
+          .containsOnly(63_000);
+    }
+  }
+
+  @Test
+  void lateSuccessParksASagaThatIsInARow() {
+    var payment = new CompletableFuture<String>();
+    var refunds = new ArrayList<Optional<String>>();
+    var flow = new SagaFlow<>("payment", 1, Integer.class).deadline(ofSeconds(1));
+    flow.call(
+            "charge",
+            String.class,
+            it -> it.data() == 0 ? payment : CompletableFuture.completedStage("other"))
+        .compensatedBy((it, paid) -> refunds.add(paid));
+    try (var shop =
+        new Shop(
+            1,
+            1,
+            Shop.SMALL_HEAP + "troupe { calls.abandon-after = 1s, saga.call-timeout = 1s }")) {
+      shop.each(
+          0,
+          150,
+          (system, it) -> Transactions.get(system).sagas(flow).run("" + it, it, ofMinutes(1)));
+      shop.sim.node("n1").call("pay", system -> payment.complete("paid"));
+      shop.sim.runFor(ofSeconds(1));
+      shop.restartAfter(ofDays(2), "troupe.saga { shards = 3, max-finished = 1 }");
+      assertThat(
+              shop.<Boolean>await(
+                  it -> Transactions.get(it).sagas(flow).deadLetterQueue().retry("0")))
+          .isTrue();
+      shop.sim.runFor(ofSeconds(1));
+      assertThat(refunds).containsExactly(Optional.empty(), Optional.of("paid"));
+    }
+  }
+
+  @Test
+  void incrementsOfAContinuousBackupIncludeRows() {
+    String continuous =
+        "troupe.cluster-journal.backup { folder = \"%s\", increment-interval = 2s }"
+            .formatted(folder);
+    try (var shop = new Shop(1, 1, Shop.SMALL_HEAP + continuous)) {
+      shop.fill();
+      shop.sim.runFor(ofSeconds(10));
+    }
+    try (var shop = new Shop(2, 1, restoring(folder) + "\ntroupe.saga.shards = 5")) {
+      shop.await(it -> JournalAdmin.get(it).maintenance().compact());
+      shop.finish();
     }
   }
 }
