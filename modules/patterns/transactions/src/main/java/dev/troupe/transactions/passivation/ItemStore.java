@@ -59,8 +59,9 @@ public final class ItemStore<S> {
       return Stream.empty();
     }
 
-    default int finishedCount(S state) {
-      return 0;
+    /** Returns whether enough items have finished to be worth a write. */
+    default boolean hasManyFinished(S state) {
+      return false;
     }
 
     /**
@@ -76,13 +77,9 @@ public final class ItemStore<S> {
       return 0;
     }
 
-    /** Returns when the first finished item in the heap expires. */
-    default long nextExpiry(S state) {
+    /** Returns the time from which finished items are kept beyond their TTL. */
+    default long keptSince(S state) {
       return Long.MAX_VALUE;
-    }
-
-    default boolean hasExpired(Item finished) {
-      return finished.due() + ttlMillis() <= now().toEpochMilli();
     }
   }
 
@@ -178,8 +175,11 @@ public final class ItemStore<S> {
                 found -> {
                   var first =
                       found.stream()
+                          .filter(
+                              it ->
+                                  it.epoch() == Row.PERMANENT
+                                      || it.epoch() > items.rows(state).expiredEpoch())
                           .map(it -> new Stored(ItemRows.item(it), Optional.of(it)))
-                          .filter(it -> !it.isFinished() || !items.hasExpired(it.item()))
                           .findFirst();
                   return first.isPresent() ? next.apply(first) : inPages.get();
                 });

@@ -2,7 +2,6 @@ package dev.troupe.transactions.passivation;
 
 import dev.troupe.core.Wire;
 import dev.troupe.journal.rows.CopiedRows;
-import dev.troupe.journal.rows.Row;
 import dev.troupe.pekko.PluginClient;
 import dev.troupe.transactions.passivation.Passivation.Item;
 import java.time.Duration;
@@ -51,7 +50,11 @@ record RowImport<S>(
                         "The journal has the events of %s, but not its rows. Copy the cluster journal to an empty one with JournalMigration, the last time with the application stopped"
                             .formatted(actor.id())));
     long number = read.events().getFirst().sequenceNr();
-    List<Item> in = copy.rows().stream().filter(this::isItem).map(ItemRows::item).toList();
+    List<Item> in =
+        copy.rows().stream()
+            .filter(it -> !it.key().startsWith(ItemRows.TIMER))
+            .map(ItemRows::item)
+            .toList();
     var moved =
         new ItemsMoved(
             copy.last() ? RowState.NONE : rows.importedUpTo(number),
@@ -73,11 +76,6 @@ record RowImport<S>(
                 actor.later(this::next);
               }
             });
-  }
-
-  private boolean isItem(Row row) {
-    return row.key().startsWith(ItemRows.IDLE)
-        || (row.key().startsWith(ItemRows.FINISHED) && !items.hasExpired(ItemRows.item(row)));
   }
 
   private <R> CompletionStage<R> ask(

@@ -26,7 +26,7 @@ final class RowItems<S> {
    */
   private static final int BATCH_BYTES = 48 << 10;
 
-  private static final int FINISHED_PER_WRITE = 32;
+  private static final int FINISHED_PER_WRITE = 512;
   private static final int DUE_PER_WRITE = 32;
   private static final long MAX_SLEEP_MILLIS = Duration.ofDays(1).toMillis();
 
@@ -66,11 +66,11 @@ final class RowItems<S> {
     }
     RowState rows = items.rows(state);
     long now = items.now().toEpochMilli();
-    long expiry = Math.min(rows.nextExpiry(now, items.ttlMillis()), items.nextExpiry(state));
+    long expiry = rows.nextExpiry(now, items.ttlMillis(), items.keptSince(state));
     long due = rows.items() > 0 ? nextDue : Long.MAX_VALUE;
-    if (!rows.inUse() || expiry <= now || items.finishedCount(state) >= FINISHED_PER_WRITE) {
+    if (!rows.inUse() || expiry <= now || items.hasManyFinished(state)) {
       // Chosen now, because the callers of a saga that finishes later may not have their reply yet.
-      var keys = items.finished(state).limit(16L * FINISHED_PER_WRITE).toList();
+      var keys = items.finished(state).limit(FINISHED_PER_WRITE).toList();
       jobs.add(later -> storeFinished(later, keys));
     }
     if (items.idle(state).size() > maxIdle) {
@@ -116,7 +116,7 @@ final class RowItems<S> {
 
   private Effect<Wire, S> storeFinished(S state, List<String> keys) {
     var batch = new Batch(state);
-    batch.rows = batch.rows.expiredAt(batch.now, items.ttlMillis());
+    batch.rows = batch.rows.expiredAt(batch.now, items.ttlMillis(), items.keptSince(state));
     for (String key : keys) {
       Optional<Item> item = items.encodeFinished(state, key);
       if (item.isPresent() && !batch.takesFinished(item.get())) {
@@ -240,10 +240,8 @@ final class RowItems<S> {
       if (!hasSpaceFor(item)) {
         return false;
       }
-      if (!items.hasExpired(item)) {
-        rows = rows.withEpochAt(now, items.ttlMillis());
-        puts.add(ItemRows.finished(item, rows.currentEpoch()));
-      }
+      rows = rows.withEpochAt(now, items.ttlMillis());
+      puts.add(ItemRows.finished(item, rows.currentEpoch()));
       out.add(item.key());
       return true;
     }

@@ -20,6 +20,9 @@ public record RowState(
 
   private static final int EPOCHS_PER_TTL = 16;
 
+  /** Beyond this number, the last epoch grows longer. */
+  private static final int MAX_EPOCHS = 64;
+
   public boolean inUse() {
     return version > 0;
   }
@@ -32,6 +35,11 @@ public record RowState(
     return new RowState(version, items, expiredEpoch, epochEnds, sequenceNr);
   }
 
+  /** Returns whether finished items move to rows, which they do not during an import. */
+  public boolean takesFinished() {
+    return inUse() && imported == 0;
+  }
+
   long currentEpoch() {
     return expiredEpoch + epochEnds.size();
   }
@@ -42,25 +50,28 @@ public record RowState(
       return this;
     }
     var ends = new ArrayList<>(epochEnds);
-    ends.add(now + ttl / EPOCHS_PER_TTL);
+    long end = now + ttl / EPOCHS_PER_TTL;
+    ends.add(ends.size() < MAX_EPOCHS ? end : Math.max(end, ends.removeLast()));
     return new RowState(version, items, expiredEpoch, List.copyOf(ends), imported);
   }
 
   /**
    * Returns when the next epoch expires. One from a clock that was far ahead expires with its
    * successor.
+   *
+   * @param keptSince no item expires that finished at this time or later
    */
-  long nextExpiry(long now, long ttl) {
+  long nextExpiry(long now, long ttl, long keptSince) {
     for (long end : epochEnds) {
       if (end <= now + ttl) {
-        return end + ttl;
+        return end < keptSince ? end + ttl : Long.MAX_VALUE;
       }
     }
     return Long.MAX_VALUE;
   }
 
-  RowState expiredAt(long now, long ttl) {
-    return nextExpiry(now, ttl) > now
+  RowState expiredAt(long now, long ttl, long keptSince) {
+    return nextExpiry(now, ttl, keptSince) > now
         ? this
         : new RowState(
                 version,
@@ -68,6 +79,6 @@ public record RowState(
                 expiredEpoch + 1,
                 List.copyOf(epochEnds.subList(1, epochEnds.size())),
                 imported)
-            .expiredAt(now, ttl);
+            .expiredAt(now, ttl, keptSince);
   }
 }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ final class FinishedSagas {
   private final Optional<SagaHost> host;
   private final int capacity;
   private final Duration window;
-  final long ttlMillis;
+  private final long ttlMillis;
 
   /** By client name, in the order in which the sagas finished. */
   private final SequencedMap<String, Outcome> outcomes = new LinkedHashMap<>();
@@ -41,11 +42,21 @@ final class FinishedSagas {
     return host.filter(it -> it.isKey(id)).isPresent();
   }
 
-  void add(Progress saga, Instant now) {
+  void add(Progress saga) {
     if (covers(saga.id())) {
-
       put(saga.id().client(), outcomeOf(saga));
     }
+  }
+
+  /** Restores the order after an import, which goes by key. */
+  void sortByAge() {
+    outcomes.keySet().stream()
+        .sorted(Comparator.comparingLong(it -> outcomes.get(it).finished()))
+        .toList()
+        .forEach(it -> outcomes.putLast(it, outcomes.get(it)));
+  }
+
+  void expire(Instant now) {
     while (!outcomes.isEmpty() && oldestAge(now) > ttlMillis || weight > capacity && !isFull(now)) {
       weight -= outcomes.pollFirstEntry().getValue().weight();
     }

@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/** Summaries of the last finished sagas that are in rows, so that they can be listed. Mutable. */
+/**
+ * Summaries of the last finished sagas that are in rows, so that they can be listed. Their rows do
+ * not expire. Mutable.
+ */
 final class RecentSagas {
   /** In the order in which the sagas finished. */
   private final SequencedMap<RequestKey, Saga.Summary> summaries = new LinkedHashMap<>();
@@ -25,11 +28,10 @@ final class RecentSagas {
     }
   }
 
-  void expireUpTo(long millis) {
-    while (!summaries.isEmpty()
-        && summaries.firstEntry().getValue().since().toEpochMilli() <= millis) {
-      summaries.pollFirstEntry();
-    }
+  long oldestMillis() {
+    return summaries.isEmpty()
+        ? Long.MAX_VALUE
+        : summaries.firstEntry().getValue().since().toEpochMilli();
   }
 
   Collection<Saga.Summary> all() {

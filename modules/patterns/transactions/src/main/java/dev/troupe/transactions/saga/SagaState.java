@@ -170,7 +170,7 @@ final class SagaState {
     int failing = Math.min(table.setbacks().size(), host.map(SagaHost::maxFailing).orElse(0));
     int waiting =
         Math.min(table.setbacks().waiting().size(), 4 * host.map(SagaHost::maxResident).orElse(0));
-    return table.running() - failing - waiting;
+    return table.running() + (table.rows().inUse() ? table.unstored() : 0) - failing - waiting;
   }
 
   /** Sagas that wake up leave the other half to new ones. */

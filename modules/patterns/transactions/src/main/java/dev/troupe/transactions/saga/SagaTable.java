@@ -29,6 +29,8 @@ final class SagaTable {
   static final Comparator<RequestKey> BY_ID =
       Comparator.comparing(RequestKey::client).thenComparingLong(RequestKey::sequence);
 
+  private static final int FINISHED_PER_WRITE = 32;
+
   private final int maxFinished;
   private final NavigableMap<RequestKey, Progress> sagas = new TreeMap<>(BY_ID);
   private final NavigableMap<SagaStatus, Long> counts = new TreeMap<>();
@@ -107,8 +109,31 @@ final class SagaTable {
       saga.filter(it -> it.status().ended()).map(Progress::summary).ifPresent(recent::add);
     }
     event.in().forEach(this::add);
-    recent.expireUpTo(rows.inUse() ? event.at() - finished.ttlMillis : Long.MAX_VALUE);
-    evict(Instant.ofEpochMilli(event.at()));
+    if (rows.takesFinished()) {
+      evict();
+    } else {
+      sortImported(Instant.ofEpochMilli(event.at()));
+    }
+  }
+
+  private void sortImported(Instant now) {
+    recent.keepLast(0);
+    ended.stream()
+        .sorted(Comparator.comparing(it -> sagas.get(it).since()))
+        .toList()
+        .forEach(ended::addLast);
+    evict();
+    finished.sortByAge();
+    finished.expire(now);
+  }
+
+  boolean hasManyFinished() {
+    return finished.size() > 0 || endedKeys.size() > Math.min(maxFinished, FINISHED_PER_WRITE);
+  }
+
+  /** Returns the number of finished sagas whose rows are overdue. */
+  int unstored() {
+    return Math.max(0, ended.size() - maxFinished - FINISHED_PER_WRITE);
   }
 
   /** Adds a saga from its row, unless a later saga with its key is here. */
@@ -137,7 +162,9 @@ final class SagaTable {
     setbacks.apply(event, after);
     if (after.status().ended()) {
       noteIfEnded(after);
-      evict(event.at());
+      if (evict()) {
+        finished.expire(event.at());
+      }
     }
   }
 
@@ -147,13 +174,24 @@ final class SagaTable {
     }
   }
 
-  private void evict(Instant now) {
-    while (ended.size() > maxFinished) {
-      Progress evicted = sagas.get(ended.getFirst());
+  /**
+   * Reduces the oldest finished sagas to their outcomes, except those that will move to rows.
+   * Returns whether there were any.
+   */
+  private boolean evict() {
+    int excess = ended.size() - (rows.takesFinished() ? endedKeys.size() : 0) - maxFinished;
+    for (int i = 0; i < excess; i++) {
+      Progress evicted =
+          sagas.get(
+              ended.stream()
+                  .filter(it -> !rows.takesFinished() || !finished.covers(it))
+                  .findFirst()
+                  .orElseThrow());
       remove(evicted.id());
-      finished.add(evicted, now);
+      finished.add(evicted);
     }
-    recent.keepLast(maxFinished - ended.size());
+    recent.keepLast(Math.max(0, maxFinished - ended.size()));
+    return excess > 0;
   }
 
   /** Removes whatever the heap has under this id. */

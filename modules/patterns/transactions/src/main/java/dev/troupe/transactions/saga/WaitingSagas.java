@@ -110,8 +110,8 @@ record WaitingSagas(
   }
 
   @Override
-  public int finishedCount(SagaState state) {
-    return state.table().outcomes().size() + state.table().endedKeys().size();
+  public boolean hasManyFinished(SagaState state) {
+    return state.table().hasManyFinished();
   }
 
   /** Of a saga with very many large results, only the outcome is kept. */
@@ -133,18 +133,7 @@ record WaitingSagas(
   }
 
   @Override
-  public long nextExpiry(SagaState state) {
-    SagaTable table = state.table();
-    if (table.outcomes().size() > 0) {
-      return table.outcomes().all().firstEntry().getValue().finished() + ttlMillis;
-    }
-    return table.endedKeys().isEmpty()
-        ? Long.MAX_VALUE
-        : table
-                .find(RequestKey.of(table.endedKeys().getFirst()))
-                .orElseThrow()
-                .since()
-                .toEpochMilli()
-            + ttlMillis;
+  public long keptSince(SagaState state) {
+    return state.table().recent().oldestMillis();
   }
 }

@@ -169,19 +169,55 @@ class StoredSagasTest {
   }
 
   @Test
-  void keyIsKeptForExactlyItsTtlWithoutAnyTraffic() {
-    try (var shop = new Shop(1, 1, Shop.SMALL_HEAP + "troupe.saga.sessions.max-clients = 10")) {
+  void finishedSagasKeepTheirDataForTheTtlAndThenExpirePermanently() {
+    try (var shop =
+        new Shop(
+            1,
+            1,
+            Shop.SMALL_HEAP + "troupe.saga { sessions.max-clients = 10, max-finished = 2 }")) {
       shop.place(0, 100);
       shop.approve(0, 100);
       shop.restartAfter(ofHours(24).minusMinutes(1), "");
-      assertThat(shop.statuses(0, 100)).hasSize(100);
+      shop.place(100, 120);
+      shop.approve(100, 120);
+      assertThat(shop.each(0, 100, (system, it) -> shop.orders(system).find(Shop.key(it))))
+          .allMatch(it -> it.orElseThrow().steps().size() == 3);
       assertThatThrownBy(() -> shop.await(it -> shop.orders(it).start(Shop.key(0), 1)))
           .hasMessageContaining("exists with other data");
-      shop.sim.runFor(ofMinutes(1));
-      assertThat(shop.statuses(0, 100)).isEmpty();
-      shop.restartAfter(ofHours(26), "");
-      assertThat(rows(shop, "")).isEmpty();
-      assertThat(shop.list()).isEmpty();
+      shop.restartAfter(ofHours(2), "");
+      assertThat(shop.statuses(0, 80)).isEmpty();
+      assertThat(rows(shop, "")).hasSizeLessThan(20);
+      shop.restartAfter(ofSeconds(1), "troupe.saga.finished-ttl = 30d");
+      assertThat(shop.statuses(0, 80)).isEmpty();
+    }
+  }
+
+  @Test
+  void lastFinishedSagasOutlastAnOutageOrAWrongClock() {
+    try (var shop = new Shop(1, 1, Shop.SMALL_HEAP)) {
+      shop.place(0, 100);
+      shop.approve(0, 100);
+      shop.restartAfter(ofDays(2), "");
+      shop.place(0, 100);
+      assertThat(shop.statuses(0, 100)).hasSize(100).containsOnly(COMPLETED);
+    }
+  }
+
+  @Test
+  void journalWithoutRowsKeepsTheNewestOfTooManyImportedOutcomes() {
+    try (var shop =
+        new Shop(
+            1,
+            1,
+            Shop.SMALL_HEAP + "troupe.saga { sessions.max-clients = 30, max-finished = 2 }")) {
+      shop.place(0, 150);
+      shop.approve(30, 150);
+      shop.restartAfter(ofHours(1), "");
+      shop.approve(0, 30);
+      shop.restartAfter(ofHours(1), "shop.closed = on");
+      sync(shop);
+      shop.restartAfter(ofSeconds(1), OTHER_JOURNAL + ", shop.closed = off");
+      assertThat(shop.statuses(0, 30)).hasSize(30);
     }
   }
 
