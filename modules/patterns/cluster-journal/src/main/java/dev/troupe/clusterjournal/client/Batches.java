@@ -12,12 +12,17 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
  * Batches this node's changes for one group. One batch is in flight at a time; changes that arrive
  * meanwhile form the next one, in order. Thread-safe.
+ *
+ * <p>Busy writers write again as soon as they have their replies. If the next batch left before
+ * that, they would alternate in two batches of half the size. So it first lets their tasks on the
+ * dispatcher run. That needs no timer, and takes microseconds if they have nothing to write.
  */
 final class Batches {
 
@@ -44,6 +49,10 @@ final class Batches {
   /** Replaces a withdrawn change, so that the replies to all attempts line up. */
   private static final byte[] NO_OP = Journal.CODEC.bytes(AdvancePosition.NO_OP);
 
+  /** A reply passes about this many tasks of the dispatcher until it has caused the next write. */
+  private static final int YIELDS = Integer.getInteger("k", 10);
+
+  private final Executor dispatcher;
   private final Group group;
 
   /** A larger change is sent alone. */
@@ -52,12 +61,13 @@ final class Batches {
   private final MonotonicClock clock;
   private final Duration timeout;
   private final Deque<Waiting> waiting = new ArrayDeque<>();
-  private boolean isInFlight;
+  private boolean isBusy;
 
   /**
    * @param timeout a change fails if it could not be sent within this time
    */
-  Batches(Group group, int maxBytes, MonotonicClock clock, Duration timeout) {
+  Batches(Group group, int maxBytes, MonotonicClock clock, Duration timeout, Executor dispatcher) {
+    this.dispatcher = dispatcher;
     this.group = group;
     this.maxBytes = maxBytes;
     this.clock = clock;
@@ -83,9 +93,10 @@ final class Batches {
   private void send() {
     var batch = next();
     if (!batch.isEmpty()) {
+      long sent = clock.nanos();
       group
           .propose(() -> changes(batch))
-          .whenComplete((answers, failure) -> answered(batch, (Answers) answers, failure));
+          .whenComplete((answers, failure) -> answered(batch, sent, (Answers) answers, failure));
     }
   }
 
@@ -97,27 +108,28 @@ final class Batches {
   private synchronized List<Waiting> next() {
     var batch = new ArrayList<Waiting>();
     int bytes = 0;
-    while (!isInFlight
+    while (!isBusy
         && !waiting.isEmpty()
         && batch.size() < MAX_CHANGES
         && (batch.isEmpty() || bytes + waiting.getFirst().change().length <= maxBytes)) {
       bytes += waiting.getFirst().change().length;
       batch.add(waiting.removeFirst());
     }
-    isInFlight |= !batch.isEmpty();
+    isBusy |= !batch.isEmpty();
     return batch;
   }
 
-  private void answered(List<Waiting> batch, Answers answers, Throwable failure) {
+  private void answered(List<Waiting> batch, long sent, Answers answers, Throwable failure) {
+    long now = clock.nanos();
+    int writers;
     var expired = new ArrayList<Waiting>();
     synchronized (this) {
-      isInFlight = false;
-      long now = clock.nanos();
       while (!waiting.isEmpty() && waiting.getFirst().deadline() < now) {
         expired.add(waiting.removeFirst());
       }
+      writers = batch.size() + waiting.size();
     }
-    send();
+    gather(writers, failure == null && writers > 1 ? YIELDS : 0, now + (now - sent));
     for (int i = 0; i < batch.size(); i++) {
       if (failure == null) {
         batch.get(i).answer().complete(Journal.CODEC.message(answers.all().get(i)));
@@ -126,6 +138,27 @@ final class Batches {
       }
     }
     expired.forEach(it -> it.answer().completeExceptionally(notSent()));
+  }
+
+  /**
+   * Sends the next batch once all writers are in it, or the yields are used up.
+   *
+   * @param deadline limits the wait to one round trip, in case the dispatcher has slow tasks
+   */
+  private void gather(int writers, int yields, long deadline) {
+    boolean waits;
+    synchronized (this) {
+      waits =
+          yields > 0
+              && waiting.size() < Math.min(writers, MAX_CHANGES)
+              && clock.nanos() <= deadline;
+      isBusy = waits;
+    }
+    if (waits) {
+      dispatcher.execute(() -> gather(writers, yields - 1, deadline));
+    } else {
+      send();
+    }
   }
 
   private IllegalStateException notSent() {

@@ -32,6 +32,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.pattern.Patterns;
 import org.apiguardian.api.API;
 
@@ -92,7 +93,10 @@ public final class GroupClients implements GroupRequests {
                 batch -> ask(actor, GroupClient.Ask.CHANGE, () -> encode(batch.get())),
                 settings.maxBytes(config),
                 node.monotonic(),
-                settings.timeout());
+                settings.timeout(),
+                system
+                    .dispatchers()
+                    .lookup((DispatcherSelector) ClusterJournalSettings.dispatcher(system)));
     return new Client(
         actor, queue.get(), queue.get(), ClusterJournalSettings.maxCommandBytes(config, group));
   }

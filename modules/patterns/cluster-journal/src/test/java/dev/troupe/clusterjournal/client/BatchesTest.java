@@ -15,11 +15,14 @@ import dev.troupe.clusterjournal.protocol.Journal.Fenced;
 import dev.troupe.clusterjournal.protocol.Journal.Found;
 import dev.troupe.clusterjournal.protocol.Journal.Snapshot;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BatchesTest {
 
@@ -28,7 +31,7 @@ class BatchesTest {
   private final List<Changes> sent = new ArrayList<>();
   private final List<CompletableFuture<Object>> answers = new ArrayList<>();
   private long now;
-  private final Batches batches = new Batches(this::send, 200, () -> now, TIMEOUT);
+  private final Batches batches = new Batches(this::send, 200, () -> now, TIMEOUT, Runnable::run);
 
   private CompletableFuture<Object> send(Supplier<Changes> changes) {
     sent.add(changes.get());
@@ -89,7 +92,11 @@ class BatchesTest {
     var config = ConfigFactory.load();
     var many =
         new Batches(
-            this::send, ClusterJournalSettings.from(config).maxBytes(config), () -> now, TIMEOUT);
+            this::send,
+            ClusterJournalSettings.from(config).maxBytes(config),
+            () -> now,
+            TIMEOUT,
+            Runnable::run);
     for (int i = 0; i < 5000; i++) {
       many.change(
           Journal.CODEC.bytes(new Claim("cart|" + i, Long.MAX_VALUE - i, 1, true)), () -> false);
@@ -102,5 +109,28 @@ class BatchesTest {
         Journal.CODEC.bytes(new Claimed(1 << 20, snapshot, 1 << 20, Journal.FIRST_TOKEN)).length;
     assertThat((long) answer * sent.get(1).all().size())
         .isLessThan(config.getBytes("pekko.remote.artery.advanced.maximum-frame-size"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void answeredWriterJoinsTheNextBatchButIsNotAwaitedForLong(boolean writesAgain) {
+    var tasks = new ArrayDeque<Runnable>();
+    var gathering = new Batches(this::send, 200, () -> now, TIMEOUT, tasks::add);
+    gathering
+        .change(new byte[1], () -> false)
+        .thenRun(
+            () -> {
+              if (writesAgain) {
+                tasks.add(() -> gathering.change(new byte[1], () -> false));
+              }
+            });
+    gathering.change(new byte[1], () -> false);
+
+    answers.getFirst().complete(new Answers(List.of(Journal.CODEC.bytes(new Done()))));
+    while (!tasks.isEmpty()) {
+      tasks.remove().run();
+    }
+
+    assertThat(sent).map(it -> it.all().size()).containsExactly(1, writesAgain ? 2 : 1);
   }
 }

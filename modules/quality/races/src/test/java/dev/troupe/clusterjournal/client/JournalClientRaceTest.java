@@ -28,7 +28,7 @@ class JournalClientRaceTest {
                 sent.addAndGet(batch.get().all().size());
                 return reply;
               };
-          var batches = new Batches(group, 100, () -> 0, Duration.ofSeconds(1));
+          var batches = new Batches(group, 100, () -> 0, Duration.ofSeconds(1), Runnable::run);
           Action change = () -> batches.change(new byte[1], () -> false);
           return inParallel(change, change)
               .then(
