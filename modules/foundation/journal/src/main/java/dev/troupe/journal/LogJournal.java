@@ -8,27 +8,33 @@ import dev.troupe.journal.store.JournalStore;
 import dev.troupe.journal.store.StoreSettings;
 import dev.troupe.log.storage.FileStorage;
 import dev.troupe.log.storage.StorageLockedException;
+import dev.troupe.pekko.DirectWrite;
 import dev.troupe.pekko.MovingActors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.event.Logging;
 import org.apache.pekko.event.LoggingAdapter;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
+import scala.concurrent.ExecutionContext;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.FutureConverters;
 
@@ -44,12 +50,14 @@ public final class LogJournal extends JournalPlugin {
   private final MovingActors moving = new MovingActors(log::warning);
   private final ActorRef committer;
   private final Replay replay;
+  private final Duration callTimeout;
   private final boolean failsWhenDiskIsFull;
 
   /** Called by Pekko. */
   public LogJournal(Config config, String path) {
     ExtendedActorSystem system = (ExtendedActorSystem) context().system();
     JournalSettings settings = readSettings(system, config, path, "journal-plugin-fallback");
+    callTimeout = config.getDuration("circuit-breaker.call-timeout");
     failsWhenDiskIsFull = JournalSettings.failsWhenDiskIsFull(system.settings().config());
     committer =
         context().actorOf(committer(system, settings, settings.store(), path, log), "committer");
@@ -119,13 +127,43 @@ public final class LogJournal extends JournalPlugin {
     }
   }
 
-  /** Forwards the requests of the read journal. */
+  /** Forwards the requests of the read journal, and takes the writes of Raft logs. */
   @Override
   protected boolean intercepts(Object message, boolean isRecovery) {
     if (message instanceof Command) {
       committer.forward(message, context());
     }
-    return message instanceof Command;
+    var direct = DirectWrite.of(message);
+    direct.ifPresent(it -> it.perform(this::preparePersistentBatch, this::writeDirectly));
+    return message instanceof Command || direct.isPresent();
+  }
+
+  /** Completes on the committer's thread, with the timeout of Pekko's circuit breaker. */
+  private CompletionStage<Iterable<Optional<Exception>>> writeDirectly(List<AtomicWrite> writes) {
+    var result = new CompletableFuture<Iterable<Optional<Exception>>>();
+    Runnable timeOut =
+        () ->
+            result.completeExceptionally(
+                new TimeoutException(
+                    "the disk did not complete the write within circuit-breaker.call-timeout = "
+                        + callTimeout));
+    var timer =
+        callTimeout.isZero()
+            ? Cancellable.alreadyCancelled()
+            : context()
+                .system()
+                .scheduler()
+                .scheduleOnce(callTimeout, timeOut, context().dispatcher());
+    FutureConverters.asScala(write(writes))
+        .onComplete(
+            it -> {
+              timer.cancel();
+              return it.isSuccess()
+                  ? result.complete(it.get())
+                  : result.completeExceptionally(it.failed().get());
+            },
+            ExecutionContext.parasitic$.MODULE$);
+    return result;
   }
 
   @Override

@@ -18,9 +18,7 @@ import org.apache.pekko.persistence.JournalProtocol.ReplayedMessage;
 import org.apache.pekko.persistence.JournalProtocol.WriteMessageFailure;
 import org.apache.pekko.persistence.JournalProtocol.WriteMessageRejected;
 import org.apache.pekko.persistence.JournalProtocol.WriteMessageSuccess;
-import org.apache.pekko.persistence.JournalProtocol.WriteMessages;
 import org.apache.pekko.persistence.Persistence;
-import org.apache.pekko.persistence.PersistentEnvelope;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
@@ -97,9 +95,9 @@ public record PluginAccess(String id, ActorRef self, ActorRef journal, ActorRef 
     return new PluginAccess(id, Adapter.toClassic(other.getSelf()), journal, snapshots);
   }
 
+  /** The actor must await the replies before its next write. */
   public void writeAtomically(List<PersistentRepr> events) {
-    List<PersistentEnvelope> write = List.of(new AtomicWrite(asScala(events).toList()));
-    journal.tell(new WriteMessages(asScala(write).toList(), self, 1), self);
+    journal.tell(DirectWrite.request(new AtomicWrite(asScala(events).toList()), self), self);
   }
 
   public void replay(long from, long to) {
