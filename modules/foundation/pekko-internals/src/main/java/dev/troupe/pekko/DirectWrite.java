@@ -24,7 +24,7 @@ import scala.jdk.javaapi.CollectionConverters;
 @API(status = API.Status.INTERNAL)
 public final class DirectWrite {
   /** Pekko numbers the instances of persistent actors from 1. */
-  private static final int INSTANCE = 0;
+  private static final int INSTANCE = Integer.MIN_VALUE;
 
   private final WriteMessages request;
 

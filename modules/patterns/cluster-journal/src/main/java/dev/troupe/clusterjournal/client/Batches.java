@@ -49,8 +49,11 @@ final class Batches {
   /** Replaces a withdrawn change, so that the replies to all attempts line up. */
   private static final byte[] NO_OP = Journal.CODEC.bytes(AdvancePosition.NO_OP);
 
-  /** A reply passes about this many tasks of the dispatcher until it has caused the next write. */
-  private static final int YIELDS = Integer.getInteger("k", 10);
+  /**
+   * A reply passes at most about this many tasks of the dispatcher until it has caused the next
+   * write.
+   */
+  private static final int YIELDS = 16;
 
   private final Executor dispatcher;
   private final Group group;

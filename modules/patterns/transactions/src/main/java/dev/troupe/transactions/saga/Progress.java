@@ -14,6 +14,7 @@ import dev.troupe.transactions.saga.Saga.StepEvent;
 import dev.troupe.transactions.saga.Saga.Summary;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -84,7 +85,9 @@ public record Progress(
   }
 
   private Progress withEach(UnaryOperator<StepProgress> change) {
-    return with(steps.stream().map(change).toList(), pastDeadline);
+    var changed = new ArrayList<>(steps);
+    changed.replaceAll(change);
+    return with(List.copyOf(changed), pastDeadline);
   }
 
   private Progress with(List<StepProgress> others, boolean isLate) {
@@ -133,7 +136,12 @@ public record Progress(
 
   /** Returns the step in which it sleeps or waits for a signal. */
   Optional<StepProgress> waiting() {
-    return steps.stream().filter(it -> isActive() && it.waitsUntil().isPresent()).findFirst();
+    for (StepProgress step : steps) {
+      if (isActive() && step.waitsUntil().isPresent()) {
+        return Optional.of(step);
+      }
+    }
+    return Optional.empty();
   }
 
   boolean isWaiting() {

@@ -141,10 +141,11 @@ public record SagaDefinition(
   }
 
   private static int pivot(List<Stage> stages) {
-    return IntStream.range(0, stages.size())
-        .filter(i -> stages.get(i).pivot())
-        .findFirst()
-        .orElse(stages.size());
+    int index = 0;
+    while (index < stages.size() && !stages.get(index).pivot()) {
+      index++;
+    }
+    return index;
   }
 
   private static void refuse(boolean bad, String reason, Object... values) {

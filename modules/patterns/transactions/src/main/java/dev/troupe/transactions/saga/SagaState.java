@@ -386,8 +386,15 @@ final class SagaState {
 
   /** Detects a definition that was edited without a new version, so that the saga cannot go on. */
   private boolean fits(SagaDefinition definition, Progress saga) {
-    return definition.steps().equals(saga.steps().stream().map(StepProgress::name).toList())
-        && saga.steps().stream().allMatch(step -> fits(definition.step(step.name()), step));
+    var steps = saga.steps().iterator();
+    for (Stage stage : definition.stages()) {
+      for (Step step : stage.steps()) {
+        if (!steps.hasNext() || !fits(step, steps.next())) {
+          return false;
+        }
+      }
+    }
+    return !steps.hasNext();
   }
 
   private boolean fits(Step step, StepProgress progress) {
@@ -395,7 +402,8 @@ final class SagaState {
         progress.status() == StepStatus.COMPENSATING
             || progress.status() == StepStatus.COMPENSATION_FAILED;
     String asked = progress.request().map(Request::participant).orElse(step.participant());
-    return (step.undo().isPresent() || !needsUndo)
+    return step.name().equals(progress.name())
+        && (step.undo().isPresent() || !needsUndo)
         && (asked.equals(step.participant())
             || settings.homes().containsKey(asked)
                 && !LocalStep.isLocal(asked)

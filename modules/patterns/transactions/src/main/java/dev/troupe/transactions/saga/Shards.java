@@ -45,6 +45,9 @@ final class Shards extends PersistentActor<Shards.Use, ShardsSet, Shards.Layout>
 
     /** Returns the shards that may have a saga. A new saga belongs to the last. */
     List<Integer> of(RequestKey saga) {
+      if (all.size() == 1) {
+        return List.of(SagaOrchestrator.shard(saga, all.getFirst()));
+      }
       return all.reversed().stream()
           .map(shards -> SagaOrchestrator.shard(saga, shards))
           .distinct()

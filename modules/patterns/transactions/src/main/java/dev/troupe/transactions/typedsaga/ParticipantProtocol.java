@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.troupe.core.Wire;
-import dev.troupe.core.ask.Asks;
 import dev.troupe.transactions.placement.Partitions;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant.Perform;
@@ -14,7 +13,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -108,13 +106,13 @@ final class ParticipantProtocol {
       Partitions partitions,
       int partition,
       Function<ActorRef<R>, Wire> request) {
-    Function<ActorRef<R>, Done> send =
-        replyTo -> {
-          partitions.tell(
-              new ToPartition(
-                  partition, Optional.empty(), request.apply(replyTo), Optional.empty()));
-          return Done.done();
-        };
-    return Asks.get(system).ask(system.ignoreRef(), send, TIMEOUT);
+    return Replies.INSTANCE
+        .in(system)
+        .await(
+            TIMEOUT,
+            replyTo ->
+                partitions.tell(
+                    new ToPartition(
+                        partition, Optional.empty(), request.apply(replyTo), Optional.empty())));
   }
 }

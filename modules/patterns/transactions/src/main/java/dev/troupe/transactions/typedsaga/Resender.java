@@ -1,6 +1,5 @@
 package dev.troupe.transactions.typedsaga;
 
-import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.OutcomeUnknownException;
@@ -14,10 +13,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -85,7 +84,7 @@ record Resender(Placement placement, String target, CompletableFuture<?> call) {
       Supplier<RuntimeException> onTimeout) {
     var system = placement.system();
     var resending = new CompletableFuture<Runnable>();
-    Function<ActorRef<R>, Done> first =
+    Consumer<ActorRef<R>> first =
         replyTo -> {
           Object message = request.apply(replyTo);
           placement.request(target, message, call);
@@ -93,11 +92,11 @@ record Resender(Placement placement, String target, CompletableFuture<?> call) {
             Runnable send = () -> placement.request(target, resent.get().apply(message), call);
             resending.complete(Resends.to(target, system).add(send));
           }
-          return Done.done();
         };
     call.whenComplete((reply, failure) -> resending.thenAccept(Runnable::run));
-    return Asks.get(system)
-        .ask(system.ignoreRef(), first, bounded(timeout))
+    return Replies.INSTANCE
+        .in(system)
+        .await(bounded(timeout), first)
         .whenComplete((reply, failure) -> resending.thenAccept(Runnable::run))
         .exceptionallyCompose(failure -> CompletableFuture.failedStage(onTimeout.get()));
   }
