@@ -76,11 +76,6 @@ public final class ItemStore<S> {
     default long ttlMillis() {
       return 0;
     }
-
-    /** Returns the time from which finished items are kept beyond their TTL. */
-    default long keptSince(S state) {
-      return Long.MAX_VALUE;
-    }
   }
 
   /**
@@ -299,7 +294,8 @@ public final class ItemStore<S> {
 
   private Effect<Wire, S> useRows(S state) {
     var reader = new RowReader<>(journal.orElseThrow(), actor, items.rows(state).version());
-    rows = Optional.of(new RowItems<>(reader, actor, items, pages, maxIdle));
+    rows =
+        Optional.of(new RowItems<>(reader, actor, items, pages, maxIdle, items.rows(state).age()));
     return actor.effects().none().thenRun(this::opened);
   }
 

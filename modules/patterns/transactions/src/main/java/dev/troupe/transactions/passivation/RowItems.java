@@ -30,6 +30,11 @@ final class RowItems<S> {
   private static final int DUE_PER_WRITE = 32;
   private static final long MAX_SLEEP_MILLIS = Duration.ofDays(1).toMillis();
 
+  /**
+   * Finished items and the actor's age are stored at least this often, while any has yet to expire.
+   */
+  private static final long MAX_TICK_MILLIS = Duration.ofMinutes(10).toMillis();
+
   private record Write(ItemsMoved event, RowChanges changes) implements WithRows, Wire {}
 
   final RowReader<S> reader;
@@ -40,6 +45,11 @@ final class RowItems<S> {
 
   /** They take turns, so that none starves. */
   private final Queue<Continuation<S>> jobs = new ArrayDeque<>();
+
+  /** The time at which the age would have been 0. An actor's clock does not jump while it runs. */
+  private final long origin;
+
+  private long lastTick;
 
   /** No timer in the rows is earlier. */
   private long nextDue;
@@ -52,7 +62,10 @@ final class RowItems<S> {
       OwnerActor<S> actor,
       ItemStore.Items<S> items,
       Passivation<S> pages,
-      int maxIdle) {
+      int maxIdle,
+      long age) {
+    this.lastTick = items.now().toEpochMilli();
+    this.origin = lastTick - age;
     this.reader = reader;
     this.actor = actor;
     this.items = items;
@@ -66,9 +79,12 @@ final class RowItems<S> {
     }
     RowState rows = items.rows(state);
     long now = items.now().toEpochMilli();
-    long expiry = rows.nextExpiry(now, items.ttlMillis(), items.keptSince(state));
+    boolean hasFinished =
+        !rows.epochEnds().isEmpty() || items.finished(state).findAny().isPresent();
+    long interval = Math.clamp(items.ttlMillis() / RowState.EPOCHS_PER_TTL, 1_000, MAX_TICK_MILLIS);
+    long tick = hasFinished ? lastTick + interval : Long.MAX_VALUE;
     long due = rows.items() > 0 ? nextDue : Long.MAX_VALUE;
-    if (!rows.inUse() || expiry <= now || items.hasManyFinished(state)) {
+    if (!rows.inUse() || tick <= now || items.hasManyFinished(state)) {
       // Chosen now, because the callers of a saga that finishes later may not have their reply yet.
       var keys = items.finished(state).limit(FINISHED_PER_WRITE).toList();
       jobs.add(later -> storeFinished(later, keys));
@@ -83,7 +99,7 @@ final class RowItems<S> {
       jobs.add(this::emptyPage);
     }
     if (jobs.isEmpty()) {
-      wakeAt(Math.min(expiry, due), now);
+      wakeAt(Math.min(tick, due), now);
     } else {
       isBusy = true;
       actor.later(jobs.remove());
@@ -116,7 +132,7 @@ final class RowItems<S> {
 
   private Effect<Wire, S> storeFinished(S state, List<String> keys) {
     var batch = new Batch(state);
-    batch.rows = batch.rows.expiredAt(batch.now, items.ttlMillis(), items.keptSince(state));
+    lastTick = batch.now;
     for (String key : keys) {
       Optional<Item> item = items.encodeFinished(state, key);
       if (item.isPresent() && !batch.takesFinished(item.get())) {
@@ -216,7 +232,7 @@ final class RowItems<S> {
     private int bytes;
 
     Batch(S state) {
-      this.rows = items.rows(state);
+      this.rows = items.rows(state).agedTo(now - origin, items.ttlMillis());
     }
 
     /** The key is in the row, in its timer and in the event. */
@@ -240,7 +256,7 @@ final class RowItems<S> {
       if (!hasSpaceFor(item)) {
         return false;
       }
-      rows = rows.withEpochAt(now, items.ttlMillis());
+      rows = rows.withOpenEpoch(items.ttlMillis());
       puts.add(ItemRows.finished(item, rows.currentEpoch()));
       out.add(item.key());
       return true;

@@ -1,21 +1,20 @@
 package dev.troupe.transactions.saga;
 
 import dev.troupe.core.idempotent.RequestKey;
-import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/**
- * Summaries of the last finished sagas that are in rows, so that they can be listed. Their rows do
- * not expire. Mutable.
- */
+/** Summaries of the last finished sagas that are in rows, so that they can be listed. Mutable. */
 final class RecentSagas {
-  /** In the order in which the sagas finished. */
-  private final SequencedMap<RequestKey, Saga.Summary> summaries = new LinkedHashMap<>();
+  private record Entry(Saga.Summary saga, long epoch) {}
 
-  void add(Saga.Summary saga) {
-    summaries.putLast(saga.id(), saga);
+  /** In the order in which the sagas finished. */
+  private final SequencedMap<RequestKey, Entry> summaries = new LinkedHashMap<>();
+
+  void add(Saga.Summary saga, long epoch) {
+    summaries.putLast(saga.id(), new Entry(saga, epoch));
   }
 
   void remove(RequestKey id) {
@@ -28,14 +27,19 @@ final class RecentSagas {
     }
   }
 
-  long oldestMillis() {
-    return summaries.isEmpty()
-        ? Long.MAX_VALUE
-        : summaries.firstEntry().getValue().since().toEpochMilli();
+  void expire(long epoch) {
+    while (!summaries.isEmpty() && summaries.firstEntry().getValue().epoch() <= epoch) {
+      summaries.pollFirstEntry();
+    }
   }
 
-  Collection<Saga.Summary> all() {
-    return summaries.values();
+  List<Saga.Summary> all() {
+    return summaries.values().stream().map(Entry::saga).toList();
+  }
+
+  /** Returns the epoch of each saga's row. */
+  List<Long> epochs() {
+    return summaries.values().stream().map(Entry::epoch).toList();
   }
 
   /** Returns all that match, for {@link ListAggregator#merged} to sort and limit. */

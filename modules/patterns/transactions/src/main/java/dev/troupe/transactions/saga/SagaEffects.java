@@ -214,7 +214,7 @@ final class SagaEffects {
             asked.id().toString(),
             asked.name(),
             request.what(),
-            request.facts(),
+            isHosted(asked) ? StartTime.addTo(request.facts(), asked.saga()) : request.facts(),
             replies);
     String to = request.participant();
     participant(to).tell(settings.home(to), perform);

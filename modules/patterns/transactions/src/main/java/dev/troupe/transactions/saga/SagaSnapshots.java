@@ -3,6 +3,7 @@ package dev.troupe.transactions.saga;
 import dev.troupe.core.Wire;
 import dev.troupe.transactions.passivation.Pages;
 import dev.troupe.transactions.passivation.RowState;
+import java.util.List;
 
 /**
  * The snapshots of a shard besides {@link SagaSnapshot}. They are stored under this class's name.
@@ -18,13 +19,15 @@ final class SagaSnapshots {
    *
    * @param recent see {@link SagaFormat#summaries}
    */
-  record RowSnapshot(WithPages rest, RowState rows, byte[] recent) implements Wire {}
+  record RowSnapshot(WithPages rest, RowState rows, byte[] recent, List<Long> epochs)
+      implements Wire {}
 
   static Wire of(SagaState state) {
     SagaTable table = state.table();
     var rest = new WithPages(state.snapshot(), table.pages().snapshot());
     if (table.rows().inUse()) {
-      return new RowSnapshot(rest, table.rows(), SagaFormat.bytes(table.recent().all()));
+      return new RowSnapshot(
+          rest, table.rows(), SagaFormat.bytes(table.recent().all()), table.recent().epochs());
     }
     return table.pages().size() == 0 ? rest.resident() : rest;
   }
@@ -32,7 +35,7 @@ final class SagaSnapshots {
   static SagaState restore(Wire snapshot, SagaState empty) {
     return switch (snapshot) {
       case RowSnapshot it -> {
-        empty.table().restore(it.rows(), SagaFormat.summaries(it.recent()));
+        empty.table().restore(it.rows(), SagaFormat.summaries(it.recent()), it.epochs());
         yield restore(it.rest(), empty);
       }
       case WithPages it -> empty.restore(it.resident()).apply(it.pages());

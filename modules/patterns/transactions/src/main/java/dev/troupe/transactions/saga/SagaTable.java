@@ -101,12 +101,15 @@ final class SagaTable {
 
   void apply(ItemsMoved event) {
     rows = event.rows();
+    recent.expire(rows.expiredEpoch());
     for (String key : event.out()) {
       var id = RequestKey.of(key);
       Optional<Progress> saga = find(id);
       remove(id);
       setbacks.waiting().remove(key);
-      saga.filter(it -> it.status().ended()).map(Progress::summary).ifPresent(recent::add);
+      saga.filter(it -> it.status().ended())
+          .map(Progress::summary)
+          .ifPresent(it -> recent.add(it, rows.currentEpoch()));
     }
     event.in().forEach(this::add);
     if (rows.takesFinished()) {
@@ -329,8 +332,10 @@ final class SagaTable {
     sequence = lastSequence;
   }
 
-  void restore(RowState stored, List<Saga.Summary> summaries) {
+  void restore(RowState stored, List<Saga.Summary> summaries, List<Long> epochs) {
     rows = stored;
-    summaries.forEach(recent::add);
+    for (int i = 0; i < summaries.size(); i++) {
+      recent.add(summaries.get(i), epochs.get(i));
+    }
   }
 }

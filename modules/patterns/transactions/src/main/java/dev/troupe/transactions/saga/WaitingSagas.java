@@ -131,9 +131,4 @@ record WaitingSagas(
                 Optional.ofNullable(state.table().outcomes().all().get(key))
                     .map(it -> SagaFormat.item(key, it)));
   }
-
-  @Override
-  public long keptSince(SagaState state) {
-    return state.table().recent().oldestMillis();
-  }
 }

@@ -18,8 +18,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * Takes a partition's outcomes out of its heap. A parked saga can be resumed at any time, so its
- * outcomes are evicted only a whole window after its orchestrator has reported it finished. Those
- * of a saga that stays unfinished are passivated, with the idle states.
+ * outcomes are evicted only a whole window after its orchestrator has reported it finished. With
+ * rows, any outcomes can be passivated, like the states. With pages, only those of a saga that
+ * stays unfinished are.
  *
  * @param passivatesOutcomes false for the original partition, which must know when it has none
  */
@@ -38,14 +39,31 @@ record OutcomeExpiry(
 
   private record Check(String saga) implements Message {}
 
-  private record Checked(String saga, boolean isFinished) implements Message {}
+  private record Checked(String saga, Phase phase) implements Message {}
+
+  private enum Phase {
+    UNFINISHED,
+    FINISHED,
+    /** It finished more than a window ago. */
+    EXPIRED
+  }
 
   private record Evict(String saga) implements Message {}
 
   private static final Duration PASSIVATED_CHECK_INTERVAL = Duration.ofDays(1);
+  private static final Duration CLOCK_MARGIN = Duration.ofHours(12);
+  private static final Duration ACTIVATED_CHECK_DELAY = Duration.ofSeconds(5);
   private static final int MAX_RESIDENT_FOR_CHECKS = 50_000;
 
-  void checkAfter(String saga, Duration delay) {
+  /** Notes a request, after which the saga has outcomes in the heap. */
+  void used(PartitionState state, String saga) {
+    checkAfter(saga, window);
+    if (passivatesOutcomes && state.rows.takesFinished()) {
+      state.idle.addLast(PartitionState.OUTCOMES + saga);
+    }
+  }
+
+  private void checkAfter(String saga, Duration delay) {
     timers.startSingleTimer(saga, new Check(saga), delay);
   }
 
@@ -56,10 +74,13 @@ record OutcomeExpiry(
       case Message it when !state.resident.outcomes().containsKey(saga) -> {}
       case Check it ->
           context.pipeToSelf(
-              isFinished(saga), (is, failure) -> new Checked(saga, failure == null && is));
-      case Checked it when it.isFinished() -> {
+              phaseOf(saga),
+              (phase, failure) -> new Checked(saga, failure == null ? phase : Phase.UNFINISHED));
+      case Checked it when timers.isTimerActive(saga) -> {} // A request has arrived meanwhile.
+      case Checked it when it.phase() != Phase.UNFINISHED -> {
         state.idle.remove(item);
-        timers.startSingleTimer(saga, new Evict(saga), window);
+        timers.startSingleTimer(
+            saga, new Evict(saga), it.phase() == Phase.EXPIRED ? Duration.ZERO : window);
       }
       case Checked it -> {
         if (passivatesOutcomes) {
@@ -74,10 +95,10 @@ record OutcomeExpiry(
     }
   }
 
-  private CompletionStage<Boolean> isFinished(String saga) {
+  private CompletionStage<Phase> phaseOf(String saga) {
     String definition = Failures.definitionOf(saga);
     if (definition.isEmpty()) {
-      return CompletableFuture.completedStage(true);
+      return CompletableFuture.completedStage(Phase.FINISHED);
     }
     var id = RequestKey.of(saga.replaceFirst("/1$", ""));
     return Resender.call(
@@ -87,7 +108,16 @@ record OutcomeExpiry(
                 actor.<Saga.GetReply>askOnce(
                     it -> new Saga.Get(id, it),
                     () -> new UnavailableException("No reply about " + saga)))
-        .thenApply(reply -> !(reply instanceof Saga.Standing it) || it.status().ended());
+        .thenApply(reply -> reply instanceof Saga.Standing it ? phaseOf(it) : Phase.EXPIRED);
+  }
+
+  private Phase phaseOf(Saga.Standing saga) {
+    if (!saga.status().ended()) {
+      return Phase.UNFINISHED;
+    }
+    return saga.since().plus(window).plus(CLOCK_MARGIN).isBefore(now())
+        ? Phase.EXPIRED
+        : Phase.FINISHED;
   }
 
   /** Adds jitter, to avoid a burst. */
@@ -125,7 +155,11 @@ record OutcomeExpiry(
   @Override
   public void activated(PartitionState state, String key) {
     if (key.startsWith(PartitionState.OUTCOMES)) {
-      checkSoon(key.substring(1));
+      if (state.rows.takesFinished()) {
+        checkAfter(key.substring(1), ACTIVATED_CHECK_DELAY);
+      } else {
+        checkSoon(key.substring(1));
+      }
     }
   }
 
@@ -148,7 +182,7 @@ record OutcomeExpiry(
 
   @Override
   public boolean wantsRows(PartitionState state) {
-    return (state.pages.size() > 0 || state.idle.size() > participant.maxResident() / 2)
+    return (state.pages.size() > 0 || state.resident.size() > participant.maxResident() / 2)
         && participant.partitions().allowsRows();
   }
 }

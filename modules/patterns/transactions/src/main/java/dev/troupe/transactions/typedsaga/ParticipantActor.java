@@ -199,6 +199,11 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
     if (!state.isSplit && participant.partitions().isUpgraded()) {
       return persistAndRepeat(List.of(new PartitionState.Split()), request);
     }
+    // Not persisted, like any eviction.
+    request
+        .perform()
+        .filter(state.resident::hasOutcomesOfAnotherSaga)
+        .ifPresent(it -> state.remove(PartitionState.OUTCOMES + it.saga()));
     return switch (request.content()) {
       case Pin(var it, var replyTo) -> {
         String first =
@@ -221,7 +226,7 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
   /** Adds an entry to the outcomes of a saga, unless it is there. */
   private EffectBuilder<Wire, PartitionState> note(
       PartitionState state, Perform request, String entry, String detail) {
-    expiry.checkAfter(request.saga(), expiry.window());
+    expiry.used(state, request.saga());
     return state.resident.outcomesOf(request).containsKey(entry)
         ? Effect().none()
         : Effect()
@@ -331,7 +336,7 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
       PartitionState state, Perform request, Action action) {
     var event = state.resident.decide(request, action);
     var reply = state.resident.reply(request, event); // now, because the batch may evict the saga
-    expiry.checkAfter(request.saga(), expiry.window());
+    expiry.used(state, request.saga());
     return Effect()
         .persist(List.<Wire>copyOf(event.stream().toList()))
         .thenReply(request.replyTo(), now -> reply);

@@ -58,11 +58,15 @@ final class ParticipantProtocol {
     }
 
     Optional<String> saga() {
+      return perform().map(Perform::saga);
+    }
+
+    Optional<Perform> perform() {
       return Optional.ofNullable(
           switch (content) {
-            case Perform it -> it.saga();
-            case Pin it -> it.request().saga();
-            case Seal it -> it.request().saga();
+            case Perform it -> it;
+            case Pin it -> it.request();
+            case Seal it -> it.request();
             default -> null;
           });
     }

@@ -8,6 +8,7 @@ import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.StartTime;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,8 @@ record ParticipantState(
 
   static final int MAX_STATE_BYTES = 64 * 1024;
 
+  private static final String STARTED = "started";
+
   /** The application's function, from the request's data and the stored states. */
   record Action(boolean compensates, BiFunction<Facts, Function<String, String>, Change> change) {}
 
@@ -40,8 +43,15 @@ record ParticipantState(
    * The persisted event. It holds the outcome, so a replay calls no application code.
    *
    * @param isFirst whether the saga had no entries, so that a replay drops those that were evicted
+   * @param started the saga's {@link StartTime}
    */
-  record Decided(String saga, boolean isFirst, String entry, String detail, Optional<Change> change)
+  record Decided(
+      String saga,
+      boolean isFirst,
+      String entry,
+      String detail,
+      Optional<Change> change,
+      long started)
       implements Wire {}
 
   /**
@@ -87,7 +97,8 @@ record ParticipantState(
 
   Optional<Decided> decided(Perform request, String entry, String detail, Optional<Change> change) {
     boolean isFirst = !outcomes.containsKey(request.saga());
-    return Optional.of(new Decided(request.saga(), isFirst, entry, detail, change));
+    return Optional.of(
+        new Decided(request.saga(), isFirst, entry, detail, change, StartTime.of(request)));
   }
 
   private boolean isBlocked(Perform request, Action action) {
@@ -98,6 +109,16 @@ record ParticipantState(
 
   Map<String, String> outcomesOf(Perform request) {
     return outcomes.getOrDefault(request.saga(), new TreeMap<>());
+  }
+
+  /**
+   * Returns whether the outcomes under the request's saga id are those of an expired saga with the
+   * same key.
+   */
+  boolean hasOutcomesOfAnotherSaga(Perform request) {
+    String recorded = outcomesOf(request).get(STARTED);
+    long started = StartTime.of(request);
+    return recorded != null && started != StartTime.UNKNOWN && started != Long.parseLong(recorded);
   }
 
   boolean wasPerformed(Perform request) {
@@ -133,6 +154,9 @@ record ParticipantState(
     outcomes
         .computeIfAbsent(event.saga(), it -> new TreeMap<>())
         .put(event.entry(), event.detail());
+    if (event.started() != StartTime.UNKNOWN) {
+      outcomes.get(event.saga()).put(STARTED, Long.toString(event.started()));
+    }
     event.change().ifPresent(change -> values.put(change.key(), change.json()));
     return this;
   }

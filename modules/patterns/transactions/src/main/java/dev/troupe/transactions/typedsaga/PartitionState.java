@@ -8,6 +8,7 @@ import dev.troupe.transactions.passivation.ItemsMoved;
 import dev.troupe.transactions.passivation.Pages;
 import dev.troupe.transactions.passivation.Passivation.Item;
 import dev.troupe.transactions.passivation.RowState;
+import dev.troupe.transactions.saga.StartTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -156,7 +157,8 @@ final class PartitionState {
                         known.isEmpty() && events.isEmpty(),
                         entry,
                         detail,
-                        Optional.empty()));
+                        Optional.empty(),
+                        StartTime.UNKNOWN));
               }
             });
     inherited

@@ -9,23 +9,22 @@ class RowStateTest {
 
   @Test
   void epochExpiresOneTtlAfterItsEnd() {
-    var rows = RowState.NONE.withEpochAt(0, TTL).withEpochAt(100, TTL).withEpochAt(101, TTL);
+    var rows =
+        RowState.NONE
+            .withOpenEpoch(TTL)
+            .agedTo(100, TTL)
+            .withOpenEpoch(TTL)
+            .agedTo(101, TTL)
+            .withOpenEpoch(TTL);
     assertThat(rows.currentEpoch()).isEqualTo(2);
-    assertThat(rows.expiredAt(1_699, TTL, Long.MAX_VALUE).expiredEpoch()).isZero();
-    assertThat(rows.expiredAt(1_700, TTL, Long.MAX_VALUE).expiredEpoch()).isEqualTo(1);
-    assertThat(rows.expiredAt(1_700, 2 * TTL, Long.MAX_VALUE).expiredEpoch()).isZero();
+    assertThat(rows.agedTo(1_699, TTL).expiredEpoch()).isZero();
+    assertThat(rows.agedTo(1_700, TTL).expiredEpoch()).isEqualTo(1);
+    assertThat(rows.agedTo(1_700, 2 * TTL).expiredEpoch()).isZero();
   }
 
   @Test
-  void clockThatWasFarAheadDoesNotStopExpiry() {
-    var rows = RowState.NONE.withEpochAt(1_000_000, TTL).withEpochAt(0, TTL);
-    assertThat(rows.expiredAt(1_699, TTL, Long.MAX_VALUE).expiredEpoch()).isZero();
-    assertThat(rows.expiredAt(1_700, TTL, Long.MAX_VALUE).expiredEpoch()).isEqualTo(2);
-  }
-
-  @Test
-  void clockThatWasFarBehindExpiresNoEarlierEpoch() {
-    var rows = RowState.NONE.withEpochAt(1_000_000, TTL).withEpochAt(0, TTL);
-    assertThat(rows.expiredAt(1_000_001, TTL, Long.MAX_VALUE).expiredEpoch()).isZero();
+  void loweredTtlAppliesToTheCurrentEpoch() {
+    var rows = RowState.NONE.withOpenEpoch(1_000 * TTL).agedTo(0, TTL);
+    assertThat(rows.agedTo(1_700, TTL).expiredEpoch()).isEqualTo(1);
   }
 }

@@ -16,6 +16,7 @@ import dev.troupe.journal.rows.Rows;
 import dev.troupe.journal.tools.JournalMigration;
 import dev.troupe.simulation.junit.SimulationTest;
 import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaParticipant;
 import java.nio.file.Path;
@@ -40,6 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class StoredSagasTest {
   private static final String SHARD = "saga|saga-order-0";
+  private static final String SHORT_TTL =
+      "troupe.saga { finished-ttl = 2m, sessions { window = 1m, max-retry-duration = 1m } }\n";
   private static final String OTHER_JOURNAL =
       "pekko.persistence { journal.plugin = simulated-database.journal, snapshot-store.plugin = simulated-database.snapshot-store }";
 
@@ -168,33 +171,76 @@ class StoredSagasTest {
     }
   }
 
-  @Test
-  void finishedSagasKeepTheirDataForTheTtlAndThenExpirePermanently() {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 100})
+  void finishedSagasKeepTheirDataForTheTtlAndThenExpirePermanently(int orders) {
     try (var shop =
-        new Shop(
-            1,
-            1,
-            Shop.SMALL_HEAP + "troupe.saga { sessions.max-clients = 10, max-finished = 2 }")) {
-      shop.place(0, 100);
-      shop.approve(0, 100);
-      shop.restartAfter(ofHours(24).minusMinutes(1), "");
-      shop.place(100, 120);
-      shop.approve(100, 120);
-      assertThat(shop.each(0, 100, (system, it) -> shop.orders(system).find(Shop.key(it))))
+        new Shop(1, 1, Shop.SMALL_HEAP + SHORT_TTL + "troupe.saga.sessions.max-clients = 10")) {
+      shop.place(0, orders);
+      shop.approve(0, orders);
+      shop.sim.runFor(ofSeconds(60));
+      shop.restartAfter(ofSeconds(1), "");
+      shop.sim.runFor(ofSeconds(35));
+      assertThat(shop.each(0, orders, (system, it) -> shop.orders(system).find(Shop.key(it))))
           .allMatch(it -> it.orElseThrow().steps().size() == 3);
       assertThatThrownBy(() -> shop.await(it -> shop.orders(it).start(Shop.key(0), 1)))
           .hasMessageContaining("exists with other data");
-      shop.restartAfter(ofHours(2), "");
-      assertThat(shop.statuses(0, 80)).isEmpty();
-      assertThat(rows(shop, "")).hasSizeLessThan(20);
+
+      shop.sim.runFor(ofSeconds(45));
+      assertThat(shop.statuses(0, orders)).isEmpty();
+      assertThat(shop.list()).isEmpty();
+      assertThat(rows(shop, "")).isEmpty();
+
       shop.restartAfter(ofSeconds(1), "troupe.saga.finished-ttl = 30d");
-      assertThat(shop.statuses(0, 80)).isEmpty();
+      assertThat(shop.statuses(0, orders)).isEmpty();
     }
   }
 
   @Test
-  void lastFinishedSagasOutlastAnOutageOrAWrongClock() {
+  void participantServesANewSagaWithAnExpiredKey() {
+    try (var shop = new Shop(1, 1, Shop.SMALL_HEAP + SHORT_TTL + "troupe.saga.max-finished = 1")) {
+      shop.place(0, 100);
+      shop.approve(0, 100);
+      shop.sim.runFor(ofMinutes(3));
+      shop.restartAfter(ofSeconds(1), "");
+
+      shop.place(0, 50);
+
+      assertThat(shop.statuses(0, 50)).containsOnly(SagaStatus.RUNNING);
+      assertThat(shop.taken().subList(0, 50)).containsOnly(2);
+    }
+  }
+
+  @Test
+  void participantMovesItsRecordsOfRecentSagasToRows() {
     try (var shop = new Shop(1, 1, Shop.SMALL_HEAP)) {
+      shop.each(0, 100, (system, it) -> shop.orders(system).start(Shop.key(it), 0));
+      shop.sim.runFor(ofSeconds(1));
+
+      assertThat(
+              shop.each(
+                  0,
+                  16,
+                  (system, it) ->
+                      Rows.of(system, "")
+                          .orElseThrow()
+                          .scan(
+                              Rows.Reader.linearizable("saga-participant|stock." + it),
+                              "io",
+                              "",
+                              1000)))
+          .flatMap(Rows.Page::rows)
+          .hasSizeGreaterThan(90);
+
+      shop.each(0, 100, (system, it) -> shop.orders(system).cancel(Shop.key(it), "test"));
+      shop.sim.runFor(ofSeconds(5));
+      assertThat(shop.taken()).containsOnly(0);
+    }
+  }
+
+  @Test
+  void finishedSagasOutlastAnOutageOrAWrongClock() {
+    try (var shop = new Shop(1, 1, Shop.SMALL_HEAP + "troupe.saga.max-finished = 2")) {
       shop.place(0, 100);
       shop.approve(0, 100);
       shop.restartAfter(ofDays(2), "");
