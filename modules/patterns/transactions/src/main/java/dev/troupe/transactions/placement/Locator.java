@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorIdentity;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -35,17 +36,27 @@ import scala.jdk.javaapi.DurationConverters;
  */
 final class Locator {
 
+  sealed interface Message permits Control, Inbound, Request {}
+
+  sealed interface Control extends Message {}
+
   /** Stops this node's candidate, and the actor if it runs here. */
-  record Withdraw(CompletableFuture<Done> stopped) {}
+  record Withdraw(CompletableFuture<Done> stopped) implements Control {}
 
   /** A message that is dropped from the buffer once its sender no longer waits for the reply. */
-  record Request(Object message, CompletableFuture<?> reply) {}
+  record Request(Object message, CompletableFuture<?> reply)
+      implements Message, PartitionHost.Message {}
 
-  private record Stopped(ActorRef<Object> actor) {}
+  record Claimed(ActorRef<Object> claim) implements Control {}
 
-  private record MarginElapsed(Member member) {}
+  /** The singleton manager of a leaving member has stopped its singleton permanently. */
+  record HandedOver(Address member) implements Control {}
 
-  private record Poll() {}
+  private record Stopped(ActorRef<?> actor) implements Control {}
+
+  private record MarginElapsed(Member member) implements Control {}
+
+  private record Poll() implements Control {}
 
   private enum Phase {
     OBSERVING,
@@ -65,8 +76,8 @@ final class Locator {
   /** In place of a round, in a lookup of the claim. */
   private static final long CLAIM = -1;
 
-  private final ActorContext<Object> context;
-  private final TimerScheduler<Object> timers;
+  private final ActorContext<Message> context;
+  private final TimerScheduler<Message> timers;
   private final String name;
   private final Cluster cluster;
   private final Duration pollInterval;
@@ -80,7 +91,7 @@ final class Locator {
   private final Rivals rivals = new Rivals();
   private final CompletableFuture<Done> withdrawn = new CompletableFuture<>();
   private Phase phase = Phase.OBSERVING;
-  private ActorRef<Object> candidate;
+  private ActorRef<Candidate.Message> candidate;
   private ActorRef<Object> claim;
   private int polls;
   private int idlePolls;
@@ -89,15 +100,17 @@ final class Locator {
    * @param work empty if this node only sends to the actor
    * @param location receives the actor, or null while it is not known to run
    */
-  static Behavior<Object> create(
-      String name, Optional<Behavior<Object>> work, AtomicReference<ActorRef<Object>> location) {
-    return Actors.withTimers(
-        (context, timers) -> new Locator(context, timers, name, location).start(work));
+  static Behavior<Message> create(
+      String name, Optional<Behavior<?>> work, AtomicReference<ActorRef<Object>> location) {
+    return Inbound.accepting(
+        Message.class,
+        Actors.withTimers(
+            (context, timers) -> new Locator(context, timers, name, location).start(work)));
   }
 
   private Locator(
-      ActorContext<Object> context,
-      TimerScheduler<Object> timers,
+      ActorContext<Message> context,
+      TimerScheduler<Message> timers,
       String name,
       AtomicReference<ActorRef<Object>> location) {
     var proxy = context.getSystem().settings().config().getConfig("pekko.cluster.singleton-proxy");
@@ -110,9 +123,9 @@ final class Locator {
     this.bufferSize = proxy.getInt("buffer-size");
   }
 
-  private Behavior<Object> start(Optional<Behavior<Object>> work) {
+  private Behavior<Message> start(Optional<Behavior<?>> work) {
     if (work.isPresent()) {
-      var behavior = Placement.resuming(Candidate.create(name, work.get(), context.getSelf()));
+      var behavior = Actors.resuming(Candidate.create(name, work.get(), context.getSelf()));
       candidate =
           context.getSystem().systemActorOf(behavior, Candidate.actorName(name), Props.empty());
       context.watchWith(candidate, new Stopped(candidate));
@@ -122,30 +135,32 @@ final class Locator {
     return Behaviors.receiveMessage(this::receive);
   }
 
-  private Behavior<Object> receive(Object message) {
+  private Behavior<Message> receive(Message message) {
     switch (message) {
-      case CurrentClusterState state -> initialize(state);
+      case Inbound.Members(var state) -> initialize(state);
       // Ages need the whole state: the events of members that came up together have no order.
-      case MemberEvent event when isSelfUp(event.member()) ->
+      case Inbound.MemberChanged(var event) when isSelfUp(event.member()) ->
           cluster.sendCurrentClusterState(Adapter.toClassic(context.getSelf()));
-      case MemberEvent event -> update(event.member());
+      case Inbound.MemberChanged(var event) -> update(event.member());
       case MarginElapsed(var member) -> {
         rivals.remove(member);
         search();
       }
-      case Candidate.HandedOver(var address) ->
+      case HandedOver(var address) ->
           others.values().stream()
               .filter(it -> it.address().equals(address))
               .forEach(rivals::remove);
-      case Candidate.Claimed(var actor) -> claimed(actor);
-      case ActorIdentity identity -> identified(identity);
+      case Claimed(var actor) -> claimed(actor);
+      case Inbound.ReachabilityChanged it -> {} // Only a removal rules a member out.
+      case Inbound.Identified(var identity) -> identified(identity);
       case Stopped(var actor) -> stopped(actor);
       case Poll() -> poll();
       case Withdraw(var stopped) -> {
         withdraw();
         withdrawn.thenAccept(stopped::complete);
       }
-      default -> forward(message);
+      case Request it -> forward(it);
+      case Inbound.Payload(var it) -> forward(it);
     }
     advance();
     return Behaviors.same();
@@ -229,7 +244,7 @@ final class Locator {
     }
   }
 
-  private void stopped(ActorRef<Object> actor) {
+  private void stopped(ActorRef<?> actor) {
     if (actor.equals(candidate)) {
       phase = Phase.OBSERVING;
       withdrawn.complete(Done.done());

@@ -30,7 +30,6 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.cluster.Cluster;
-import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.ClusterEvent.MemberDowned;
 import org.apache.pekko.cluster.ClusterEvent.MemberEvent;
 import org.apache.pekko.cluster.ClusterEvent.MemberRemoved;
@@ -43,8 +42,12 @@ import scala.jdk.javaapi.DurationConverters;
  */
 final class PartitionHost {
 
+  sealed interface Message permits Control, Inbound, Locator.Request {}
+
+  sealed interface Control extends Message {}
+
   /** Makes the sender this host's coordinator, and requests a {@link Report}. */
-  record Probe(ActorRef<Object> coordinator) implements Wire {}
+  record Probe(ActorRef<Report> coordinator) implements Control, Wire {}
 
   /**
    * @param session changes with the coordinator, so that a former one's delayed table is ignored
@@ -53,30 +56,31 @@ final class PartitionHost {
    * @param featureLevel the highest that the host may use; 0 from a build that cannot read rows
    */
   record Report(
-      ActorRef<Object> host,
+      ActorRef<Message> host,
       long session,
       long version,
       List<Integer> held,
       boolean isLeaving,
       long timeMillis,
       int featureLevel)
-      implements Wire {}
+      implements PartitionCoordinator.Message, Wire {}
 
-  record Assign(long session, long version, Table table, long correctionMillis) implements Wire {}
+  record Assign(long session, long version, Table table, long correctionMillis)
+      implements Control, Wire {}
 
-  record Outgoing(Addressed message) {}
+  record Outgoing(Addressed message) implements Control {}
 
   /** A message that has reached the coordinator, and so must not be sent there again. */
-  record Arrived(Object message) {}
+  record Arrived(Object message) implements Control {}
 
   /** Drains and stops all partitions permanently. */
-  record Leave(CompletableFuture<Done> left) {}
+  record Leave(CompletableFuture<Done> left) implements Control {}
 
-  private record Drained(ActorRef<Object> partition) {}
+  private record Drained(ActorRef<Object> partition) implements Control {}
 
-  private record BackoffElapsed(int partition) {}
+  private record BackoffElapsed(int partition) implements Control {}
 
-  private enum Timer {
+  private enum Timer implements Control {
     FLUSH,
     ORPHANED,
     REMOVAL_MARGIN
@@ -91,8 +95,8 @@ final class PartitionHost {
 
   private static final int MAX_BUFFERED = 10_000;
 
-  private final ActorContext<Object> context;
-  private final TimerScheduler<Object> timers;
+  private final ActorContext<Message> context;
+  private final TimerScheduler<Message> timers;
   private final Partitions shared;
   private final Partitions.Work work;
   private final Consumer<Object> toCoordinator;
@@ -100,9 +104,9 @@ final class PartitionHost {
   private final Set<Integer> stopping = new TreeSet<>();
 
   /** A set, so that the resends of a long wait do not all arrive at once. */
-  private final SequencedSet<Object> buffer = new LinkedHashSet<>();
+  private final SequencedSet<Message> buffer = new LinkedHashSet<>();
 
-  private ActorRef<Object> coordinator;
+  private ActorRef<Report> coordinator;
   private CompletableFuture<Done> left;
   private long session;
   private long version;
@@ -111,16 +115,18 @@ final class PartitionHost {
    * @param toCoordinator sends to the actor that runs once under the name. On a member that runs
    *     commit 8d105fb8, that actor does all the work itself
    */
-  static Behavior<Object> create(
+  static Behavior<Message> create(
       Partitions shared, Partitions.Work work, Consumer<Object> toCoordinator) {
-    return Actors.withTimers(
-        (context, timers) ->
-            new PartitionHost(context, timers, shared, work, toCoordinator).start());
+    return Inbound.accepting(
+        Message.class,
+        Actors.withTimers(
+            (context, timers) ->
+                new PartitionHost(context, timers, shared, work, toCoordinator).start()));
   }
 
   private PartitionHost(
-      ActorContext<Object> context,
-      TimerScheduler<Object> timers,
+      ActorContext<Message> context,
+      TimerScheduler<Message> timers,
       Partitions shared,
       Partitions.Work work,
       Consumer<Object> toCoordinator) {
@@ -131,23 +137,23 @@ final class PartitionHost {
     this.toCoordinator = toCoordinator;
   }
 
-  private Behavior<Object> start() {
+  private Behavior<Message> start() {
     if (context.getSystem().settings().classicSettings().HasCluster()) {
       Cluster.get(context.getSystem())
           .subscribe(Adapter.toClassic(context.getSelf()), MemberDowned.class, MemberRemoved.class);
     }
-    return Behaviors.receive(Object.class)
+    return Behaviors.receive(Message.class)
         .onAnyMessage(this::receive)
         .onSignal(Terminated.class, this::terminated)
         .build();
   }
 
-  private Behavior<Object> receive(Object message) {
+  private Behavior<Message> receive(Message message) {
     switch (message) {
       case Outgoing(var it) -> deliver(it, true);
       // Forwarded only after a pause, because two hosts can have tables that name each other.
-      case Addressed it -> deliver(it, false);
-      case Arrived it when shared.table == Table.NONE -> buffer(it);
+      case Inbound.Payload(Addressed it) -> deliver(it, false);
+      case Arrived it when shared.view.table() == Table.NONE -> buffer(it);
       case Arrived(var it) -> work.route(context, it);
       case Probe it when mustWait(it.coordinator()) -> buffer(it);
       case Probe(var sender) -> probed(sender);
@@ -161,12 +167,14 @@ final class PartitionHost {
       case Timer.FLUSH -> flush();
       case Timer.ORPHANED -> reset();
       case Timer.REMOVAL_MARGIN -> flush();
-      case MemberEvent it -> downedOrRemoved(it);
-      case CurrentClusterState it -> {}
+      case Inbound.MemberChanged(var it) -> downedOrRemoved(it);
       case Locator.Request it when it.reply().isDone() -> {}
-      case Object it when shared.table == Table.NONE -> toCoordinator.accept(it);
+      case Locator.Request it when shared.view.table() == Table.NONE -> toCoordinator.accept(it);
       case Locator.Request it -> work.route(context, it.message());
-      default -> work.route(context, message);
+      case Inbound.Payload(var it) when shared.view.table() == Table.NONE ->
+          toCoordinator.accept(it);
+      case Inbound.Payload(var it) -> work.route(context, it);
+      case Inbound other -> {}
     }
     return Behaviors.same();
   }
@@ -186,24 +194,25 @@ final class PartitionHost {
    * A new coordinator does not know the members that were removed before its start, and may still
    * run their partitions. It assigns nothing until its own host has reported.
    */
-  private boolean mustWait(ActorRef<Object> sender) {
+  private boolean mustWait(ActorRef<Report> sender) {
     return !sender.equals(coordinator)
         && sender.path().address().hasLocalScope()
         && timers.isTimerActive(Timer.REMOVAL_MARGIN);
   }
 
   private void deliver(Addressed message, boolean mayForward) {
-    var host = shared.table.hostOf(message.partition()).filter(it -> !it.equals(context.getSelf()));
+    var host =
+        shared.view.table().hostOf(message.partition()).filter(it -> !it.equals(context.getSelf()));
     if (mayRun(message.partition())) {
       child(message.partition()).tell(message);
     } else if (mayForward && host.isPresent()) {
-      host.get().tell(message);
+      host.get().unsafeUpcast().tell(message);
     } else {
       buffer(new Outgoing(message));
     }
   }
 
-  private void buffer(Object message) {
+  private void buffer(Message message) {
     if (buffer.isEmpty()) {
       timers.startSingleTimer(Timer.FLUSH, FLUSH_INTERVAL);
     } else if (buffer.size() >= MAX_BUFFERED) {
@@ -219,7 +228,8 @@ final class PartitionHost {
   }
 
   private boolean isAssigned(int partition) {
-    return left == null && shared.table.hostOf(partition).equals(Optional.of(context.getSelf()));
+    return left == null
+        && shared.view.table().hostOf(partition).equals(Optional.of(context.getSelf()));
   }
 
   private boolean mayRun(int partition) {
@@ -242,7 +252,7 @@ final class PartitionHost {
         });
   }
 
-  private void probed(ActorRef<Object> sender) {
+  private void probed(ActorRef<Report> sender) {
     if (!sender.equals(coordinator)) {
       coordinator = sender;
       session++;
@@ -256,14 +266,11 @@ final class PartitionHost {
   private void assign(Assign next) {
     if (coordinator != null && next.session() == session && next.version() > version) {
       if (!next.table().layout().equals(shared.layout())
-          || next.correctionMillis() != shared.correctionMillis) {
+          || next.correctionMillis() != shared.view.correctionMillis()) {
         stopAll(); // They read both when they start.
       }
       version = next.version();
-      shared.table = next.table();
-      shared.wasUpgraded = next.table().isUpgraded();
-      shared.hasAllowedRows |= next.table().allowsRows();
-      shared.correctionMillis = next.correctionMillis();
+      shared.view = shared.view.with(next.table(), next.correctionMillis());
       reconcile();
     }
   }
@@ -274,7 +281,7 @@ final class PartitionHost {
   }
 
   private void reset() {
-    shared.table = Table.NONE;
+    shared.view = shared.view.withoutTable();
     buffer.clear();
     stopAll();
   }
@@ -299,7 +306,7 @@ final class PartitionHost {
   }
 
   private Stream<Integer> assigned() {
-    return IntStream.range(0, shared.table.hosts().size()).boxed().filter(this::isAssigned);
+    return IntStream.range(0, shared.view.table().hosts().size()).boxed().filter(this::isAssigned);
   }
 
   private void report() {
@@ -324,7 +331,7 @@ final class PartitionHost {
     }
   }
 
-  private Behavior<Object> terminated(Terminated signal) {
+  private Behavior<Message> terminated(Terminated signal) {
     ActorRef<Object> actor = signal.getRef().unsafeUpcast();
     if (actor.equals(coordinator)) {
       coordinator = null;

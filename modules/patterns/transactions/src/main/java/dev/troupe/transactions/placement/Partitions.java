@@ -59,13 +59,26 @@ public final class Partitions {
    */
   record Table(
       List<Integer> layout,
-      List<Optional<ActorRef<Object>>> hosts,
+      List<Optional<ActorRef<PartitionHost.Message>>> hosts,
       boolean isUpgraded,
       boolean allowsRows) {
     static final Table NONE = new Table(List.of(), List.of(), false, false);
 
-    Optional<ActorRef<Object>> hostOf(int partition) {
+    Optional<ActorRef<PartitionHost.Message>> hostOf(int partition) {
       return partition < hosts.size() ? hosts.get(partition) : Optional.empty();
+    }
+  }
+
+  /** What a host has learned from its coordinators. The other decisions outlast the table. */
+  record View(Table table, long correctionMillis, boolean wasUpgraded, boolean hasAllowedRows) {
+    static final View INITIAL = new View(Table.NONE, 0, false, false);
+
+    View with(Table next, long correction) {
+      return new View(next, correction, next.isUpgraded(), hasAllowedRows || next.allowsRows());
+    }
+
+    View withoutTable() {
+      return new View(Table.NONE, correctionMillis, wasUpgraded, hasAllowedRows);
     }
   }
 
@@ -76,14 +89,10 @@ public final class Partitions {
   private final long beganNanos;
 
   final CompletableFuture<Done> left = new CompletableFuture<>();
-  volatile ActorRef<Object> host;
-  volatile Table table = Table.NONE;
-  volatile long correctionMillis;
+  volatile ActorRef<PartitionHost.Message> host;
 
-  /** The last decision of any coordinator. It outlasts the table. */
-  volatile boolean wasUpgraded;
-
-  volatile boolean hasAllowedRows;
+  /** Only the host replaces it. */
+  volatile View view = View.INITIAL;
 
   Partitions(NodeContext node) {
     this.monotonic = node.monotonic();
@@ -103,24 +112,24 @@ public final class Partitions {
 
   /** Returns what {@link Work#layout} reported. Partitions restart when it changes. */
   public List<Integer> layout() {
-    return table.layout();
+    return view.table().layout();
   }
 
   /**
    * Returns whether no member needs the formats of commit 8d105fb8, or may be rolled back to it.
    */
   public boolean isUpgraded() {
-    return table.isUpgraded();
+    return view.table().isUpgraded();
   }
 
   /** Returns whether every node that may run a partition can read rows and compact events. */
   public boolean allowsRows() {
-    return table.allowsRows();
+    return view.table().allowsRows();
   }
 
   /** Returns the time on which most hosts agree, to within a minute. */
   public Instant now() {
-    return ownTime().plusMillis(correctionMillis);
+    return ownTime().plusMillis(view.correctionMillis());
   }
 
   /** Drains and stops this node's partitions permanently. */
@@ -132,7 +141,7 @@ public final class Partitions {
   }
 
   List<Address> otherHosts() {
-    return table.hosts().stream()
+    return view.table().hosts().stream()
         .flatMap(Optional::stream)
         .filter(it -> !it.equals(host))
         .map(it -> it.path().address())
@@ -143,7 +152,7 @@ public final class Partitions {
     var reachable = new ArrayList<Address>(List.of(host.path().address()));
     cluster.getMembers().forEach(it -> reachable.add(it.address()));
     cluster.getUnreachable().forEach(it -> reachable.remove(it.address()));
-    return table.hosts().stream()
+    return view.table().hosts().stream()
         .anyMatch(it -> it.isEmpty() || !reachable.contains(it.get().path().address()));
   }
 

@@ -45,7 +45,8 @@ import org.apiguardian.api.API;
 public final class Placement {
 
   private record Placed(ActorRef<Object> entrance, AtomicReference<ActorRef<Object>> location) {
-    static Placed at(ActorRef<Object> actor) {
+    static Placed at(ActorRef<?> ref) {
+      ActorRef<Object> actor = ref.unsafeUpcast();
       return new Placed(actor, new AtomicReference<>(actor));
     }
 
@@ -128,7 +129,7 @@ public final class Placement {
     var coordinator = new AtomicReference<Placed>();
     var behavior = PartitionHost.create(partitions, work, it -> coordinator.get().tell(it));
     partitions.host =
-        system.systemActorOf(resuming(behavior), Partitions.PREFIX + name, sagaDispatcher());
+        system.systemActorOf(Actors.resuming(behavior), Partitions.PREFIX + name, sagaDispatcher());
 
     onShutdown(
         CoordinatedShutdown.PhaseBeforeClusterShutdown(), "partitions-" + name, partitions::leave);
@@ -139,7 +140,7 @@ public final class Placement {
             isShared,
             partitions.left));
     spread.put(name, partitions);
-    return new Placed(partitions.host, coordinator.get().location());
+    return new Placed(partitions.host.unsafeUpcast(), coordinator.get().location());
   }
 
   /** Returns whether every member that has started this name has a build with partitions. */
@@ -256,7 +257,7 @@ public final class Placement {
    * @param mayStop what a graceful shutdown awaits before another node takes over
    */
   private Placed place(
-      String name, Behavior<Object> host, boolean single, CompletionStage<Done> mayStop) {
+      String name, Behavior<?> host, boolean single, CompletionStage<Done> mayStop) {
     if (!single) {
       return Placed.at(system.systemActorOf(host, PREFIX + name, Props.empty()));
     }
@@ -276,14 +277,12 @@ public final class Placement {
     return placed;
   }
 
-  private Placed locate(String kind, String name, Optional<Behavior<Object>> host) {
+  private Placed locate(String kind, String name, Optional<Behavior<?>> host) {
     var location = new AtomicReference<ActorRef<Object>>();
-    var locator = resuming(Locator.create(PREFIX + name, host, location));
-    return new Placed(system.systemActorOf(locator, PREFIX + kind + name, Props.empty()), location);
-  }
-
-  public static Behavior<Object> resuming(Behavior<Object> behavior) {
-    return Actors.resuming(behavior);
+    var locator = Actors.resuming(Locator.create(PREFIX + name, host, location));
+    return new Placed(
+        system.systemActorOf(locator, PREFIX + kind + name, Props.empty()).unsafeUpcast(),
+        location);
   }
 
   /** For a child whose parent reports its failure. */
@@ -293,19 +292,19 @@ public final class Placement {
   }
 
   /** A persistent actor stops when its journal fails, so supervising it is not enough. */
-  private <M> Behavior<Object> host(String name, Behavior<M> behavior) {
+  private <M> Behavior<M> host(String name, Behavior<M> behavior) {
 
-    Behavior<Object> parent =
+    Behavior<M> parent =
         Behaviors.setup(
             context -> {
               var child =
                   context.spawn(
                       stoppingSilently(behavior), "instance", DispatcherSelector.sameAsParent());
               context.watch(child);
-              return BehaviorBuilder.create()
+              return BehaviorBuilder.<M>create()
                   .onAnyMessage(
                       message -> {
-                        child.unsafeUpcast().tell(message);
+                        child.tell(message);
                         return Behaviors.same();
                       })
                   .onSignal(ChildFailed.class, failed -> restart(name, failed.cause()))

@@ -7,7 +7,7 @@ import org.apiguardian.api.API;
 
 /** A command that changes the course of a running saga. Idempotent. */
 @API(status = API.Status.INTERNAL)
-public sealed interface Intervention extends Wire {
+public sealed interface Intervention extends Saga.Input {
 
   RequestKey id();
 

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apiguardian.api.API;
 
 /**
  * The protocol with which clients and operators start, query and repair sagas, and the events that
@@ -35,7 +36,16 @@ public final class Saga {
     return Texts.cut(reason, LONGEST_REASON);
   }
 
-  public sealed interface Command extends Wire {}
+  /**
+   * Everything that an orchestrator receives. A {@link Command} starts, reads or repairs sagas. An
+   * {@link Intervention} signals or cancels one; {@code Sagas} sends it, after encoding the
+   * signal's value.
+   */
+  @API(status = API.Status.INTERNAL)
+  public sealed interface Input extends Wire
+      permits Command, Intervention, SpreadOrchestrator.Run {}
+
+  public sealed interface Command extends Wire, Input {}
 
   /** A command for a single saga. */
   public sealed interface OfOne extends Command {

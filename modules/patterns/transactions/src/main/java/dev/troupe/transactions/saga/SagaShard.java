@@ -81,7 +81,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
             @Type(Intervention.Cancel.class),
             @Type(Intervention.RecordSuccess.class)
           })
-          Wire content)
+          Saga.Input content)
       implements Partitions.Addressed, Message {
 
     /** Returns this message for the next shard that may have the saga; empty at the last. */
@@ -339,7 +339,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
           Optional<ToShard> next = isKnown ? Optional.empty() : message.next(layout);
           return next.isPresent()
               ? Effect().none().thenRun(() -> host.orElseThrow().partitions().tell(next.get()))
-              : dispatch(state, message.content());
+              : handleCommand(state, message.content(), now());
         });
   }
 
@@ -347,29 +347,17 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   private Effect<Wire, SagaState> handleStored(
       SagaState state,
       ItemStore.Stored saga,
-      Wire command,
+      Saga.Input command,
       Passivation.Continuation<SagaState> again) {
     if (saga.isFinished() && !(command instanceof Intervention.RecordSuccess)) {
       SagaState alone = emptyState();
       alone.table().add(saga.item());
-      return dispatch(alone, command);
+      return handleCommand(alone, command, now());
     }
     return command instanceof Get it
         ? Effect()
             .reply(it.replyTo(), waiting.decode(state, List.of(saga.item())).getFirst().standing())
         : store.activate(state, saga, again);
-  }
-
-  private Effect<Wire, SagaState> dispatch(SagaState state, Wire command) {
-    return switch (command) {
-      case SpreadOrchestrator.Run(var it) -> run(state, it);
-      case Intervention it ->
-          answer(
-              new Interventions(state, now())
-                  .decide(it, host.orElseThrow().partitions().isUpgraded()),
-              it.replyTo());
-      default -> handleCommand(state, (Saga.Command) command, now());
-    };
   }
 
   private Effect<Wire, SagaState> run(SagaState state, Start command) {
@@ -423,13 +411,17 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     recovery.next().forEach(saga -> self.tell(new Recovered(saga)));
   }
 
-  private Effect<Wire, SagaState> handleCommand(
-      SagaState state, Saga.Command command, Instant now) {
+  private Effect<Wire, SagaState> handleCommand(SagaState state, Saga.Input command, Instant now) {
     return switch (command) {
       case Start c -> {
         effects.stopAwaiting(c);
         yield answer(state.start(c, now), c.replyTo());
       }
+      case SpreadOrchestrator.Run c -> run(state, c.start());
+      case Intervention c ->
+          answer(
+              new Interventions(state, now).decide(c, host.orElseThrow().partitions().isUpgraded()),
+              c.replyTo());
       case Resume c -> answer(state.resume(c, now), c.replyTo());
       case Abandon c -> answer(state.abandon(c, now), c.replyTo());
       // The replies are built now, because the rest of the batch may move the saga out of the heap.

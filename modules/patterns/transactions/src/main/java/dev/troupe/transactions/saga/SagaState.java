@@ -91,7 +91,7 @@ final class SagaState {
   }
 
   /** Returns whether this shard has the saga or, for a start, may have had it. */
-  boolean knows(Wire command) {
+  boolean knows(Saga.Input command) {
     RequestKey id = SpreadOrchestrator.idOf(command);
     if (finished.contains(id)) {
       return true;

@@ -1,6 +1,5 @@
 package dev.troupe.transactions.saga;
 
-import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.placement.Partitions;
 import java.util.Collections;
@@ -18,17 +17,18 @@ public record SpreadOrchestrator(SagaHost host, SagaSettings settings, Definitio
     implements Partitions.Work {
 
   /** A start that, if it is new, is answered as {@link Saga.AwaitEnd} is. It saves a round trip. */
-  public record Run(Saga.Start start) implements Wire {}
+  public record Run(Saga.Start start) implements Saga.Input {}
 
-  static RequestKey idOf(Wire command) {
+  static RequestKey idOf(Saga.Input command) {
     return switch (command) {
       case Intervention it -> it.id();
       case Run it -> it.start().id();
-      default -> ((Saga.OfOne) command).id();
+      case Saga.OfOne it -> it.id();
+      case Saga.ListSagas it -> throw new IllegalArgumentException("a list has no saga id");
     };
   }
 
-  static List<Integer> shardsOf(Wire command, List<Integer> layout) {
+  static List<Integer> shardsOf(Saga.Input command, List<Integer> layout) {
     return new Shards.Layout(layout, List.of()).of(idOf(command));
   }
 
@@ -63,7 +63,7 @@ public record SpreadOrchestrator(SagaHost host, SagaSettings settings, Definitio
   @Override
   public void route(ActorContext<?> context, Object message) {
     List<Integer> layout = host.partitions().layout();
-    ObjIntConsumer<Wire> send =
+    ObjIntConsumer<Saga.Input> send =
         (command, shard) ->
             host.partitions().tell(new SagaShard.ToShard(shard, layout.size(), command));
     if (message instanceof Saga.ListSagas query) {
@@ -71,7 +71,7 @@ public record SpreadOrchestrator(SagaHost host, SagaSettings settings, Definitio
           context.spawnAnonymous(
               ListAggregator.create(Collections.max(layout), send::accept, query)));
     } else {
-      send.accept((Wire) message, shardsOf((Wire) message, layout).getFirst());
+      send.accept((Saga.Input) message, shardsOf((Saga.Input) message, layout).getFirst());
     }
   }
 }

@@ -176,4 +176,23 @@ class PartitionCoordinatorTest {
       assertThat(work.values()).allMatch(it -> it.running().size() == 2);
     }
   }
+
+  @Test
+  void simulationSeesAPartitionThatRunsTwice() {
+    try (var sim =
+        Simulation.seeded(1)
+            .nodes(
+                2,
+                node ->
+                    Behaviors.setup(
+                        context -> {
+                          new Placement(context.getSystem())
+                              .spread("work", any -> new Work(1, new ArrayList<>()));
+                          return Behaviors.empty();
+                        }))
+            .start()) {
+      assertThat(sim.runFor(ofSeconds(1)).cluster().entitiesRunningTwice())
+          .containsOnlyKeys("troupe-partitions-work/partition-0");
+    }
+  }
 }

@@ -214,6 +214,7 @@ class StoredSagasTest {
   @Test
   void participantMovesItsRecordsOfRecentSagasToRows() {
     try (var shop = new Shop(1, 1, Shop.SMALL_HEAP)) {
+      shop.each(100, 120, (system, it) -> Shop.stock(system).perform("first-" + it, "take", 0));
       shop.each(0, 100, (system, it) -> shop.orders(system).start(Shop.key(it), 0));
       shop.sim.runFor(ofSeconds(1));
 
@@ -226,7 +227,7 @@ class StoredSagasTest {
                           .orElseThrow()
                           .scan(
                               Rows.Reader.linearizable("saga-participant|stock." + it),
-                              "io",
+                              "ioorder",
                               "",
                               1000)))
           .flatMap(Rows.Page::rows)
@@ -234,7 +235,7 @@ class StoredSagasTest {
 
       shop.each(0, 100, (system, it) -> shop.orders(system).cancel(Shop.key(it), "test"));
       shop.sim.runFor(ofSeconds(5));
-      assertThat(shop.taken()).containsOnly(0);
+      assertThat(shop.taken().getFirst()).isEqualTo(20);
     }
   }
 

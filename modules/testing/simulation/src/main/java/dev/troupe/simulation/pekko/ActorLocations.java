@@ -57,6 +57,8 @@ public final class ActorLocations {
       singletons.add(managedBy(actor.parent()), incarnation);
     } else if (isPlacedByTroupe(cell)) {
       singletons.add(actor.parent().name(), incarnation);
+    } else if (isPartition(actor)) {
+      entities.add(partition(actor), incarnation);
     } else if (isEntity(cell)) {
       entities.add(entity(actor), incarnation);
     } else if (actor.name().startsWith(PROXY) && actor.name().endsWith(OWN_DATA_CENTER)) {
@@ -72,6 +74,8 @@ public final class ActorLocations {
       singletons.remove(managedBy(actor.parent()), incarnation);
     } else if (isPlacedByTroupe(cell)) {
       singletons.remove(actor.parent().name(), incarnation);
+    } else if (isPartition(actor)) {
+      entities.remove(partition(actor), incarnation);
     } else if (isEntity(cell)) {
       entities.remove(entity(actor), incarnation);
     } else if (is(REPLICATOR_CLASS, cell)) {
@@ -96,6 +100,16 @@ public final class ActorLocations {
     return isSingleton(actor.self().path().parent())
         && actor.parent() instanceof LocalActorRef parent
         && !isManaged(parent.underlying());
+  }
+
+  /** The shards of sagas and the partitions of participants count as entities. */
+  private static boolean isPartition(ActorPath actor) {
+    return actor.name().startsWith("partition-")
+        && actor.parent().name().startsWith("troupe-partitions-");
+  }
+
+  private static String partition(ActorPath actor) {
+    return actor.parent().name() + "/" + actor.name();
   }
 
   /** A classic singleton has the path of its manager as its name. */

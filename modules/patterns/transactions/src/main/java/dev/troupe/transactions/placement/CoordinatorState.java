@@ -1,0 +1,227 @@
+package dev.troupe.transactions.placement;
+
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.transactions.placement.PartitionHost.Report;
+import dev.troupe.transactions.placement.Partitions.Table;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.cluster.MemberStatus;
+
+/**
+ * What a {@link PartitionCoordinator} knows about the members, by their uids, and the table that
+ * follows from it. Mutable.
+ */
+final class CoordinatorState {
+
+  /**
+   * The settings that affect the table.
+   *
+   * @param voters the number of members that a complete cluster has at least
+   * @param usesLease whether Pekko's singleton lease guards the coordinator
+   */
+  record Settings(int voters, int maxFeatureLevel, boolean usesLease) {}
+
+  private enum Kind {
+    UNKNOWN,
+    /** Has not registered the name. */
+    ABSENT,
+    /** Has registered the name with a build that would run all partitions itself. */
+    UNPARTITIONED,
+    HOST
+  }
+
+  /** What is known of a member. */
+  private static final class Peer {
+    private MemberStatus status = MemberStatus.up();
+    private Kind kind = Kind.UNKNOWN;
+    private boolean isInitial;
+    private boolean isReachable = true;
+    private ActorRef<PartitionHost.Message> host;
+    private Report report;
+    private long clockOffset;
+    private long correction;
+
+    private boolean is(MemberStatus other) {
+      return status.equals(other);
+    }
+  }
+
+  private static final long CLOCK_TOLERANCE_MILLIS = 60_000;
+
+  private final Settings settings;
+  private final Peer self = new Peer();
+  private final Map<Long, Peer> peers = new LinkedHashMap<>();
+  private final Allocation<Peer> allocation = new Allocation<>();
+  private Table table = Table.NONE;
+  private long version;
+
+  CoordinatorState(Settings settings, long uid, ActorRef<PartitionHost.Message> host) {
+    this.settings = settings;
+    self.host = host;
+    peers.put(uid, self);
+  }
+
+  /**
+   * Adds or updates a member. Only an initial one can have partitions from a former coordinator.
+   */
+  void update(long uid, MemberStatus status, boolean isInitial) {
+    Peer peer = peers.computeIfAbsent(uid, any -> new Peer());
+    peer.status = status;
+    peer.isInitial |= isInitial;
+  }
+
+  void setReachable(long uid, boolean isReachable) {
+    find(uid).ifPresent(it -> it.isReachable = isReachable);
+  }
+
+  /** Frees the partitions of a member that is known to have stopped. */
+  void remove(long uid) {
+    Optional.ofNullable(peers.remove(uid)).ifPresent(allocation::remove);
+  }
+
+  void foundHost(long uid, ActorRef<PartitionHost.Message> host) {
+    find(uid).ifPresent(it -> it.host = host);
+  }
+
+  void foundNoHost(long uid, boolean hasCandidate) {
+    find(uid).ifPresent(it -> it.kind = hasCandidate ? Kind.UNPARTITIONED : Kind.ABSENT);
+  }
+
+  void reported(Report report, long nowMillis) {
+    peers.values().stream()
+        .filter(it -> report.host().equals(it.host))
+        .forEach(it -> reported(it, report, nowMillis));
+  }
+
+  private void reported(Peer peer, Report report, long nowMillis) {
+    boolean isFirst = peer.report == null;
+    peer.kind = Kind.HOST;
+    peer.report = report;
+    if (report.isLeaving()) {
+      allocation.revoke(peer);
+    }
+    allocation.report(peer, report.held(), report.isLeaving() || report.version() == version);
+    long offset = report.timeMillis() - nowMillis;
+    peer.clockOffset = isFirst ? offset : Math.max(peer.clockOffset, offset); // the least delayed
+    if (isFirst) {
+      table = Table.NONE; // so that the next decision is sent
+    }
+  }
+
+  /** Returns the members that have not been removed. */
+  List<Long> members() {
+    return peers.keySet().stream().filter(it -> !peers.get(it).is(MemberStatus.removed())).toList();
+  }
+
+  Optional<ActorRef<PartitionHost.Message>> hostOf(long uid) {
+    return find(uid).map(it -> it.host);
+  }
+
+  /** Returns the table for a host that has not confirmed it. */
+  Optional<PartitionHost.Assign> assignmentOf(long uid) {
+    return find(uid)
+        .filter(this::isBehind)
+        .map(it -> new PartitionHost.Assign(it.report.session(), version, table, it.correction));
+  }
+
+  boolean isUnsettled() {
+    return table.hosts().contains(Optional.empty())
+        || has(Kind.UNKNOWN)
+        || peers.values().stream().anyMatch(this::isBehind);
+  }
+
+  private boolean isBehind(Peer peer) {
+    return peer.report != null && peer.report.version() != version;
+  }
+
+  private Optional<Peer> find(long uid) {
+    return Optional.ofNullable(peers.get(uid));
+  }
+
+  /**
+   * Assigns the partitions, and returns whether the table has changed.
+   *
+   * @param known what the host of this node has learned, also from former coordinators
+   */
+  boolean decide(List<Integer> layout, Partitions.View known) {
+    if (layout.isEmpty()
+        || self.report == null
+        || peers.values().stream().anyMatch(it -> it.isInitial && it.kind == Kind.UNKNOWN)) {
+      return false;
+    }
+    var hosts = peers.values().stream().filter(it -> it.kind == Kind.HOST).toList();
+    // The next owner of the name then expects that all of its work has stopped with this actor.
+    boolean isConfined = has(Kind.UNPARTITIONED) || settings.usesLease();
+    var eligible = new ArrayList<Peer>();
+    for (Peer peer : hosts) {
+      if (peer.report.isLeaving()
+          || peer.is(MemberStatus.removed())
+          || (known.hasAllowedRows() && peer.report.featureLevel() == 0)
+          || (isConfined && peer != self)) {
+        allocation.revoke(peer);
+      } else if (peer.isReachable && (peer == self || peer.is(MemberStatus.up()))) {
+        eligible.add(peer);
+      }
+    }
+    int count = Collections.max(layout);
+    allocation.balance(count, eligible);
+    var owners =
+        IntStream.range(0, count).mapToObj(it -> allocation.ownerOf(it).map(peer -> peer.host));
+    var next = new Table(layout, owners.toList(), isUpgraded(known), allowsRows(known, hosts));
+    if (correctClocks(
+            known,
+            hosts.stream().filter(it -> it == self || !it.is(MemberStatus.removed())).toList())
+        || !next.equals(table)) {
+      table = next;
+      version++;
+      return true;
+    }
+    return false;
+  }
+
+  private boolean has(Kind kind) {
+    return peers.values().stream().anyMatch(it -> it.kind == kind);
+  }
+
+  /** A voter that is away may return with its old build. */
+  private boolean areAllKnown() {
+    return !has(Kind.UNKNOWN) && members().size() >= settings.voters();
+  }
+
+  private boolean allowsRows(Partitions.View known, List<Peer> hosts) {
+    return known.hasAllowedRows()
+        || (isUpgraded(known)
+            && areAllKnown()
+            && hosts.stream().allMatch(it -> it.report.featureLevel() >= FeatureLevel.LEVEL_4));
+  }
+
+  private boolean isUpgraded(Partitions.View known) {
+    return settings.maxFeatureLevel() >= FeatureLevel.LEVEL_3
+        && !has(Kind.UNPARTITIONED)
+        && (areAllKnown() || known.wasUpgraded());
+  }
+
+  /** Moves the hosts to the median of their clocks, and returns whether that changes anything. */
+  private boolean correctClocks(Partitions.View known, List<Peer> hosts) {
+    long[] offsets = hosts.stream().mapToLong(it -> it.clockOffset).sorted().toArray();
+    // If the hosts are evenly divided, the time stays as it is.
+    long median =
+        Math.clamp(
+            known.correctionMillis(),
+            offsets[(offsets.length - 1) / 2],
+            offsets[offsets.length / 2]);
+    var wrong =
+        hosts.stream()
+            .filter(
+                it -> Math.abs(it.clockOffset + it.correction - median) > CLOCK_TOLERANCE_MILLIS)
+            .toList();
+    wrong.forEach(it -> it.correction = median - it.clockOffset);
+    return !wrong.isEmpty();
+  }
+}
