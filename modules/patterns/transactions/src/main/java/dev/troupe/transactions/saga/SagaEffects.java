@@ -55,6 +55,7 @@ final class SagaEffects {
   private final SagaTimers<SagaShard.Message> timers;
   private final TreeMap<String, Peers<Participant.Perform>> participants = new TreeMap<>();
   private final Waiters waiting;
+  private final ParticipantQueues queues = new ParticipantQueues();
   private final Optional<ShardCalls> calls;
 
   /** The requests whose current attempt has not ended. */
@@ -272,8 +273,19 @@ final class SagaEffects {
         : state.answered(new Participant.Refused(key, cause + " before it was called"), now);
   }
 
+  /** Returns the events that a participant's final reply leads to. */
+  List<Event> replied(SagaState state, Participant.Reply reply, Instant now) {
+    replied(reply.key());
+    state
+        .table()
+        .asked(reply.key())
+        .filter(this::isHosted)
+        .ifPresent(it -> queues.replied(it.request(), now));
+    return state.answered(reply, now);
+  }
+
   /** Cancels the timer of a request that has a final reply. */
-  void replied(RequestKey key) {
+  private void replied(RequestKey key) {
     inFlight.remove(key);
     timers.cancel(key);
   }
@@ -298,6 +310,16 @@ final class SagaEffects {
   }
 
   List<Event> attemptTimedOut(SagaState state, RequestKey key, int attempt, Instant now) {
+    var pending = state.table().asked(key);
+    var timeout =
+        pending
+            .flatMap(state::action)
+            .filter(Step.Action::hasDefaultRetry)
+            .map(Step.Action::timeout);
+    if (timeout.isPresent() && queues.isQueued(pending.get().request(), now.minus(timeout.get()))) {
+      timers.start(key, new AttemptTimedOut(key, attempt), timeout.get());
+      return List.of();
+    }
     inFlight.remove(key);
     return state
         .table()

@@ -272,10 +272,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
               : Effect().none().thenRun(otherwise::run);
       case Replied(Participant.Overloaded(var key)) ->
           endAttempt(state, key, effects.overloaded(state, key, now));
-      case Replied(var reply) -> {
-        effects.replied(reply.key());
-        yield endAttempt(state, reply.key(), state.answered(reply, now));
-      }
+      case Replied(var reply) -> endAttempt(state, reply.key(), effects.replied(state, reply, now));
       case Called(var key, var outcome) ->
           endAttempt(state, key, effects.called(state, key, outcome, now))
               .thenRun(

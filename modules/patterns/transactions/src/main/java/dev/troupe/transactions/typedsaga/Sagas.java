@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -48,6 +49,7 @@ public final class Sagas<T> {
   private final String name;
   private final JsonValues<T> json;
   private final Placement placement;
+  private final PendingStarts starts;
   private final ActorRef<Saga.Command> orchestrator;
 
   private Sagas(
@@ -55,6 +57,7 @@ public final class Sagas<T> {
     this.name = name;
     this.json = json;
     this.placement = placement;
+    this.starts = PendingStarts.of(name, placement.system());
     this.orchestrator = orchestrator;
     Handles.register(placement.system(), name, this);
   }
@@ -98,7 +101,7 @@ public final class Sagas<T> {
    */
   public CompletionStage<Saga.Standing> run(String key, T data, Duration timeout) {
     var deadline = Deadline.in(placement.system(), Resender.bounded(timeout));
-    boolean awaits = placement.isUpgraded("saga-" + name);
+    boolean awaits = placement.isUpgraded("saga-" + name) && starts.areFew();
     return call(
         it ->
             start(it, key, data, deadline, awaits)
@@ -114,7 +117,7 @@ public final class Sagas<T> {
    *
    * @return completes when the saga is persisted. Fails with {@link RejectedException} if key or
    *     data are invalid or the key belongs to other data, with {@link UnavailableException} if too
-   *     many sagas run, and with {@link OutcomeUnknownException} after a minute
+   *     many sagas run or are starting, and with {@link OutcomeUnknownException} after a minute
    */
   public CompletionStage<Done> start(String key, T data) {
     return call(
@@ -128,15 +131,18 @@ public final class Sagas<T> {
     var firstAttempt = Deadline.in(placement.system(), Resender.INTERVAL);
     var facts = facts(json, data);
     var id = id(key);
-    return actor
-        .<Wire>ask(
-            replyTo -> {
-              var start = new Saga.Start(id, name, facts, replyTo.narrow());
-              return awaits ? new SpreadOrchestrator.Run(start) : start;
-            },
-            Optional.of(it -> it instanceof SpreadOrchestrator.Run run ? run.start() : it),
-            deadline.left(),
-            () -> unknown(key, "may have started: its orchestrator did not reply in time"))
+    Supplier<CompletionStage<Wire>> send =
+        () ->
+            actor.ask(
+                replyTo -> {
+                  var start = new Saga.Start(id, name, facts, replyTo.narrow());
+                  return awaits ? new SpreadOrchestrator.Run(start) : start;
+                },
+                Optional.of(it -> it instanceof SpreadOrchestrator.Run run ? run.start() : it),
+                deadline.left(),
+                () -> unknown(key, "may have started: its orchestrator did not reply in time"));
+    return starts
+        .admit(actor.call(), send)
         .thenApply(
             reply ->
                 reply instanceof Saga.StartReply it ? checked(it, key, data, firstAttempt) : reply);

@@ -6,6 +6,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Step;
@@ -157,5 +158,29 @@ class SagaCostTest {
     }
     shop.sim.eventually(ofMinutes(2), "all replies", () -> statuses.size() == 3_000);
     assertThat(Set.copyOf(statuses)).containsOnly(SagaStatus.COMPLETED);
+  }
+
+  @Test
+  void startsBeyondTheLimitAreRejectedAtOnceAndHaveNoEffect() {
+    shop.restartAfter(ofSeconds(1), "shop.closed = off, troupe.saga.max-pending-starts = 10");
+    var starts = new ArrayList<CompletableFuture<Done>>();
+    shop.sim
+        .node("n1")
+        .call(
+            "burst",
+            system -> {
+              IntStream.range(0, 15)
+                  .forEach(
+                      it ->
+                          starts.add(
+                              shop.orders(system).start(Shop.key(it), it).toCompletableFuture()));
+              assertThat(starts.subList(10, 15))
+                  .allMatch(it -> it.exceptionNow() instanceof UnavailableException);
+            });
+    shop.sim.runFor(ofSeconds(1));
+    assertThat(shop.statuses(0, 15)).hasSize(10);
+
+    shop.place(10, 20);
+    assertThat(shop.statuses(0, 20)).hasSize(20);
   }
 }
