@@ -178,9 +178,10 @@ class PartitionCoordinatorTest {
   }
 
   @Test
-  void simulationSeesAPartitionThatRunsTwice() {
+  void simulationSeesThePartitionsThatASplitBrainRunsTwice() {
     try (var sim =
         Simulation.seeded(1)
+            .config("pekko.actor.provider = cluster, pekko.persistence.journal.plugin = shared")
             .nodes(
                 2,
                 node ->
@@ -191,7 +192,19 @@ class PartitionCoordinatorTest {
                           return Behaviors.empty();
                         }))
             .start()) {
-      assertThat(sim.runFor(ofSeconds(1)).cluster().entitiesRunningTwice())
+      assertThat(sim.runFor(ofSeconds(20)).cluster().entitiesRunningTwice()).isEmpty();
+      sim.network().cut(sim.node("n1").id(), sim.node("n2").id());
+      sim.network().cut(sim.node("n2").id(), sim.node("n1").id());
+      for (var node : sim.runFor(ofSeconds(15)).nodes()) {
+        node.call(
+            "down",
+            it ->
+                Cluster.get(it)
+                    .state()
+                    .getUnreachable()
+                    .forEach(other -> Cluster.get(it).down(other.address())));
+      }
+      assertThat(sim.runFor(ofSeconds(20)).cluster().entitiesRunningTwice())
           .containsOnlyKeys("troupe-partitions-work/partition-0");
     }
   }
