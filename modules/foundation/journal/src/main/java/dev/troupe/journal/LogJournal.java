@@ -134,7 +134,7 @@ public final class LogJournal extends JournalPlugin {
       committer.forward(message, context());
     }
     var direct = DirectWrite.of(message);
-    direct.ifPresent(it -> it.perform(this::preparePersistentBatch, this::writeDirectly));
+    direct.ifPresent(it -> perform(it, this::writeDirectly));
     return message instanceof Command || direct.isPresent();
   }
 

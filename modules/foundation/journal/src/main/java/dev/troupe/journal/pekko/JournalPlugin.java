@@ -1,10 +1,13 @@
 package dev.troupe.journal.pekko;
 
 import dev.troupe.journal.EventCodec;
+import dev.troupe.pekko.DirectWrite;
 import dev.troupe.pekko.PluginRequests;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.AtomicWrite;
@@ -37,6 +40,13 @@ public abstract class JournalPlugin extends AsyncWriteJournal {
 
   /** Returns whether the subclass has taken this message, which Pekko then does not see. */
   protected abstract boolean intercepts(Object message, boolean isRecovery);
+
+  /** Applies the event adapters, and passes the write to the function instead of {@link #write}. */
+  protected final void perform(
+      DirectWrite request,
+      Function<List<AtomicWrite>, CompletionStage<Iterable<Optional<Exception>>>> write) {
+    request.perform(this::preparePersistentBatch, write);
+  }
 
   @Override
   public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {

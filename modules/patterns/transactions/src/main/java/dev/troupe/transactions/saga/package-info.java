@@ -47,6 +47,11 @@
  * parked, and can be resumed when that version is restored. In the {@code Transactions} extension
  * it waits instead, and continues by itself.
  *
+ * <p><b>Implementation.</b> Start with {@code SagaShard}, the event-sourced actor. {@code
+ * SagaState} and {@code Planner} decide its events, {@code Progress} is one saga's state, and
+ * {@code SagaEffects} acts once the events are durable. The manual's page <i>The saga engine</i>
+ * explains storage and placement.
+ *
  * <p><b>Duplicate starts.</b> A start with a known id returns {@code AlreadyStarted}. Once the
  * client's session has expired, it returns {@code StartExpired} and has no effect.
  *
