@@ -7,12 +7,15 @@ import dev.troupe.consensus.extension.Consensus;
 import dev.troupe.consensus.extension.RecordMachine;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.typedsaga.SagaFlow;
+import dev.troupe.transactions.typedsaga.Signal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -79,6 +82,7 @@ public final class Application {
     node.startEntities();
     node.startGroups();
     node.startSagas();
+    node.startApprovals();
     node.startOutboxAndView();
     node.reads.put("problems", () -> await(JournalAdmin.get(node.system).status()).problems());
     node.reads.put("levels", node::levels);
@@ -151,6 +155,43 @@ public final class Application {
           reads.get("last-step").call().forEach(id -> found.put(id, sagas.find(id)));
           found.values().removeIf(it -> await(it).orElseThrow().status() != SagaStatus.COMPLETED);
           return List.copyOf(found.keySet());
+        });
+  }
+
+  /**
+   * Sagas whose ids end in 1 are parked, and the others wait. Reading the list lets all continue.
+   */
+  private void startApprovals() {
+    var approval = new Signal<>("approval", Boolean.class);
+    var flow = new SagaFlow<>("approval", 1, Item.class);
+    flow.run("request", it -> deliver("requested", it.data().id())).leavingNothing();
+    flow.await(approval, Duration.ofDays(1)).onlyIf(it -> !it.data().id().endsWith("1"));
+    flow.run(
+            "ship",
+            it ->
+                Files.exists(Path.of(GATE))
+                    ? deliver("shipped", it.data().id())
+                    : CompletableFuture.failedStage(new IOException("the gate is closed")))
+        .retried(RetryPolicy.DEFAULT.withMaxAttempts(1), TIMEOUT)
+        .asPivot();
+    var sagas = Transactions.get(system).sagas(flow);
+    writes.put("approvals", id -> sagas.start(id, new Item(id)));
+    reads.put(
+        "approvals",
+        () -> {
+          var open = new ArrayList<>(delivered("requested"));
+          if (Files.exists(Path.of("shipped"))) {
+            open.removeAll(delivered("shipped"));
+          }
+          open.stream()
+              .<CompletionStage<?>>map(
+                  id ->
+                      id.endsWith("1")
+                          ? sagas.deadLetterQueue().retry(id)
+                          : sagas.signal(id, approval, true))
+              .toList()
+              .forEach(Application::await);
+          return Files.readAllLines(Path.of("shipped"));
         });
   }
 

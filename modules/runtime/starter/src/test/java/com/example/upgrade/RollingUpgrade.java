@@ -36,6 +36,8 @@ public final class RollingUpgrade {
               List.of("outbox", "view"),
               "sagas",
               List.of("first-step", "last-step"),
+              "approvals",
+              List.of(),
               "machine",
               List.of(),
               "keys",
@@ -134,6 +136,7 @@ public final class RollingUpgrade {
       snapshot-every-entries = 100, trailing-entries = 20
       min-election-timeout = 1s, max-election-timeout = 2s
     }
+    troupe.saga.max-resident-sagas = 2
     pekko.remote.artery.canonical.port = %d
     pekko.cluster { gossip-interval = 300ms, leader-actions-interval = 300ms }
     """
