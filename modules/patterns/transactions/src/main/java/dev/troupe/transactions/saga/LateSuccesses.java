@@ -17,16 +17,18 @@ import java.util.stream.Collectors;
  * <p>A saga that was compensated without the result is parked once its other compensations have
  * ended, even if it had finished. Only the provider knows whether the refund came before the charge
  * or after it. A second refund with the same key might be ignored, and one with a new key might pay
- * twice.
+ * twice. So resuming parks it again, and an operator must abandon it.
  */
 record LateSuccesses(SagaState state, Instant now) {
-  /** Stands for the result of a step that has none, so that its compensation gets a new key. */
+  /**
+   * Stands for the result of a step that has none, so that the success is recognized as recorded.
+   */
   private static final Facts SUCCEEDED = Facts.of("succeeded", "true");
 
   Decision<Reply> decide(LateSuccess success) {
     if (!(state.table().get(success.saga()) instanceof Saga.Standing saga)
         || saga.status() == SagaStatus.COMPLETED
-        || saga.status() == SagaStatus.ABANDONED) {
+        || (saga.status() == SagaStatus.ABANDONED && state.table().find(saga.id()).isEmpty())) {
       return Decision.of(new Reply(Verdict.TOO_LATE));
     }
     Optional<Progress> resident = state.table().find(saga.id());
@@ -43,9 +45,10 @@ record LateSuccesses(SagaState state, Instant now) {
         || resident.filter(it -> !lacksSuccess(it.step(step.name()))).isPresent()) {
       return List.of();
     }
-    if (resident
-        .filter(it -> !it.turned() || it.step(step.name()).status() == StepStatus.DOING)
-        .isPresent()) {
+    if (!saga.status().ended()
+        && resident
+            .filter(it -> !it.turned() || it.step(step.name()).status() == StepStatus.DOING)
+            .isPresent()) {
       // The key may have expired, and belong to a later saga now.
       boolean isOwnRequest =
           resident
@@ -65,6 +68,16 @@ record LateSuccesses(SagaState state, Instant now) {
             saga.status().ended() ? restore(success, saga, definition) : List.of());
     Facts result = success.result().equals(Facts.NONE) ? SUCCEEDED : success.result();
     var done = new Saga.StepDone(saga.id(), step.name(), result, now);
+    if (saga.status() == SagaStatus.ABANDONED) {
+      events.add(done);
+      events.add(
+          new Saga.SagaAbandoned(
+              saga.id(),
+              "Troupe",
+              "'%s' has succeeded after the saga was abandoned".formatted(step.name()),
+              now));
+      return events;
+    }
     Progress before = resident.orElseGet(() -> Progress.of((Saga.SagaStarted) events.getFirst()));
     for (Event event : events) {
       before = before.apply(event);
@@ -177,12 +190,7 @@ record LateSuccesses(SagaState state, Instant now) {
     if (late.isEmpty()) {
       return otherCause;
     }
-    // The compensation of a service would have the same key again.
-    String remedy =
-        late.stream()
-                .allMatch(it -> it.undo().isPresent() && it.participant().equals(LocalStep.CALLS))
-            ? "If the effect remains, resume the saga to compensate it again; otherwise abandon the saga"
-            : "If the effect remains, undo it by hand. Then abandon the saga";
+    String remedy = "If the effect remains, undo it by hand. Then abandon the saga";
     return Saga.cut(
         "'%s' %s succeeded after the saga had given up. %s"
             .formatted(

@@ -75,9 +75,6 @@ public record Progress(
               "%s: %s (was: %s)".formatted(e.by(), e.reason(), note),
               at);
       case SagaEnded e -> withEach(StepProgress::withoutData).to(e.outcome(), turned, note, at);
-      // An operator who resumes for another reason has not decided about a late success.
-      case SagaResumed e when turned && e.again().isEmpty() && inFlight().isEmpty() ->
-          withEach(StepProgress::acknowledged).to(SagaStatus.COMPENSATING, true, note, at);
       case SagaResumed e ->
           withEach(s -> e.again().contains(s.name()) ? s.again(at) : s)
               .to(turned ? SagaStatus.COMPENSATING : SagaStatus.RUNNING, turned, note, at);
@@ -187,7 +184,7 @@ public record Progress(
 
   Known known() {
     var results = new TreeMap<String, Facts>();
-    steps.forEach(step -> results.put(step.name(), step.results()));
+    steps.forEach(step -> results.put(step.name(), step.usableResults()));
     return new Known(id.toString(), facts, results);
   }
 

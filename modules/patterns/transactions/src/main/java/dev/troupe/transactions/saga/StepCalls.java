@@ -34,7 +34,7 @@ public interface StepCalls {
 
     /** A compensation with the step's result is a different request from one without it. */
     public String idempotencyKey() {
-      boolean hasResult = !saga.step(step.name()).results().equals(Facts.NONE);
+      boolean hasResult = !saga.step(step.name()).usableResults().equals(Facts.NONE);
       return !isCompensation ? stepId() : stepId() + (hasResult ? "/undo-result" : "/undo");
     }
 

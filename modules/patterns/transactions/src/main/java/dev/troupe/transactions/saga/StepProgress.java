@@ -53,21 +53,40 @@ public record StepProgress(
     return status == StepStatus.DONE && !note.isEmpty();
   }
 
-  /** Applies an event while the saga is compensating. */
-  StepProgress applyBackward(StepEvent event) {
-    boolean wasGivenUp =
-        switch (status) {
-          case REFUSED, COMPENSATING, COMPENSATED, COMPENSATION_FAILED -> true;
-          case PENDING, DOING, DONE, UNKNOWN -> false;
-        };
-    return wasGivenUp && event instanceof StepDone it
-        ? answered(StepStatus.DONE, false, it.results(), "succeeded late", it.at())
-        : apply(event);
+  /**
+   * Returns whether it has succeeded during its compensation, whose current attempt is then the
+   * last.
+   */
+  boolean isLateWhileCompensating() {
+    return status == StepStatus.COMPENSATING && !keyLives;
   }
 
-  /** Lets a late success be compensated like any other. */
-  StepProgress acknowledged() {
-    return isLate() ? answered(status, false, results, "", since) : this;
+  /** Returns the results that requests may use. One that is in flight must not change. */
+  Facts usableResults() {
+    return isLateWhileCompensating() ? Facts.NONE : results;
+  }
+
+  /** Applies an event while the saga is compensating. */
+  StepProgress applyBackward(StepEvent event) {
+    return switch (event) {
+      case CompensationDone it when isLateWhileCompensating() ->
+          late(results, "during its compensation, which succeeded", it);
+      case CompensationFailed it when isLateWhileCompensating() ->
+          late(results, "during its compensation, which failed", it);
+      case StepDone it ->
+          switch (status) {
+            case COMPENSATING -> answered(status, false, it.results(), note, it.at());
+            case COMPENSATED -> late(it.results(), "after its compensation", it);
+            case COMPENSATION_FAILED -> late(it.results(), "after its compensation had failed", it);
+            case REFUSED -> late(it.results(), "after its retry was refused", it);
+            case PENDING, DOING, DONE, UNKNOWN -> apply(it);
+          };
+      default -> apply(event);
+    };
+  }
+
+  private StepProgress late(Facts result, String when, StepEvent event) {
+    return answered(StepStatus.DONE, false, result, "its success arrived " + when, event.at());
   }
 
   /** Returns when the step stops waiting; empty unless it sleeps or waits for a signal. */

@@ -10,6 +10,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaDefinition;
@@ -49,7 +50,7 @@ class LateSuccessTest extends OneNodeOfSagas {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void compensatedSagaIsParkedDurablyAndResumingItRefunds(boolean isEvicted) {
+  void compensatedSagaIsParkedDurablyAndResumingItRefundsNothing(boolean isEvicted) {
     settings = "troupe.saga { shards = 1, max-finished = %d }".formatted(isEvicted ? 1 : 2);
     var stock =
         flow.step("reserve", String.class, it -> "stock")
@@ -66,20 +67,31 @@ class LateSuccessTest extends OneNodeOfSagas {
     SagaFlowTest.restartAfter(sim.runFor(ofMinutes(6)), ofSeconds(1));
     assertThat(after(ofSeconds(5), 0).status()).isEqualTo(PARKED);
     resume();
-    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(COMPENSATED);
-    assertThat(calls)
-        .containsExactly(
-            "refund nothing for stock", "release", "payment", "refund payment for stock");
+    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(PARKED);
+    assertThat(after(ofSeconds(1), 0).steps().getLast().results().text("json")).contains("payment");
+    assertThat(calls).containsExactly("refund nothing for stock", "release", "payment");
   }
 
-  @Test
-  void stepWithoutAResultGetsANewKeyToo() {
-    flow.step("charge", this::charge).compensatedBy((it, none) -> send(it, "refund"));
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void openRefundEndsFirstAndKeepsItsRequest(boolean crashes) {
+    flow.step("reserve", it -> {}).compensatedBy((it, none) -> calls.add("release"));
+    flow.step("charge", String.class, this::charge)
+        .compensatedBy(
+            (it, paid) -> {
+              keys.add(it.idempotencyKey() + paid);
+              slowly(ofMinutes(10), "refund");
+            });
     startAndCancel();
-    sim.runFor(ofMinutes(21));
-    resume();
-    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(COMPENSATED);
-    assertThat(calls).containsExactly("refund", "payment", "refund");
+    assertThat(after(ofMinutes(21), 0).status()).isEqualTo(SagaStatus.COMPENSATING);
+    assertThat(calls).containsExactly("payment");
+    if (crashes) {
+      SagaFlowTest.restartAfter(sim, ofSeconds(1));
+    }
+
+    assertThat(after(ofMinutes(11), 0).status()).isEqualTo(PARKED);
+    assertThat(calls).endsWith("refund", "release");
+    assertThat(keys).hasSize(1);
   }
 
   @Test
@@ -90,9 +102,21 @@ class LateSuccessTest extends OneNodeOfSagas {
                 send(it, "refund " + paid.orElseThrow(() -> new IOException("still in progress"))));
     startAndCancel();
     assertThat(after(ofMinutes(21), 0).status()).isEqualTo(PARKED);
-    resume();
-    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(COMPENSATED);
-    assertThat(calls).containsExactly("payment", "refund payment");
+    assertThat(calls).containsExactly("payment");
+  }
+
+  @Test
+  void abandonedSagaRecordsTheSuccess() {
+    flow.step("charge", String.class, this::charge)
+        .retried(RetryPolicy.DEFAULT.withMaxAttempts(1), ofMinutes(2))
+        .asPivot();
+    start(1);
+    call(sim.runFor(ofMinutes(15)), it -> sagas.deadLetterQueue().drop("0"));
+
+    var saga = after(ofMinutes(6), 0);
+    assertThat(saga.status()).isEqualTo(ABANDONED);
+    assertThat(saga.note()).contains("'charge' has succeeded");
+    assertThat(saga.steps().getFirst().status()).isEqualTo(StepStatus.DONE);
   }
 
   @Test
@@ -118,6 +142,8 @@ class LateSuccessTest extends OneNodeOfSagas {
         .asPivot();
     start(1);
     assertThat(after(ofMinutes(21), 0).note()).contains("'charge' has succeeded", "by hand");
+    resume();
+    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(PARKED);
     call(sim, it -> sagas.deadLetterQueue().drop("0"));
     assertThat(after(ofSeconds(1), 0).status()).isEqualTo(ABANDONED);
   }

@@ -414,7 +414,9 @@ class StoredSagasTest {
                   it -> Transactions.get(it).sagas(flow).deadLetterQueue().retry("0")))
           .isTrue();
       shop.sim.runFor(ofSeconds(1));
-      assertThat(refunds).containsExactly(Optional.empty(), Optional.of("paid"));
+      assertThat(refunds).containsExactly(Optional.empty());
+      assertThat(shop.await(it -> Transactions.get(it).sagas(flow).find("0")).orElseThrow().note())
+          .contains("'charge' has succeeded");
     }
   }
 
@@ -430,6 +432,17 @@ class StoredSagasTest {
     try (var shop = new Shop(2, 1, restoring(folder) + "\ntroupe.saga.shards = 5")) {
       shop.await(it -> JournalAdmin.get(it).maintenance().compact());
       shop.finish();
+    }
+  }
+
+  @Test
+  void expiredKeyOfAnActionAppliesAgain() {
+    try (var shop = new Shop(1, 1, Shop.SMALL_HEAP + SHORT_TTL)) {
+      shop.each(0, 100, (system, it) -> Shop.stock(system).perform("k" + it, "take", 0));
+      shop.sim.runFor(ofSeconds(130));
+      shop.each(
+          0, 100, (system, it) -> Shop.stock(system).perform("k" + it, "take", Shop.ARTICLES));
+      assertThat(shop.taken().getFirst()).isEqualTo(200);
     }
   }
 }
