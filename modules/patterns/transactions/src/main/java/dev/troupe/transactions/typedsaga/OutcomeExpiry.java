@@ -19,8 +19,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /**
  * Takes a partition's outcomes out of its heap. A parked saga can be resumed at any time, so its
  * outcomes are evicted only a whole window after its orchestrator has reported it finished. With
- * rows, any outcomes can be passivated, like the states. With pages, only those of a saga that
- * stays unfinished are.
+ * rows, the outcomes of any saga can be passivated, like the states. With pages, only those of a
+ * saga that stays unfinished are.
  *
  * @param passivatesOutcomes false for the original partition, which must know when it has none
  */
@@ -58,7 +58,10 @@ record OutcomeExpiry(
   /** Notes a request, after which the saga has outcomes in the heap. */
   void used(PartitionState state, String saga) {
     checkAfter(saga, window);
-    if (passivatesOutcomes && state.rows.takesFinished()) {
+    // The entries of an action outside a saga are in two partitions, and must expire together.
+    if (passivatesOutcomes
+        && state.rows.takesFinished()
+        && !Failures.definitionOf(saga).isEmpty()) {
       state.idle.addLast(PartitionState.OUTCOMES + saga);
     }
   }

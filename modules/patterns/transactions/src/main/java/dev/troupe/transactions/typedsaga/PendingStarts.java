@@ -48,7 +48,7 @@ final class PendingStarts {
   <R> CompletionStage<R> admit(CompletionStage<?> call, Supplier<CompletionStage<R>> send) {
     if (pending.getAndUpdate(it -> it < limit ? it + 1 : it) == limit) {
       throw new UnavailableException(
-          "The saga '%s' was not started: this node has reached %s = %d. Retry later"
+          "This request to start a saga '%s' was not sent: this node has reached %s = %d. Retry later"
               .formatted(definition, LIMIT, limit));
     }
     var isReleased = new AtomicBoolean();

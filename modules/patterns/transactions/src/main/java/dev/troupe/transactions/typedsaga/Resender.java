@@ -6,6 +6,7 @@ import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.saga.Saga;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -90,7 +91,9 @@ record Resender(Placement placement, String target, CompletableFuture<?> call) {
           placement.request(target, message, call);
           if (resent.isPresent()) {
             Runnable send = () -> placement.request(target, resent.get().apply(message), call);
-            resending.complete(Resends.to(target, system).add(send));
+            // Callers that await long sagas must not use up the resends of lost requests.
+            String budget = message instanceof Saga.AwaitEnd ? target + "/await" : target;
+            resending.complete(Resends.to(budget, system).add(send));
           }
         };
     call.whenComplete((reply, failure) -> resending.thenAccept(Runnable::run));
