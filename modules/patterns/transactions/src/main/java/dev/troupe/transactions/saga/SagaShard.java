@@ -49,6 +49,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   /** Says which shard to run, and with what. */
   record Spec(NodeContext node, SagaSettings settings, Definitions definitions, int shard) {
+    /** Returns empty under the low-level {@link SagaOrchestrator}, whose shards do not move. */
     Optional<SagaHost> host() {
       return Optional.ofNullable(node instanceof SagaHost it ? it : null);
     }
@@ -94,7 +95,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     }
   }
 
-  /** A command from the orchestrator. */
+  /** A command from the low-level {@link SagaOrchestrator}. */
   record Routed(Saga.Command command) implements Message {}
 
   /** A command that this shard handles only if it knows the saga. */
@@ -324,6 +325,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
                   .reply(query.replyTo(), later.table().list(query, waiting.decode(later, found))));
     }
     RequestKey id = SpreadOrchestrator.idOf(message.content());
+    // A key is the client name of an id with the sequence number 1. No other saga leaves the heap.
     boolean isKnown = state.knows(message.content());
     return store.find(
         state,
@@ -357,7 +359,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
         : store.activate(state, saga, again);
   }
 
-  private Effect<Wire, SagaState> run(SagaState state, Start command) {
+  private Effect<Wire, SagaState> startAndAwait(SagaState state, Start command) {
     var decision = state.start(command, now());
     var await = new AwaitEnd(command.id(), command.replyTo().unsafeUpcast());
     return decision.events().isEmpty()
@@ -414,7 +416,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
         effects.stopAwaiting(c);
         yield answer(state.start(c, now), c.replyTo());
       }
-      case SpreadOrchestrator.Run c -> run(state, c.start());
+      case SpreadOrchestrator.Run c -> startAndAwait(state, c.start());
       case Intervention c ->
           answer(
               new Interventions(state, now).decide(c, host.orElseThrow().partitions().isUpgraded()),
