@@ -142,6 +142,10 @@ record LateSuccesses(SagaState state, Instant now) {
       }
       if (step.status() == StepStatus.COMPENSATED) {
         events.add(new Saga.CompensationDone(saga.id(), name, step.since()));
+      } else if (step.status() == StepStatus.COMPENSATION_FAILED) {
+        events.add(
+            new Saga.CompensationFailed(
+                saga.id(), name, step.note(), step.keyLives(), step.since()));
       }
     }
     return events;
@@ -192,10 +196,11 @@ record LateSuccesses(SagaState state, Instant now) {
     }
     String remedy = "If the effect remains, undo it by hand. Then abandon the saga";
     return Saga.cut(
-        "'%s' %s succeeded after the saga had given up. %s"
+        "'%s' %s succeeded after the saga had given up%s. %s"
             .formatted(
                 late.stream().map(Step::name).collect(Collectors.joining("' and '")),
                 late.size() == 1 ? "has" : "have",
+                late.size() == 1 ? ": " + saga.step(late.getFirst().name()).note() : "",
                 otherCause.isEmpty() ? remedy : "First resolve this, and resume: " + otherCause));
   }
 }

@@ -41,7 +41,8 @@ record PendingRequest(Progress saga, StepProgress step) {
   Event refused(String reason, Instant now) {
     return isAction()
         ? new StepRefused(id(), name(), Saga.cut(reason), now)
-        : new CompensationFailed(id(), name(), Saga.cut(reason), false, now);
+        : new CompensationFailed(
+            id(), name(), reason.isEmpty() ? "refused" : Saga.cut(reason), false, now);
   }
 
   /** The reply has expired, and the request can no longer take effect. */

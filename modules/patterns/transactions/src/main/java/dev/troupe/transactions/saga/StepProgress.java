@@ -72,17 +72,22 @@ public record StepProgress(
       case CompensationDone it when isLateWhileCompensating() ->
           late(results, "during its compensation, which succeeded", it);
       case CompensationFailed it when isLateWhileCompensating() ->
-          late(results, "during its compensation, which failed", it);
+          late(results, "during its compensation, which " + ending(it.keyLives()), it);
       case StepDone it ->
           switch (status) {
             case COMPENSATING -> answered(status, false, it.results(), note, it.at());
             case COMPENSATED -> late(it.results(), "after its compensation", it);
-            case COMPENSATION_FAILED -> late(it.results(), "after its compensation had failed", it);
+            case COMPENSATION_FAILED ->
+                late(it.results(), "after its compensation, which " + ending(keyLives), it);
             case REFUSED -> late(it.results(), "after its retry was refused", it);
             case PENDING, DOING, DONE, UNKNOWN -> apply(it);
           };
       default -> apply(event);
     };
+  }
+
+  private static String ending(boolean isUnknown) {
+    return isUnknown ? "has an unknown outcome and may still succeed" : "was refused";
   }
 
   private StepProgress late(Facts result, String when, StepEvent event) {

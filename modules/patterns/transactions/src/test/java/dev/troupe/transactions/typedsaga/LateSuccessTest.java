@@ -226,4 +226,38 @@ class LateSuccessTest extends OneNodeOfSagas {
     assertThat(after(ofSeconds(1), 0).status()).isEqualTo(PARKED);
     assertThat(calls).containsExactly("refund", "payment");
   }
+
+  @Test
+  void refusalWithoutAReasonDoesNotHideTheSuccess() {
+    flow.step("charge", String.class, this::charge)
+        .compensatedBy(
+            (it, paid) -> {
+              throw new RejectedException("");
+            });
+    startAndCancel();
+    assertThat(after(ofMinutes(21), 0).note()).contains("'charge' has succeeded");
+  }
+
+  @Test
+  void abandonedRefundIsNotReportedAsFailed() {
+    flow.step("charge", String.class, this::charge)
+        .compensatedBy((it, paid) -> slowly(ofMinutes(20), "refund"));
+    startAndCancel();
+    assertThat(after(ofMinutes(25), 0).note()).contains("may still succeed");
+  }
+
+  @Test
+  void abandonedSagaKeepsItsFailedCompensation() {
+    flow.step("reserve", it -> {})
+        .compensatedBy(
+            (it, none) -> {
+              throw new RejectedException("locked");
+            });
+    flow.step("charge", String.class, this::charge).compensatedBy((it, paid) -> {});
+    startAndCancel();
+    call(sim.runFor(ofMinutes(15)), it -> sagas.deadLetterQueue().drop("0"));
+    assertThat(after(ofMinutes(6), 0).steps())
+        .map(Saga.StepStanding::status)
+        .containsExactly(StepStatus.COMPENSATION_FAILED, StepStatus.DONE);
+  }
 }
