@@ -145,6 +145,14 @@ class StoredSagasTest {
         shop.sim.runFor(ofSeconds(1));
         shop.awaitCluster();
       }
+      // A start is acknowledged before its first step, which may still wait for a moving partition.
+      for (int seconds = 0;
+          !shop.list().stream()
+              .allMatch(it -> it.status().ended() || it.note().startsWith("waits for"));
+          seconds++) {
+        assertThat(seconds).as("seconds until every saga has finished or waits").isLessThan(30);
+        shop.sim.runFor(ofSeconds(1));
+      }
       assertThat(shop.statuses(0, 100)).hasSize(100).containsOnly(COMPLETED);
       assertThat(shop.statuses(100, 200)).hasSize(100).containsOnly(COMPENSATED);
       assertThat(shop.list()).hasSize(300);
