@@ -1,11 +1,13 @@
 package com.example;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.junit.SimulationTest;
 import dev.troupe.transactions.Transactions;
@@ -21,6 +23,8 @@ import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shards of sagas move while their calls are open. */
 class MovingCallsTest {
@@ -101,6 +105,27 @@ class MovingCallsTest {
       sim.eventually(ofSeconds(65), "all are refunded", () -> duringRebalancing.size() == WAVE);
       assertThat(charges).hasSize(3 * WAVE).doesNotHaveDuplicates();
       assertThat(refunds).hasSize(WAVE).containsOnly(Optional.of("payment"));
+    }
+  }
+
+  /** Pekko's issue 578. The partition ends just as the split brain resolver decides. */
+  @ParameterizedTest
+  @ValueSource(ints = {23_300, 23_600, 23_900})
+  void downedNodeThatAwaitsItsCallsDownsNoOtherNode(int millisOfPartition) {
+    try (var sim =
+        Simulation.seeded(1).config(SETTINGS).nodes(3, node -> Behaviors.empty()).start()) {
+      sim.eventually(ofMinutes(1), "a cluster", sim.cluster()::isWhole);
+      sim.nodes().forEach(node -> node.call("define", this::orders));
+      place(sim.runFor(ofSeconds(10)), "a", 90);
+      var majority = List.of(sim.node("n1"), sim.node("n2"));
+      var cut =
+          sim.network()
+              .partition(
+                  majority.stream().map(SimulatedNode::id).toList(), List.of(sim.node("n3").id()));
+      sim.always("the majority stays up", () -> majority.stream().allMatch(SimulatedNode::isUp));
+      sim.runFor(ofMillis(millisOfPartition));
+      cut.heal();
+      sim.runFor(ofSeconds(30));
     }
   }
 
@@ -187,8 +212,9 @@ class MovingCallsTest {
     assertThat(refunds).hasSize(WAVE).allMatch(Optional::isPresent);
   }
 
-  @Test
-  void abandonedChargeOnAnotherNodeParksItsCompensatedSaga() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void abandonedChargeOnAnotherNodeParksItsCompensatedSaga(boolean isDuringRestarts) {
     var order =
         SagaDefinition.named("order", 1)
             .deadline(ofSeconds(1))
@@ -206,8 +232,17 @@ class MovingCallsTest {
           .call("serve", it -> Transactions.get(it).service("cards", Integer.class, cards));
       sim.node("n3").call("define", it -> Transactions.get(it).sagas(Integer.class, order));
       var outcomes = place(sim.runFor(ofSeconds(10)), "a", 20);
-      sim.runFor(ofSeconds(25));
+      sim.runFor(ofSeconds(12));
       assertThat(outcomes).hasSize(WAVE).containsOnly(SagaStatus.COMPENSATED);
+      if (isDuringRestarts) { // The charges succeed while no node runs their sagas.
+        sim.node("n3").stop();
+        sim.runFor(ofSeconds(13)).node("n1").stop();
+        sim.runFor(ofSeconds(25)).node("n3").restart();
+        sim.runFor(ofSeconds(1))
+            .node("n3")
+            .call("define", it -> Transactions.get(it).sagas(Integer.class, order));
+      }
+      sim.runFor(ofSeconds(13));
       sim.node("n3")
           .call(
               "list",

@@ -16,6 +16,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apiguardian.api.API;
@@ -30,18 +31,22 @@ public final class NodeCalls implements StepCalls {
 
   private final Placement placement;
   private final StepRunners runners;
-  private final Consumer<LateSuccess> onLateSuccess;
+  private final Function<LateSuccess, CompletionStage<Done>> storeLateSuccess;
   private final Queue<ActorRef<Wire>> endpoints = new ArrayDeque<>();
   private final ActorRef<CallProtocol.Message> tracker;
 
+  /** Completes when all late successes so far are stored. */
+  private CompletionStage<Done> lateSuccesses = CompletableFuture.completedStage(Done.done());
+
   /**
-   * @param onLateSuccess passes the success to its saga, wherever that runs
+   * @param storeLateSuccess passes the success to its saga, wherever that runs
    */
-  public NodeCalls(Placement placement, Consumer<LateSuccess> onLateSuccess) {
+  public NodeCalls(
+      Placement placement, Function<LateSuccess, CompletionStage<Done>> storeLateSuccess) {
     var system = placement.system();
     this.placement = placement;
     this.runners = new StepRunners(system);
-    this.onLateSuccess = onLateSuccess;
+    this.storeLateSuccess = storeLateSuccess;
     var behavior = CallTracker.create(placement::handOverTo);
     this.tracker =
         system.systemActorOf(
@@ -57,7 +62,18 @@ public final class NodeCalls implements StepCalls {
       endpoints.remove().tell(new ServiceEndpoint.Stop());
     }
     tracker.tell(new CallProtocol.Drain(drained));
-    return drained;
+    return drained.thenCompose(done -> lateSuccesses());
+  }
+
+  private synchronized CompletionStage<Done> lateSuccesses() {
+    return lateSuccesses;
+  }
+
+  private void succeededLate(LateSuccess success) {
+    CompletionStage<Done> stored = storeLateSuccess.apply(success);
+    synchronized (this) {
+      lateSuccesses = lateSuccesses.thenCompose(done -> stored);
+    }
   }
 
   /** Adds a service, unless one has that name. */
@@ -65,7 +81,8 @@ public final class NodeCalls implements StepCalls {
     if (!serves(name)) {
       String actor = Placement.actorName(Participant.key(name).name());
       runners.register(name, concurrency, service);
-      var endpoint = new ServiceEndpoint(placement.system(), name, runners, tracker, onLateSuccess);
+      var endpoint =
+          new ServiceEndpoint(placement.system(), name, runners, tracker, this::succeededLate);
       endpoints.add(
           placement
               .system()
@@ -87,7 +104,7 @@ public final class NodeCalls implements StepCalls {
             invocation.stepId(),
             invocation.isResent(),
             () -> runners.call(invocation),
-            result -> onLateSuccess.accept(invocation.succeededLate(result)),
+            result -> succeededLate(invocation.succeededLate(result)),
             listener));
   }
 

@@ -9,6 +9,7 @@ import dev.troupe.transactions.saga.LateSuccess;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.Setback;
+import dev.troupe.transactions.saga.StartTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -76,6 +77,7 @@ record ServiceEndpoint(
     onLateSuccess.accept(
         new LateSuccess(
             saga,
+            StartTime.of(request),
             request.key(),
             request.step(),
             request.what(),

@@ -34,6 +34,12 @@ public final class Definitions {
     return Optional.ofNullable(byName.get(name)).map(versions -> versions.lastEntry().getValue());
   }
 
+  Optional<SagaDefinition> newestWithStep(String name, String step) {
+    return byName.getOrDefault(name, new TreeMap<>()).descendingMap().values().stream()
+        .filter(it -> it.steps().contains(step))
+        .findFirst();
+  }
+
   Optional<SagaDefinition> find(String name, int version) {
     return Optional.ofNullable(byName.get(name)).map(versions -> versions.get(version));
   }

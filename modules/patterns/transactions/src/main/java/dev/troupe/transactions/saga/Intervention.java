@@ -20,6 +20,11 @@ public sealed interface Intervention extends Saga.Input {
   /** Compensates a saga that has not requested its pivot. */
   record Cancel(RequestKey id, String reason, ActorRef<Reply> replyTo) implements Intervention {}
 
+  /**
+   * Stores the success of an abandoned call.
+   *
+   * @param id of its saga, or {@link LateSuccess#deadLetterId} after {@link Verdict#NO_SUCH_SAGA}
+   */
   record RecordSuccess(RequestKey id, LateSuccess success, ActorRef<Reply> replyTo)
       implements Intervention {}
 

@@ -16,7 +16,8 @@ record Interventions(SagaState state, Instant now) {
   Decision<Reply> decide(Intervention command, boolean isUpgraded) {
     Optional<Progress> saga = state.table().find(command.id());
     return switch (command) {
-      case Intervention.RecordSuccess it -> new LateSuccesses(state, now).decide(it.success());
+      case Intervention.RecordSuccess it ->
+          new LateSuccesses(state, now).decide(it.id(), it.success());
       case Intervention it when saga.isEmpty() -> only(withoutSteps(it));
       case Intervention.Signal it -> signal(saga.get(), it);
       case Intervention.Cancel it -> cancel(saga.get(), it.reason(), isUpgraded);

@@ -1,11 +1,13 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.saga.Intervention.Reply;
 import dev.troupe.transactions.saga.Intervention.Verdict;
 import dev.troupe.transactions.saga.Saga.Event;
 import dev.troupe.transactions.saga.SagaState.Decision;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -18,6 +20,9 @@ import java.util.stream.Collectors;
  * ended, even if it had finished. Only the provider knows whether the refund came before the charge
  * or after it. A second refund with the same key might be ignored, and one with a new key might pay
  * twice. So resuming parks it again, and an operator must abandon it.
+ *
+ * <p>If the saga has expired, its key may belong to another one. The success then becomes a dead
+ * letter of its own.
  */
 record LateSuccesses(SagaState state, Instant now) {
   /**
@@ -25,10 +30,16 @@ record LateSuccesses(SagaState state, Instant now) {
    */
   private static final Facts SUCCEEDED = Facts.of("succeeded", "true");
 
-  Decision<Reply> decide(LateSuccess success) {
-    if (!(state.table().get(success.saga()) instanceof Saga.Standing saga)
-        || saga.status() == SagaStatus.COMPLETED
-        || (saga.status() == SagaStatus.ABANDONED && state.table().find(saga.id()).isEmpty())) {
+  Decision<Reply> decide(RequestKey id, LateSuccess success) {
+    if (!id.equals(success.saga())) {
+      return deadLetter(id, success);
+    }
+    if (!(state.table().get(id) instanceof Saga.Standing saga)
+        || !success.belongsTo(saga)
+        || (saga.status() == SagaStatus.ABANDONED && state.table().find(id).isEmpty())) {
+      return Decision.of(new Reply(Verdict.NO_SUCH_SAGA));
+    }
+    if (saga.status() == SagaStatus.COMPLETED) {
       return Decision.of(new Reply(Verdict.TOO_LATE));
     }
     Optional<Progress> resident = state.table().find(saga.id());
@@ -36,6 +47,51 @@ record LateSuccesses(SagaState state, Instant now) {
         .filter(it -> it.steps().contains(success.step()))
         .map(it -> new Decision<>(events(success, saga, it), new Reply(Verdict.ACCEPTED)))
         .orElseGet(() -> Decision.of(new Reply(Verdict.NEEDS_DEPLOY)));
+  }
+
+  /** Parks a saga that has only this step's result, and so runs nothing if it is resumed. */
+  private Decision<Reply> deadLetter(RequestKey id, LateSuccess success) {
+    Optional<Progress> earlier = state.table().find(id).filter(it -> !it.status().ended());
+    Optional<SagaDefinition> found =
+        earlier
+            .flatMap(state::definition)
+            .filter(it -> it.steps().contains(success.step()))
+            .or(() -> state.definitionWithStep(id.client().split(":", 2)[0], success.step()));
+    if (found.isEmpty()) {
+      return Decision.of(new Reply(Verdict.NEEDS_DEPLOY));
+    }
+    SagaDefinition definition = found.get();
+    Step step = definition.step(success.step());
+    if (step.leavesNothing() || !step.action().what().equals(success.action())) {
+      return Decision.of(new Reply(Verdict.TOO_LATE));
+    }
+    var started =
+        new Saga.SagaStarted(
+            id,
+            definition.name(),
+            definition.version(),
+            success.data(),
+            definition.steps(),
+            Optional.empty(),
+            now);
+    var events = new ArrayList<Event>(List.of(started, new Saga.SagaTurned(id, "expired", now)));
+    var results = new LinkedHashMap<String, Facts>();
+    earlier.stream()
+        .flatMap(it -> it.steps().stream())
+        .filter(it -> it.isLate() && definition.steps().contains(it.name()))
+        .forEach(it -> results.put(it.name(), it.results()));
+    results.put(step.name(), success.result());
+    results.forEach(
+        (name, result) -> {
+          events.add(new Saga.StepUnknown(id, name, StepProgress.EXPIRED, false, now));
+          events.add(new Saga.StepDone(id, name, result, now));
+        });
+    Progress saga = Progress.of(started);
+    for (Event event : events) {
+      saga = saga.apply(event);
+    }
+    events.add(new Saga.SagaParked(id, reason(saga, definition, ""), now));
+    return new Decision<>(events, new Reply(Verdict.ACCEPTED));
   }
 
   private List<Event> events(LateSuccess success, Saga.Standing saga, SagaDefinition definition) {
@@ -194,12 +250,19 @@ record LateSuccesses(SagaState state, Instant now) {
     if (late.isEmpty()) {
       return otherCause;
     }
+    String names = late.stream().map(Step::name).collect(Collectors.joining("' and '"));
+    String verb = late.size() == 1 ? "has" : "have";
+    if (saga.step(late.getFirst().name()).note().equals(StepProgress.EXPIRED)) {
+      return Saga.cut(
+          "'%s' %s succeeded after its saga had expired. Unless that saga completed, undo any effect that remains by hand. Then abandon this entry"
+              .formatted(names, verb));
+    }
     String remedy = "If the effect remains, undo it by hand. Then abandon the saga";
     return Saga.cut(
         "'%s' %s succeeded after the saga had given up%s. %s"
             .formatted(
-                late.stream().map(Step::name).collect(Collectors.joining("' and '")),
-                late.size() == 1 ? "has" : "have",
+                names,
+                verb,
                 late.size() == 1 ? ": " + saga.step(late.getFirst().name()).note() : "",
                 otherCause.isEmpty() ? remedy : "First resolve this, and resume: " + otherCause));
   }

@@ -382,6 +382,10 @@ final class SagaState {
     return definitions.find(evicted.definition(), evicted.version());
   }
 
+  Optional<SagaDefinition> definitionWithStep(String name, String step) {
+    return definitions.newestWithStep(name, step);
+  }
+
   boolean hadOtherData(RequestKey evicted, Facts data) {
     return finished.hadOtherData(evicted, data);
   }

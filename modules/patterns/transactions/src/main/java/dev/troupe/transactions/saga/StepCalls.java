@@ -50,7 +50,14 @@ public interface StepCalls {
     public LateSuccess succeededLate(Facts result) {
       var results = saga.steps().stream().map(StepProgress::results).toList();
       return new LateSuccess(
-          saga.id(), request.key(), step.name(), request.what(), result, saga.facts(), results);
+          saga.id(),
+          saga.started().toEpochMilli(),
+          request.key(),
+          step.name(),
+          request.what(),
+          result,
+          saga.facts(),
+          results);
     }
   }
 

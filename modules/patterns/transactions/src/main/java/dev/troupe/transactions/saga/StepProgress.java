@@ -33,6 +33,9 @@ public record StepProgress(
     String note,
     Instant since) {
 
+  /** The note of a step that has succeeded after its saga had expired. A stored value. */
+  static final String EXPIRED = "its success arrived after its saga had expired";
+
   static StepProgress pending(String name, Instant since) {
     return new StepProgress(
         name, StepStatus.PENDING, Optional.empty(), 0, false, Facts.NONE, "", since);
@@ -73,6 +76,8 @@ public record StepProgress(
           late(results, "during its compensation, which succeeded", it);
       case CompensationFailed it when isLateWhileCompensating() ->
           late(results, "during its compensation, which " + ending(it.keyLives()), it);
+      case StepDone it when note.equals(EXPIRED) ->
+          answered(StepStatus.DONE, false, it.results(), note, it.at());
       case StepDone it ->
           switch (status) {
             case COMPENSATING -> answered(status, false, it.results(), note, it.at());

@@ -9,6 +9,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.transactions.Transactions;
@@ -18,7 +19,10 @@ import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.saga.StepStatus;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +30,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A charge is abandoned after 12 minutes, and succeeds after 20. */
 class LateSuccessTest extends OneNodeOfSagas {
+  private static final String SHORT_TTL =
+      "troupe.saga { shards = 1, max-finished = 1, finished-ttl = 2m, sessions { window = 1m, max-retry-duration = 1m } }";
+
   private final Set<String> keys = new LinkedHashSet<>();
 
   /** The provider ignores a key that it has seen. */
@@ -42,6 +49,12 @@ class LateSuccessTest extends OneNodeOfSagas {
   private void startAndCancel() {
     start(1);
     call(sim, it -> sagas.cancel("0", "test"));
+  }
+
+  private List<DeadLetters.Entry> deadLetters() {
+    var entries = new ArrayList<DeadLetters.Entry>();
+    call(sim, it -> sagas.deadLetterQueue().list(10).thenApply(entries::addAll));
+    return entries;
   }
 
   private void resume() {
@@ -186,14 +199,38 @@ class LateSuccessTest extends OneNodeOfSagas {
 
   @Test
   void successIsNotCreditedToALaterSagaWithTheSameKey() {
-    settings =
-        "troupe.saga { shards = 1, max-finished = 1, finished-ttl = 2m, sessions { window = 1m, max-retry-duration = 1m } }";
+    settings = SHORT_TTL;
     flow.step("charge", String.class, this::charge).compensatedBy((it, paid) -> {});
     startAndCancel();
     call(sim.runFor(ofMinutes(16)), it -> sagas.run("1", 1, ofSeconds(5)));
     call(sim, it -> sagas.start("0", 0));
     assertThat(after(ofMinutes(5), 0).status()).isEqualTo(RUNNING);
     assertThat(calls).containsExactly("payment");
+    assertThat(deadLetters()).singleElement().matches(it -> it.id().startsWith("0/late-"));
+  }
+
+  @Test
+  void successAfterTheKeyHasExpiredBecomesADeadLetterThatRunsNothing() {
+    settings = SHORT_TTL;
+    flow.step("reserve", it -> {}).compensatedBy((it, none) -> calls.add("release " + it.stepId()));
+    flow.step("charge", String.class, this::charge).compensatedBy((it, paid) -> {});
+    startAndCancel();
+    call(sim.runFor(ofMinutes(16)), it -> sagas.run("1", 1, ofSeconds(5)));
+    assertThat(call(sim, it -> sagas.find("0"))).isEqualTo(Optional.empty());
+    SagaFlowTest.restartAfter(sim.runFor(ofMinutes(5)), ofSeconds(1));
+    sim.runFor(ofSeconds(5));
+
+    assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(1);
+
+    var entry = deadLetters().getFirst();
+    assertThat(entry.id()).startsWith("0/late-");
+    assertThat(entry.reason()).contains("'charge' has succeeded after its saga had expired");
+    var saga = (Saga.Standing) call(sim, it -> sagas.find(entry.id()).thenApply(Optional::get));
+    assertThat(saga.facts().text("json")).isEqualTo("0");
+    assertThat(saga.steps().getLast().results().text("json")).contains("payment");
+    assertThat(calls).containsExactly("release order:0/1/reserve", "payment");
+    assertThat(call(sim, it -> sagas.deadLetterQueue().drop(entry.id()))).isEqualTo(true);
+    assertThat(deadLetters()).isEmpty();
   }
 
   @Test
