@@ -1,6 +1,7 @@
 package dev.troupe.benchmarks.peers.sagas;
 
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import dev.troupe.benchmarks.load.ChildJvm;
 import dev.troupe.benchmarks.load.ClosedLoop;
 import dev.troupe.benchmarks.load.Measured;
@@ -12,6 +13,8 @@ import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Sagas;
 import dev.troupe.transactions.typedsaga.Signal;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,6 +35,20 @@ public final class SagaNode {
   private static Measured lastRound;
 
   private SagaNode() {}
+
+  /** Starts a JVM with the node 127.0.0.{@code number}. */
+  static ChildJvm start(List<String> flags, int number, int port, Path data, String settings)
+      throws IOException {
+    return new ChildJvm(
+        flags,
+        SagaNode.class,
+        """
+        troupe { node-name = "127.0.0.%d", data-directory = %s }
+        pekko.remote.artery.canonical.port = %d
+        %s
+        """
+            .formatted(number, ConfigUtil.quoteString(data.toString()), port, settings));
+  }
 
   /** The argument is the application's settings. */
   public static void main(String[] arguments) {
