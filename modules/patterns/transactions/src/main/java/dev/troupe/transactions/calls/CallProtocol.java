@@ -4,12 +4,16 @@ import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.runner.Call;
 import dev.troupe.transactions.saga.CallOutcome;
-import dev.troupe.transactions.saga.Facts;
+import dev.troupe.transactions.saga.ConfirmStored;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The messages of a {@link CallTracker}. */
@@ -25,20 +29,28 @@ final class CallProtocol {
   /**
    * @param isResent whether another node may have the call
    * @param call makes the call on this node
+   * @param store passes a success to its saga, wherever that runs, and completes when it is stored
+   * @param remoteShard the shard of a service's request from another node
    */
   record Start(
       RequestKey request,
       String step,
       boolean isResent,
       Supplier<Call<CallOutcome>> call,
-      Consumer<Facts> onSuccessAfterAbandonment,
-      Consumer<CallOutcome> listener)
+      Function<CallOutcome, CompletionStage<Done>> store,
+      Consumer<CallOutcome> listener,
+      Optional<ActorRef<ConfirmStored>> remoteShard)
       implements Message {}
 
   record Withdraw(RequestKey request) implements Message {}
 
-  /** Also sent to the tracker from which the outcome was adopted. */
-  record Discard(RequestKey request) implements Message, Wire {}
+  record Discard(RequestKey request) implements Message {}
+
+  /** The outcome is stored. Also sent to the tracker from which it was adopted. */
+  record Stored(RequestKey request) implements Message, Wire {}
+
+  /** {@link Start#store} has completed. */
+  record SuccessStored(RequestKey request) implements Message {}
 
   /** Starts no more calls, and completes the future when the outcomes of all are stored. */
   record Drain(CompletableFuture<Done> drained) implements Message {}
@@ -59,8 +71,13 @@ final class CallProtocol {
 
   record Found(RequestKey request, CallOutcome outcome) {}
 
-  /** The replies of all trackers that have replied in time. */
-  record Queried(List<RequestKey> requests, List<QueryReply> replies) implements Message {}
+  /**
+   * The result of a query.
+   *
+   * @param silent the members that did not reply in time, and so may have any call
+   */
+  record Queried(List<RequestKey> requests, List<QueryReply> replies, List<Address> silent)
+      implements Message {}
 
   record Tick() implements Message {}
 

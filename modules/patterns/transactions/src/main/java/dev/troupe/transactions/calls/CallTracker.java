@@ -14,12 +14,15 @@ import dev.troupe.transactions.calls.CallProtocol.Query;
 import dev.troupe.transactions.calls.CallProtocol.QueryReply;
 import dev.troupe.transactions.calls.CallProtocol.Reported;
 import dev.troupe.transactions.calls.CallProtocol.Start;
+import dev.troupe.transactions.calls.CallProtocol.Stored;
 import dev.troupe.transactions.calls.CallProtocol.SucceededAfterAbandonment;
+import dev.troupe.transactions.calls.CallProtocol.SuccessStored;
 import dev.troupe.transactions.calls.CallProtocol.Tick;
 import dev.troupe.transactions.calls.CallProtocol.Wanted;
 import dev.troupe.transactions.calls.CallProtocol.Withdraw;
 import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.CallOutcome.Kind;
+import dev.troupe.transactions.saga.ConfirmStored;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,6 +40,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.jspecify.annotations.Nullable;
 
 /** The actor that holds a node's calls, as the package describes. */
 final class CallTracker {
@@ -45,10 +49,18 @@ final class CallTracker {
   /** How long an outcome is kept for a shard that is recovering, here or elsewhere. */
   private static final Duration OUTCOME_TTL = Duration.ofHours(1);
 
-  /** How long an outcome delays a shutdown. Its shard may have stopped just after storing it. */
+  /** How long a stored outcome is kept for duplicates of its request that are in flight. */
+  private static final Duration STORED_TTL = Duration.ofSeconds(30);
+
+  /** How long a shard has to collect an outcome. Then a success is sent to its saga. */
   private static final Duration STORE_TIMEOUT = Duration.ofSeconds(10);
 
-  /** How long a member that has an open call may fail to reply, unless it is downed earlier. */
+  /** The same in a shutdown, which has little time. */
+  private static final Duration DRAIN_STORE_TIMEOUT = Duration.ofSeconds(2);
+
+  /**
+   * How long a member that may have an open call can fail to reply, unless it is downed earlier.
+   */
   private static final Duration SILENCE_TIMEOUT = Duration.ofMinutes(1);
 
   private static final CallOutcome OPEN = CallOutcome.of(Kind.OPEN, "");
@@ -57,19 +69,27 @@ final class CallTracker {
 
   private sealed interface State {}
 
-  /** Another node may have the call. The holder has reported it as open at the given time. */
+  /** Another node may have the call. The time is that of the start, or the holder's last reply. */
   private record Searching(Start start, Optional<ActorRef<Message>> holder, long at)
       implements State {}
 
   /** The call is open here, or waits for a permit. */
   private record Calling(Start start, Call<CallOutcome> call) implements State {}
 
-  private record Settled(CallOutcome outcome, Optional<ActorRef<Message>> holder, long at)
+  /**
+   * The outcome is known, and perhaps not stored.
+   *
+   * @param unsent present while this node has a success that it may have to send to the saga
+   */
+  private record Settled(
+      CallOutcome outcome, Optional<ActorRef<Message>> holder, Optional<Start> unsent, long at)
       implements State {}
 
-  private final ActorRef<Message> self;
-  private final TimerScheduler<Message> timers;
+  private record Retained(CallOutcome outcome, long at) implements State {}
 
+  private final ActorRef<Message> self;
+  private final ActorRef<ConfirmStored.Confirmed> confirmations;
+  private final TimerScheduler<Message> timers;
   private final Consumer<List<Address>> handOverTo;
   private final OtherTrackers others;
   private final MonotonicClock clock;
@@ -78,6 +98,7 @@ final class CallTracker {
   private final Set<RequestKey> toQuery = new LinkedHashSet<>();
   private final List<CompletableFuture<Done>> drains = new ArrayList<>();
   private boolean isQuerying;
+  private int successesInFlight;
 
   /**
    * @param handOverTo moves this node's shards away, given the members that can adopt its calls
@@ -93,8 +114,9 @@ final class CallTracker {
       TimerScheduler<Message> timers,
       Consumer<List<Address>> handOverTo) {
     this.self = context.getSelf();
+    this.confirmations =
+        context.messageAdapter(ConfirmStored.Confirmed.class, it -> new Stored(it.request()));
     this.timers = timers;
-
     this.handOverTo = handOverTo;
     this.others = new OtherTrackers(context.getSystem());
     this.clock = Troupe.get(context.getSystem()).node().monotonic();
@@ -105,6 +127,11 @@ final class CallTracker {
       case Start it -> start(it);
       case Withdraw it -> withdraw(it.request());
       case Discard it -> discard(it.request());
+      case Stored it -> stored(it.request());
+      case SuccessStored it -> {
+        successesInFlight--;
+        stored(it.request());
+      }
       case Reported it -> reported(it);
       case SucceededAfterAbandonment it -> succeededLate(it.start(), it.outcome());
       case Query it -> it.replyTo().tell(new QueryReply(self, isDraining(), find(it.requests())));
@@ -119,7 +146,8 @@ final class CallTracker {
       query();
     }
     if (isDraining()
-        && requests.values().stream().allMatch(it -> isSettledFor(it, STORE_TIMEOUT))) {
+        && successesInFlight == 0
+        && requests.values().stream().noneMatch(this::delaysShutdown)) {
       drains.forEach(it -> it.complete(Done.done()));
     } else if (!requests.isEmpty() && !timers.isTimerActive(new Tick())) {
       timers.startSingleTimer(new Tick(), TICK);
@@ -131,7 +159,9 @@ final class CallTracker {
     RequestKey key = start.request();
     State state = requests.get(key);
     if (state instanceof Settled it) {
-      start.listener().accept(it.outcome());
+      deliver(start, it.outcome());
+    } else if (state instanceof Retained it) {
+      deliver(start, it.outcome());
     } else if (state instanceof Calling it) {
       requests.put(key, new Calling(start, it.call()));
     } else if (state instanceof Searching it) {
@@ -139,7 +169,7 @@ final class CallTracker {
     } else if (isDraining()) {
       end(start, NOT_STARTED, Optional.empty());
     } else if (start.isResent()) {
-      requests.put(key, new Searching(start, Optional.empty(), 0));
+      requests.put(key, new Searching(start, Optional.empty(), clock.nanos()));
       toQuery.add(key);
       // A step that is being compensated must not be called any more.
       Optional.ofNullable(searchesByStep.put(start.step(), key))
@@ -169,11 +199,44 @@ final class CallTracker {
 
   private void end(Start start, CallOutcome outcome, Optional<ActorRef<Message>> holder) {
     if (outcome.settlesRequest()) {
-      requests.put(start.request(), new Settled(outcome, holder, clock.nanos()));
+      var unsent = Optional.of(start).filter(any -> outcome.isSuccess() && holder.isEmpty());
+      requests.put(start.request(), new Settled(outcome, holder, unsent, clock.nanos()));
     } else {
       requests.remove(start.request());
     }
+    deliver(start, outcome);
+  }
+
+  private void deliver(Start start, CallOutcome outcome) {
     start.listener().accept(outcome);
+    if (outcome.settlesRequest()) {
+      start
+          .remoteShard()
+          .ifPresent(it -> it.tell(new ConfirmStored(start.request(), confirmations)));
+    }
+  }
+
+  /** Sends a success to its saga, unless that was done. */
+  private void send(RequestKey key) {
+    if (requests.get(key) instanceof Settled it && it.unsent().isPresent()) {
+      requests.put(key, new Settled(it.outcome(), it.holder(), Optional.empty(), it.at()));
+      successesInFlight++;
+      it.unsent()
+          .get()
+          .store()
+          .apply(it.outcome())
+          .thenRun(() -> self.tell(new SuccessStored(key)));
+    }
+  }
+
+  /** A saga that is resumed after an unstorable result calls its step again, with the same key. */
+  private void stored(RequestKey key) {
+    if (requests.get(key) instanceof Settled it) {
+      discard(key);
+      if (it.outcome().kind() != Kind.UNSTORABLE) {
+        requests.put(key, new Retained(it.outcome(), clock.nanos()));
+      }
+    }
   }
 
   /** The success also stands for a later attempt, which has the same idempotency key. */
@@ -186,7 +249,7 @@ final class CallTracker {
       latest = it.start();
     }
     end(latest, outcome, Optional.empty());
-    start.onSuccessAfterAbandonment().accept(outcome.result());
+    send(start.request());
   }
 
   private void withdraw(RequestKey key) {
@@ -202,7 +265,7 @@ final class CallTracker {
     withdraw(key);
     if (requests.get(key) instanceof Settled it) {
       requests.remove(key);
-      it.holder().ifPresent(holder -> holder.tell(new Discard(key)));
+      it.holder().ifPresent(holder -> holder.tell(new Stored(key)));
     }
   }
 
@@ -217,6 +280,8 @@ final class CallTracker {
     for (Wanted one : wanted) {
       if (requests.get(one.request()) instanceof Settled it) {
         found.add(new Found(one.request(), it.outcome()));
+      } else if (requests.get(one.request()) instanceof Retained it) {
+        found.add(new Found(one.request(), it.outcome()));
       } else if (openSteps.contains(one.step())) {
         found.add(new Found(one.request(), OPEN));
       }
@@ -226,7 +291,11 @@ final class CallTracker {
 
   private void tick() {
     searchesByStep.values().removeIf(it -> !requests.containsKey(it));
-    requests.values().removeIf(it -> isSettledFor(it, OUTCOME_TTL));
+    requests.keySet().stream()
+        .filter(it -> isUncollected(requests.get(it)))
+        .toList()
+        .forEach(this::send);
+    requests.values().removeIf(this::hasExpired);
     requests.keySet().stream()
         .filter(it -> requests.get(it) instanceof Searching)
         .forEach(toQuery::add);
@@ -246,11 +315,7 @@ final class CallTracker {
           wanted.add(new Wanted(key, it.start().step()));
         }
       }
-      others
-          .query(wanted)
-          .thenAccept(
-              replies ->
-                  self.tell(new Queried(wanted.stream().map(Wanted::request).toList(), replies)));
+      others.query(wanted).thenAccept(self::tell);
     }
   }
 
@@ -258,7 +323,7 @@ final class CallTracker {
     isQuerying = false;
     for (RequestKey key : query.requests()) {
       if (requests.get(key) instanceof Searching it) {
-        adoptOrCall(it, query.replies());
+        adoptOrCall(it, query);
       }
     }
     if (isDraining()) {
@@ -270,9 +335,9 @@ final class CallTracker {
     }
   }
 
-  private void adoptOrCall(Searching search, List<QueryReply> replies) {
+  private void adoptOrCall(Searching search, Queried query) {
     RequestKey key = search.start().request();
-    for (QueryReply reply : replies) {
+    for (QueryReply reply : query.replies()) {
       var found = reply.calls().stream().filter(it -> it.request().equals(key)).findAny();
       if (found.isPresent() && found.get().outcome().settlesRequest()) {
         end(search.start(), found.get().outcome(), Optional.of(reply.tracker()));
@@ -283,24 +348,39 @@ final class CallTracker {
         return;
       }
     }
-    boolean isHolderSilent =
-        search.holder().filter(it -> isSilent(it.path().address(), replies)).isPresent();
-    if (!isHolderSilent || hasElapsed(search.at(), SILENCE_TIMEOUT)) {
+    if (query.silent().stream().noneMatch(it -> mayHave(it, search))
+        || hasElapsed(search.at(), SILENCE_TIMEOUT)) {
       call(search.start());
     }
   }
 
-  private boolean isSilent(Address node, List<QueryReply> replies) {
-    return others.members().stream().anyMatch(it -> it.address().equals(node))
-        && replies.stream().noneMatch(it -> it.tracker().path().address().equals(node));
+  /** Every request of another node is searched for, so it waits only for a known holder. */
+  private boolean mayHave(Address member, Searching search) {
+    return search.start().remoteShard().isEmpty()
+        || search.holder().filter(it -> it.path().address().equals(member)).isPresent();
   }
 
   private boolean isDraining() {
     return !drains.isEmpty();
   }
 
-  private boolean isSettledFor(State state, Duration time) {
-    return state instanceof Settled it && hasElapsed(it.at(), time);
+  private boolean isUncollected(@Nullable State state) {
+    return state instanceof Settled it
+        && hasElapsed(it.at(), isDraining() ? DRAIN_STORE_TIMEOUT : STORE_TIMEOUT);
+  }
+
+  private boolean delaysShutdown(State state) {
+    return switch (state) {
+      case Searching it -> true;
+      case Calling it -> true;
+      case Settled it -> it.unsent().isPresent() || !hasElapsed(it.at(), STORE_TIMEOUT);
+      case Retained it -> false;
+    };
+  }
+
+  private boolean hasExpired(State state) {
+    return (state instanceof Settled it && hasElapsed(it.at(), OUTCOME_TTL))
+        || (state instanceof Retained old && hasElapsed(old.at(), STORED_TTL));
   }
 
   private boolean hasElapsed(long since, Duration time) {

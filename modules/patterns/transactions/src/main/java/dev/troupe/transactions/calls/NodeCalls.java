@@ -11,6 +11,7 @@ import dev.troupe.transactions.saga.LateSuccess;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.StepCalls;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -34,9 +35,6 @@ public final class NodeCalls implements StepCalls {
   private final Function<LateSuccess, CompletionStage<Done>> storeLateSuccess;
   private final Queue<ActorRef<Wire>> endpoints = new ArrayDeque<>();
   private final ActorRef<CallProtocol.Message> tracker;
-
-  /** Completes when all late successes so far are stored. */
-  private CompletionStage<Done> lateSuccesses = CompletableFuture.completedStage(Done.done());
 
   /**
    * @param storeLateSuccess passes the success to its saga, wherever that runs
@@ -62,18 +60,7 @@ public final class NodeCalls implements StepCalls {
       endpoints.remove().tell(new ServiceEndpoint.Stop());
     }
     tracker.tell(new CallProtocol.Drain(drained));
-    return drained.thenCompose(done -> lateSuccesses());
-  }
-
-  private synchronized CompletionStage<Done> lateSuccesses() {
-    return lateSuccesses;
-  }
-
-  private void succeededLate(LateSuccess success) {
-    CompletionStage<Done> stored = storeLateSuccess.apply(success);
-    synchronized (this) {
-      lateSuccesses = lateSuccesses.thenCompose(done -> stored);
-    }
+    return drained;
   }
 
   /** Adds a service, unless one has that name. */
@@ -82,7 +69,7 @@ public final class NodeCalls implements StepCalls {
       String actor = Placement.actorName(Participant.key(name).name());
       runners.register(name, concurrency, service);
       var endpoint =
-          new ServiceEndpoint(placement.system(), name, runners, tracker, this::succeededLate);
+          new ServiceEndpoint(placement.system(), name, runners, tracker, storeLateSuccess);
       endpoints.add(
           placement
               .system()
@@ -104,8 +91,9 @@ public final class NodeCalls implements StepCalls {
             invocation.stepId(),
             invocation.isResent(),
             () -> runners.call(invocation),
-            result -> succeededLate(invocation.succeededLate(result)),
-            listener));
+            outcome -> storeLateSuccess.apply(invocation.succeededLate(outcome)),
+            listener,
+            Optional.empty()));
   }
 
   @Override

@@ -2,52 +2,78 @@ package dev.troupe.transactions.calls;
 
 import dev.troupe.core.ask.Asks;
 import dev.troupe.transactions.calls.CallProtocol.Message;
+import dev.troupe.transactions.calls.CallProtocol.Queried;
 import dev.troupe.transactions.calls.CallProtocol.Query;
 import dev.troupe.transactions.calls.CallProtocol.QueryReply;
 import dev.troupe.transactions.calls.CallProtocol.Wanted;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.Identify;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.pattern.Patterns;
 
 /** Reaches the trackers of the other members. A member without sagas has none. */
 record OtherTrackers(ActorSystem<?> system) {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  /** Returns the replies of the reachable trackers. It never fails. */
-  CompletionStage<List<QueryReply>> query(List<Wanted> requests) {
-    CompletionStage<List<QueryReply>> all = CompletableFuture.completedStage(List.of());
-    for (Member member : members()) {
-      if (!Cluster.get(system).state().getUnreachable().contains(member)) {
-        all =
-            all.thenCombine(
-                query(member.address(), requests),
-                (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
-      }
+  /** Asks all members. It never fails. */
+  CompletionStage<Queried> query(List<Wanted> requests) {
+    var members = members();
+    var replies = new ArrayList<CompletableFuture<Optional<QueryReply>>>();
+    for (Member member : members) {
+      replies.add(
+          Cluster.get(system).state().getUnreachable().contains(member)
+              ? CompletableFuture.failedFuture(new TimeoutException("unreachable"))
+              : query(member.address(), requests).toCompletableFuture());
     }
-    return all;
+    return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
+        .handle(
+            (all, failure) ->
+                new Queried(
+                    requests.stream().map(Wanted::request).toList(),
+                    replies.stream()
+                        .filter(it -> !it.isCompletedExceptionally())
+                        .flatMap(it -> it.resultNow().stream())
+                        .toList(),
+                    IntStream.range(0, members.size())
+                        .filter(i -> replies.get(i).isCompletedExceptionally())
+                        .mapToObj(i -> members.get(i).address())
+                        .toList()));
   }
 
-  /** Resolves the tracker first, because an earlier release could not deserialize the query. */
-  private CompletionStage<List<QueryReply>> query(Address member, List<Wanted> requests) {
-    return system
-        .classicSystem()
-        .actorSelection(member + "/system/" + CallProtocol.ACTOR)
-        .resolveOne(TIMEOUT)
+  /**
+   * Returns empty if the member has no tracker. It identifies that first, because an earlier
+   * release could not deserialize the query.
+   */
+  private CompletionStage<Optional<QueryReply>> query(Address member, List<Wanted> requests) {
+    var tracker = system.classicSystem().actorSelection(member + "/system/" + CallProtocol.ACTOR);
+    return Patterns.ask(tracker, new Identify(CallProtocol.ACTOR), TIMEOUT)
         .thenCompose(
-            it ->
-                Asks.get(system)
-                    .<Message, QueryReply>ask(
-                        Adapter.toTyped(it), replyTo -> new Query(requests, replyTo), TIMEOUT))
-        .handle((reply, failure) -> failure == null ? List.of(reply) : List.of());
+            identity ->
+                ((ActorIdentity) identity)
+                    .getActorRef()
+                    .map(it -> query(Adapter.<Message>toTyped(it), requests))
+                    .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));
+  }
+
+  private CompletionStage<Optional<QueryReply>> query(
+      ActorRef<Message> tracker, List<Wanted> requests) {
+    return Asks.get(system)
+        .<Message, QueryReply>ask(tracker, replyTo -> new Query(requests, replyTo), TIMEOUT)
+        .thenApply(Optional::of);
   }
 
   /** Returns the other members that may still run calls. */

@@ -1,18 +1,18 @@
 package dev.troupe.transactions.calls;
 
 import dev.troupe.core.Wire;
-import dev.troupe.core.actor.Actors;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.saga.CallOutcome;
-import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LateSuccess;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.Setback;
 import dev.troupe.transactions.saga.StartTime;
-import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -27,12 +27,9 @@ record ServiceEndpoint(
     String service,
     StepRunners runners,
     ActorRef<CallProtocol.Message> tracker,
-    Consumer<LateSuccess> onLateSuccess) {
+    Function<LateSuccess, CompletionStage<Done>> storeLateSuccess) {
   /** Makes the other nodes look for another endpoint, whose node then adopts the open calls. */
   record Stop() implements Wire {}
-
-  /** A remote shard does not report that it has stored an outcome. This outlasts its move. */
-  private static final Duration OUTCOME_TTL = Duration.ofSeconds(30);
 
   Behavior<Wire> behavior() {
     return Behaviors.receive(Wire.class)
@@ -50,8 +47,10 @@ record ServiceEndpoint(
             request.saga() + "/" + request.step(),
             true,
             () -> runners.call(service, request),
-            result -> succeededLate(request, result),
-            outcome -> reply(request, outcome)));
+            outcome -> succeededLate(request, outcome),
+            outcome -> reply(request, outcome),
+            Optional.of(
+                confirms(request) ? request.replyTo().unsafeUpcast() : system.ignoreRef())));
     return Behaviors.same();
   }
 
@@ -66,22 +65,26 @@ record ServiceEndpoint(
           Setback.unreadable(service, request.what(), outcome.reason()).sendFor(request);
       case OPEN, NOT_STARTED -> {}
     }
-    if (outcome.settlesRequest()) {
-      Actors.schedule(
-          system, OUTCOME_TTL, () -> tracker.tell(new CallProtocol.Discard(request.key())));
+    if (outcome.settlesRequest() && !confirms(request)) {
+      tracker.tell(new CallProtocol.Stored(request.key()));
     }
   }
 
-  private void succeededLate(Perform request, Facts result) {
+  /** Returns false for the shards of earlier releases and of the low-level orchestrator. */
+  private static boolean confirms(Perform request) {
+    return StartTime.of(request) != StartTime.UNKNOWN;
+  }
+
+  private CompletionStage<Done> succeededLate(Perform request, CallOutcome outcome) {
     var saga = RequestKey.of(request.saga().replaceFirst("/1$", ""));
-    onLateSuccess.accept(
+    return storeLateSuccess.apply(
         new LateSuccess(
             saga,
             StartTime.of(request),
             request.key(),
             request.step(),
             request.what(),
-            result,
+            outcome,
             request.facts(),
             List.of()));
   }

@@ -231,7 +231,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
       case Read(var signal) -> run(() -> read(signal));
       case ReadOverflow(var signal) -> run(() -> overflow.handle(signal, mapper, intake::enqueue));
       case Attempted(var item, var outcome) -> run(() -> attempted(item, outcome));
-      case SentLate(var message) -> sentLate(state, message);
+      case SentLate it -> sentLate(state, it);
       case Tick.MAPPED -> run(this::mapped);
       case Tick.PERMIT -> run(() -> awaitsPermit = false);
       case Tick.RESUME_RETRIES -> Effect().none().thenRun(this::pump);
@@ -326,7 +326,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
         if (acknowledged.remove(id)) {
           sender.unsaved.saved(id); // A reset of the offset has queued it twice.
         }
-        var late = new SentLate(item.message);
+        var late = new SentLate(item.message.published());
         inFlight.started(item, now);
         context.pipeToSelf(
             sender.attempt(item, state, () -> self.tell(late)),
@@ -356,9 +356,10 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   }
 
   /** The next attempt adopts the success, so a dead letter only needs a redrive. */
-  private Effect<Event, OutboxState> sentLate(OutboxState state, QueuedMessage message) {
-    String key = message.key();
-    return state.isBlocked(key) && state.messages(key).getFirst().equals(message)
+  private Effect<Event, OutboxState> sentLate(OutboxState state, SentLate sent) {
+    String key = QueuedMessage.keyOf(sent.id());
+    return state.isBlocked(key)
+            && state.messages(key).getFirst().published().uniqueId().equals(sent.uniqueId())
         ? save(state, List.of(Revived.redriven(key)))
         : Effect().none();
   }

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.outbox.OutboxState.DeadLetterQueue;
 import java.time.Duration;
@@ -77,6 +78,15 @@ final class OutboxProtocol {
 
   record ResetOffset(ActorRef<Done> replyTo) implements Command, Wire {}
 
+  // From the node of a send
+
+  /** An abandoned call has delivered the message with this {@link Message#uniqueId}. */
+  record SentLate(RequestKey id, String uniqueId) implements Command, Wire {
+    SentLate(Message message) {
+      this(message.id(), message.uniqueId());
+    }
+  }
+
   // From the actor itself
 
   record Read(JournalReader.Signal signal) implements Command {}
@@ -84,9 +94,6 @@ final class OutboxProtocol {
   record ReadOverflow(JournalReader.Signal signal) implements Command {}
 
   record Attempted(Backlog.Item item, Sender.Outcome outcome) implements Command {}
-
-  /** An abandoned call has delivered the message. */
-  record SentLate(QueuedMessage message) implements Command {}
 
   record RetryDue(Backlog.Item item) implements Command {}
 

@@ -33,6 +33,11 @@ record QueuedMessage(
     return new RequestKey(part == 0 ? key : key + "#part-" + part, sequence);
   }
 
+  /** Reverses {@link #id}. */
+  static String keyOf(RequestKey id) {
+    return id.client().replaceFirst("#part-\\d+$", "");
+  }
+
   /** Returns the message that the application sees. */
   Message published() {
     return new Message(id().client(), sequence, payload, at);

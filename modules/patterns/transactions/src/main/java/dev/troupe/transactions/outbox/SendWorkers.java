@@ -5,6 +5,7 @@ import dev.troupe.core.runner.CallLimit;
 import dev.troupe.core.runner.Runner;
 import dev.troupe.core.runner.ShutdownDrain;
 import dev.troupe.core.runner.UnsavedCalls;
+import dev.troupe.transactions.outbox.OutboxProtocol.SentLate;
 import dev.troupe.transactions.outbox.Sender.Failed;
 import dev.troupe.transactions.outbox.Sender.Outcome;
 import dev.troupe.transactions.outbox.Sender.Send;
@@ -28,6 +29,7 @@ final class SendWorkers {
   private static final Outcome STILL_OPEN =
       new Failed("its call is still open", Duration.ZERO, false);
 
+  private final Placement placement;
   private final OutboxContext outbox;
   private final Sink sink;
   private final List<Runner> runners;
@@ -36,6 +38,7 @@ final class SendWorkers {
 
   SendWorkers(Placement placement, OutboxContext outbox, Sink sink, Duration turn) {
     String name = "sends-" + outbox.name();
+    this.placement = placement;
     this.outbox = outbox;
     this.sink = sink;
     this.runners =
@@ -87,8 +90,17 @@ final class SendWorkers {
     var timer = Actors.schedule(outbox.system(), wait, () -> reply.complete(STILL_OPEN));
     var attempt =
         new SendAttempt(
-            outbox, it.message(), Math.max(1, it.attempt()), it.isLast(), it.backoff(), () -> {});
+            outbox,
+            it.message(),
+            Math.max(1, it.attempt()),
+            it.isLast(),
+            it.backoff(),
+            () -> sentLate(it.message()));
     return sendHere(attempt, sink, reply).whenComplete((outcome, never) -> timer.cancel());
+  }
+
+  private void sentLate(Message message) {
+    placement.find("outbox-" + outbox.name()).ifPresent(it -> it.tell(new SentLate(message)));
   }
 
   /** Completes the reply with the outcome of the message's call, unless it is complete by then. */

@@ -44,8 +44,12 @@ public record CallOutcome(Kind kind, Facts result, String reason) {
     };
   }
 
+  public boolean isSuccess() {
+    return kind == Kind.DONE || kind == Kind.UNSTORABLE;
+  }
+
   /** Returns whether the call must not be repeated. */
   public boolean settlesRequest() {
-    return kind == Kind.DONE || kind == Kind.REFUSED || kind == Kind.UNSTORABLE;
+    return isSuccess() || kind == Kind.REFUSED;
   }
 }

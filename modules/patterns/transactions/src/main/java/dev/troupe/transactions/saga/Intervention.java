@@ -21,7 +21,7 @@ public sealed interface Intervention extends Saga.Input {
   record Cancel(RequestKey id, String reason, ActorRef<Reply> replyTo) implements Intervention {}
 
   /**
-   * Stores the success of an abandoned call.
+   * Stores a {@link LateSuccess}.
    *
    * @param id of its saga, or {@link LateSuccess#deadLetterId} after {@link Verdict#NO_SUCH_SAGA}
    */

@@ -6,8 +6,8 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * The success of a call that was abandoned. It includes the call's input, which the shard may have
- * evicted since.
+ * The success of a call that was abandoned, or whose shard did not collect it. It includes the
+ * call's input, which the shard may have evicted since.
  *
  * @param startedMillis the saga's {@link StartTime}, which tells it from others with its key
  * @param action the name of the step's action, or of its compensation
@@ -20,7 +20,7 @@ public record LateSuccess(
     RequestKey request,
     String step,
     String action,
-    Facts result,
+    CallOutcome outcome,
     Facts data,
     List<Facts> earlierResults) {
 
@@ -28,6 +28,11 @@ public record LateSuccess(
   public RequestKey deadLetterId() {
     String suffix = "/late-" + startedMillis;
     return RequestKey.of(Texts.cut(saga.client(), Saga.LONGEST_CLIENT - suffix.length()) + suffix);
+  }
+
+  /** Returns the result; empty if the step has none, or it cannot be stored. */
+  Facts result() {
+    return outcome.result();
   }
 
   boolean belongsTo(Saga.Standing candidate) {

@@ -7,10 +7,11 @@ import dev.troupe.transactions.saga.Saga.Event;
 import dev.troupe.transactions.saga.SagaState.Decision;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Decides what a {@link LateSuccess} does to its saga. A saga that can still use the result
@@ -21,8 +22,8 @@ import java.util.stream.Collectors;
  * or after it. A second refund with the same key might be ignored, and one with a new key might pay
  * twice. So resuming parks it again, and an operator must abandon it.
  *
- * <p>If the saga has expired, its key may belong to another one. The success then becomes a dead
- * letter of its own.
+ * <p>A saga that has expired, or whose version was removed, cannot be reopened. The success then
+ * becomes a dead letter of its own.
  */
 record LateSuccesses(SagaState state, Instant now) {
   /**
@@ -42,79 +43,93 @@ record LateSuccesses(SagaState state, Instant now) {
     if (saga.status() == SagaStatus.COMPLETED) {
       return Decision.of(new Reply(Verdict.TOO_LATE));
     }
-    Optional<Progress> resident = state.table().find(saga.id());
+    if (state.table().asked(success.request()).isPresent()) {
+      return accept(awaited(success));
+    }
+    Optional<Progress> resident = state.table().find(id);
+    if (resident.stream()
+        .flatMap(it -> it.steps().stream())
+        .anyMatch(it -> it.name().equals(success.step()) && !lacksSuccess(it))) {
+      return accept(List.of());
+    }
     return (resident.isPresent() ? state.definition(resident.get()) : state.definition(saga))
         .filter(it -> it.steps().contains(success.step()))
-        .map(it -> new Decision<>(events(success, saga, it), new Reply(Verdict.ACCEPTED)))
-        .orElseGet(() -> Decision.of(new Reply(Verdict.NEEDS_DEPLOY)));
+        .map(it -> accept(events(success, saga, it)))
+        .orElseGet(
+            () ->
+                Decision.of(
+                    new Reply(
+                        saga.status().ended() ? Verdict.NO_SUCH_SAGA : Verdict.NEEDS_DEPLOY)));
   }
 
-  /** Parks a saga that has only this step's result, and so runs nothing if it is resumed. */
+  private static Decision<Reply> accept(List<Event> events) {
+    return new Decision<>(events, new Reply(Verdict.ACCEPTED));
+  }
+
+  /** The saga still awaits this request, of a step or of a compensation. */
+  private List<Event> awaited(LateSuccess success) {
+    return isUnstorable(success)
+        ? parkedForItsResult(success)
+        : state.answered(new Participant.Done(success.request(), success.result()), now);
+  }
+
+  private static boolean isUnstorable(LateSuccess success) {
+    return success.outcome().kind() == CallOutcome.Kind.UNSTORABLE;
+  }
+
+  private List<Event> parkedForItsResult(LateSuccess success) {
+    return List.of(new Saga.SagaParked(success.saga(), success.outcome().reason(), now));
+  }
+
+  /** Parks a saga that has only late results, and so runs nothing if it is resumed. */
   private Decision<Reply> deadLetter(RequestKey id, LateSuccess success) {
-    Optional<Progress> earlier = state.table().find(id).filter(it -> !it.status().ended());
-    Optional<SagaDefinition> found =
-        earlier
-            .flatMap(state::definition)
-            .filter(it -> it.steps().contains(success.step()))
-            .or(() -> state.definitionWithStep(id.client().split(":", 2)[0], success.step()));
-    if (found.isEmpty()) {
-      return Decision.of(new Reply(Verdict.NEEDS_DEPLOY));
-    }
-    SagaDefinition definition = found.get();
-    Step step = definition.step(success.step());
-    if (step.leavesNothing() || !step.action().what().equals(success.action())) {
+    String name = id.client().split(":", 2)[0];
+    Optional<SagaDefinition> definition = state.definitionWithStep(name, success.step());
+    if (definition
+        .map(it -> it.step(success.step()))
+        .filter(it -> it.leavesNothing() || !it.action().what().equals(success.action()))
+        .isPresent()) {
       return Decision.of(new Reply(Verdict.TOO_LATE));
     }
+    var results = new LinkedHashMap<String, Facts>();
+    state.table().find(id).filter(it -> !it.status().ended()).stream()
+        .flatMap(it -> it.steps().stream())
+        .filter(StepProgress::isLate)
+        .forEach(it -> results.put(it.name(), it.results()));
+    results.put(success.step(), success.result());
+    var steps = new LinkedHashSet<>(definition.map(SagaDefinition::steps).orElse(List.of()));
+    steps.addAll(results.keySet());
+    int version = definition.map(SagaDefinition::version).orElse(0);
     var started =
         new Saga.SagaStarted(
-            id,
-            definition.name(),
-            definition.version(),
-            success.data(),
-            definition.steps(),
-            Optional.empty(),
-            now);
-    var events = new ArrayList<Event>(List.of(started, new Saga.SagaTurned(id, "expired", now)));
-    var results = new LinkedHashMap<String, Facts>();
-    earlier.stream()
-        .flatMap(it -> it.steps().stream())
-        .filter(it -> it.isLate() && definition.steps().contains(it.name()))
-        .forEach(it -> results.put(it.name(), it.results()));
-    results.put(step.name(), success.result());
+            id, name, version, success.data(), List.copyOf(steps), Optional.empty(), now);
+    var events = new ArrayList<Event>(List.of(started, new Saga.SagaTurned(id, "late", now)));
     results.forEach(
-        (name, result) -> {
-          events.add(new Saga.StepUnknown(id, name, StepProgress.EXPIRED, false, now));
-          events.add(new Saga.StepDone(id, name, result, now));
+        (step, result) -> {
+          events.add(new Saga.StepUnknown(id, step, StepProgress.SAGA_IS_GONE, false, now));
+          events.add(new Saga.StepDone(id, step, result, now));
         });
-    Progress saga = Progress.of(started);
-    for (Event event : events) {
-      saga = saga.apply(event);
-    }
-    events.add(new Saga.SagaParked(id, reason(saga, definition, ""), now));
-    return new Decision<>(events, new Reply(Verdict.ACCEPTED));
+    events.add(new Saga.SagaParked(id, reasonOfDeadLetter(results.keySet()), now));
+    return accept(events);
   }
 
   private List<Event> events(LateSuccess success, Saga.Standing saga, SagaDefinition definition) {
     Step step = definition.step(success.step());
     Optional<Progress> resident = state.table().find(saga.id());
-    if (!step.action().what().equals(success.action())
-        || resident.filter(it -> !lacksSuccess(it.step(step.name()))).isPresent()) {
+    if (!step.action().what().equals(success.action())) {
       return List.of();
     }
     if (!saga.status().ended()
         && resident
             .filter(it -> !it.turned() || it.step(step.name()).status() == StepStatus.DOING)
             .isPresent()) {
-      // The key may have expired, and belong to a later saga now.
-      boolean isOwnRequest =
-          resident
-              .get()
-              .step(step.name())
-              .request()
-              .map(Request::key)
-              .equals(Optional.of(success.request()));
+      if (success.startedMillis() == StartTime.UNKNOWN) {
+        return List.of(); // The key may have expired, and belong to a later saga now.
+      }
       var done = new Saga.StepDone(saga.id(), step.name(), success.result(), now);
-      return isOwnRequest ? state.followed(done, resident.get(), now) : List.of();
+      return isUnstorable(success)
+          ? parkedForItsResult(success)
+          : state.followed(done, resident.get(), now);
     }
     if (step.leavesNothing()) {
       return List.of();
@@ -140,7 +155,7 @@ record LateSuccesses(SagaState state, Instant now) {
     }
     events.addAll(state.followed(done, before, now));
     if (before.status() == SagaStatus.PARKED && before.apply(done).step(step.name()).isLate()) {
-      events.addAll(reconsider(before.apply(done), definition));
+      events.addAll(reconsider(before.apply(done)));
     }
     return events;
   }
@@ -148,10 +163,10 @@ record LateSuccesses(SagaState state, Instant now) {
   /**
    * Updates the reason of a parked saga, or continues it if the late step was its only obstacle.
    */
-  private List<Event> reconsider(Progress saga, SagaDefinition definition) {
+  private List<Event> reconsider(Progress saga) {
     return saga.inFlight().isEmpty()
         ? state.followed(new Saga.SagaTurned(saga.id(), saga.note(), now), saga, now)
-        : List.of(new Saga.SagaParked(saga.id(), reason(saga, definition, saga.note()), now));
+        : List.of(new Saga.SagaParked(saga.id(), reason(saga, saga.note()), now));
   }
 
   /** A success clears the step's note, and the events of a compensation keep it. */
@@ -241,29 +256,32 @@ record LateSuccesses(SagaState state, Instant now) {
    *
    * @param otherCause empty if they are the only cause
    */
-  static String reason(Progress saga, SagaDefinition definition, String otherCause) {
-    List<Step> late =
-        saga.steps().stream()
-            .filter(StepProgress::isLate)
-            .map(it -> definition.step(it.name()))
-            .toList();
+  static String reason(Progress saga, String otherCause) {
+    List<StepProgress> late = saga.steps().stream().filter(StepProgress::isLate).toList();
     if (late.isEmpty()) {
       return otherCause;
     }
-    String names = late.stream().map(Step::name).collect(Collectors.joining("' and '"));
-    String verb = late.size() == 1 ? "has" : "have";
-    if (saga.step(late.getFirst().name()).note().equals(StepProgress.EXPIRED)) {
-      return Saga.cut(
-          "'%s' %s succeeded after its saga had expired. Unless that saga completed, undo any effect that remains by hand. Then abandon this entry"
-              .formatted(names, verb));
+    List<String> names = late.stream().map(StepProgress::name).toList();
+    if (late.getFirst().note().equals(StepProgress.SAGA_IS_GONE)) {
+      return reasonOfDeadLetter(names);
     }
     String remedy = "If the effect remains, undo it by hand. Then abandon the saga";
     return Saga.cut(
-        "'%s' %s succeeded after the saga had given up%s. %s"
+        "%s after the saga had given up%s. %s"
             .formatted(
-                names,
-                verb,
-                late.size() == 1 ? ": " + saga.step(late.getFirst().name()).note() : "",
+                haveSucceeded(names),
+                late.size() == 1 ? ": " + late.getFirst().note() : "",
                 otherCause.isEmpty() ? remedy : "First resolve this, and resume: " + otherCause));
+  }
+
+  private static String reasonOfDeadLetter(Collection<String> steps) {
+    return Saga.cut(
+        haveSucceeded(steps)
+            + " after its saga had expired, or its version was removed. Unless that saga completed, undo any effect that remains by hand. Then abandon this entry");
+  }
+
+  private static String haveSucceeded(Collection<String> steps) {
+    return "'%s' %s succeeded"
+        .formatted(String.join("' and '", steps), steps.size() == 1 ? "has" : "have");
   }
 }

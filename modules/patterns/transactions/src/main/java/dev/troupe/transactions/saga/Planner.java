@@ -223,7 +223,7 @@ final class Planner {
   }
 
   private Event parked(Progress saga, List<StepProgress> failed) {
-    return new SagaParked(saga.id(), LateSuccesses.reason(saga, definition, reason(failed)), now);
+    return new SagaParked(saga.id(), LateSuccesses.reason(saga, reason(failed)), now);
   }
 
   private static String reason(List<StepProgress> failed) {

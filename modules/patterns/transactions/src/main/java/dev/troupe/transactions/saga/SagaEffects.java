@@ -56,6 +56,7 @@ final class SagaEffects {
   private final TreeMap<String, Peers<Participant.Perform>> participants = new TreeMap<>();
   private final Waiters waiting;
   private final ParticipantQueues queues = new ParticipantQueues();
+  private final SentRequests sent = new SentRequests();
   private final Optional<ShardCalls> calls;
 
   /** The requests whose current attempt has not ended. */
@@ -115,7 +116,7 @@ final class SagaEffects {
         case SagaParked e -> waiting.notifyOf(state.table(), e.saga());
         case SagaAbandoned e -> end(state, e.saga());
         case SagaEnded e -> end(state, e.saga());
-        case StepEvent e -> cancelWait(state, e);
+        case StepEvent e -> endRequest(state, e);
         case SagaTurned e -> {} // its consequences have their own events
         case DeadlinePassed e -> {} // likewise
       }
@@ -130,7 +131,8 @@ final class SagaEffects {
     }
   }
 
-  private void cancelWait(SagaState state, StepEvent end) {
+  private void endRequest(SagaState state, StepEvent end) {
+    sent.withdraw(end.saga(), end.step());
     var wait = state.table().requestOf(end).filter(it -> it.waitsUntil().isPresent());
     wait.ifPresent(it -> timers.cancel(it.key()));
   }
@@ -145,6 +147,7 @@ final class SagaEffects {
 
   void withdrawCalls() {
     calls.ifPresent(ShardCalls::withdrawAll);
+    sent.withdrawAll();
   }
 
   /** Drops the timers and the waiters of a saga that leaves the heap. Those ask again. */
@@ -218,7 +221,11 @@ final class SagaEffects {
             isHosted(asked) ? StartTime.addTo(request.facts(), asked.saga()) : request.facts(),
             replies);
     String to = request.participant();
-    participant(to).tell(settings.home(to), perform);
+    if (isHosted(asked)) {
+      host.orElseThrow().placement().request(Participant.key(to).name(), perform, sent.add(asked));
+    } else {
+      participant(to).tell(settings.home(to), perform);
+    }
     inFlight.add(request.key());
     var timedOut = new AttemptTimedOut(request.key(), asked.step().attempts());
     timers.start(request.key(), timedOut, action.timeout());
@@ -420,6 +427,7 @@ final class SagaEffects {
 
   private void end(SagaState state, RequestKey saga) {
     timers.cancel(new DeadlineDue(saga));
+    sent.withdraw(saga);
     waiting.notifyOf(state.table(), saga);
   }
 }

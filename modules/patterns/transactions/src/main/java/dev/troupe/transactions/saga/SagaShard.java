@@ -111,6 +111,8 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   record Called(RequestKey key, CallOutcome outcome) implements Message {}
 
+  record Confirm(ConfirmStored request) implements Message {}
+
   /** An attempt has timed out. */
   record AttemptTimedOut(RequestKey key, int attempt) implements Message {}
 
@@ -172,7 +174,9 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     super(spec.id(), context, spec.settings().snapshotEvery());
     this.spec = spec;
     this.host = spec.host();
-    context.messageAdapter(Setback.Of.class, SetBack::new); // shares the address of the replies
+    // These share the address of the replies.
+    context.messageAdapter(Setback.Of.class, SetBack::new);
+    context.messageAdapter(ConfirmStored.class, Confirm::new);
 
     this.timers = new SagaTimers<>(scheduler, TimerContinues::new);
     this.permitTimeout = permitTimeout;
@@ -282,6 +286,10 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
                       host.orElseThrow().calls().discard(key);
                     }
                   });
+      case Confirm(ConfirmStored(var key, var replyTo)) ->
+          state.table().asked(key).isPresent()
+              ? Effect().none()
+              : Effect().reply(replyTo, new ConfirmStored.Confirmed(key));
       case AttemptTimedOut(var key, var attempt) ->
           endAttempt(state, key, effects.attemptTimedOut(state, key, attempt, now));
       case SetBack(Setback.Of(var key, var setback)) ->

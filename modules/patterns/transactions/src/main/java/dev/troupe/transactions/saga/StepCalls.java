@@ -47,7 +47,7 @@ public interface StepCalls {
       return action().hasDefaultRetry() ? Optional.empty() : Optional.of(action().timeout());
     }
 
-    public LateSuccess succeededLate(Facts result) {
+    public LateSuccess succeededLate(CallOutcome outcome) {
       var results = saga.steps().stream().map(StepProgress::results).toList();
       return new LateSuccess(
           saga.id(),
@@ -55,7 +55,7 @@ public interface StepCalls {
           request.key(),
           step.name(),
           request.what(),
-          result,
+          outcome,
           saga.facts(),
           results);
     }

@@ -33,8 +33,8 @@ public record StepProgress(
     String note,
     Instant since) {
 
-  /** The note of a step that has succeeded after its saga had expired. A stored value. */
-  static final String EXPIRED = "its success arrived after its saga had expired";
+  /** The note of a step in the dead letter of a {@link LateSuccess}. A stored value. */
+  static final String SAGA_IS_GONE = "its success arrived when its saga could not be reopened";
 
   static StepProgress pending(String name, Instant since) {
     return new StepProgress(
@@ -76,7 +76,7 @@ public record StepProgress(
           late(results, "during its compensation, which succeeded", it);
       case CompensationFailed it when isLateWhileCompensating() ->
           late(results, "during its compensation, which " + ending(it.keyLives()), it);
-      case StepDone it when note.equals(EXPIRED) ->
+      case StepDone it when note.equals(SAGA_IS_GONE) ->
           answered(StepStatus.DONE, false, it.results(), note, it.at());
       case StepDone it ->
           switch (status) {

@@ -12,10 +12,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apiguardian.api.API;
 
-/**
- * Reports the success of an abandoned call to its saga, wherever that runs, until its shard has
- * decided.
- */
+/** Sends a {@link LateSuccess} to its saga, wherever that runs, until its shard has decided. */
 @API(status = API.Status.INTERNAL)
 public record LateSuccessSender(Placement placement) {
   /** Completes when the success is stored, or needs no record. It never fails. */

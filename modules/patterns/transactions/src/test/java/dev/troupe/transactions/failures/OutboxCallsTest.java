@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An outbox whose handler or map blocks, hangs or succeeds late. */
@@ -122,10 +123,10 @@ class OutboxCallsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2})
-  void successAfterAbandonmentAcknowledgesTheDeadLetter(int workers) {
+  @CsvSource({"1, 1", "1, 2", "3, 4"})
+  void successAfterAbandonmentAcknowledgesTheDeadLetter(int nodes, int workers) {
     start(
-        1,
+        nodes,
         "troupe { outbox { timeout = 1s, max-attempts = 1 }, calls.abandon-after = 1s }",
         it -> it.workers(workers).forEach(this::send));
     app.sell("ada", "slow", "tea");

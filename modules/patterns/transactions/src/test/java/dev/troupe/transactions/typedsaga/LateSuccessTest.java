@@ -133,6 +133,41 @@ class LateSuccessTest extends OneNodeOfSagas {
   }
 
   @Test
+  void resultThatCannotBeStoredParksItsSagaUntilItIsCalledAgain() {
+    var payment =
+        flow.step("charge", String.class, it -> keys.add("first") ? charge(it).repeat(999) : "id")
+            .retried(RetryPolicy.DEFAULT.withMaxAttempts(1), ofMinutes(2))
+            .asPivot();
+    flow.step("ship", it -> calls.add("ship " + it.get(payment)));
+    start(1);
+    assertThat(after(ofMinutes(21), 0).note()).contains("its result cannot be stored");
+
+    resume();
+
+    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(SagaStatus.COMPLETED);
+    assertThat(calls).containsExactly("payment", "ship id");
+  }
+
+  @Test
+  void successCountsAfterItsStepWasResumedAndRefused() {
+    flow.step("reserve", it -> {}).asPivot();
+    flow.step(
+        "charge",
+        it -> {
+          if (!keys.add("first")) {
+            throw new RejectedException("duplicate");
+          }
+          charge(it);
+        });
+    start(1);
+    assertThat(after(ofMinutes(15), 0).status()).isEqualTo(PARKED);
+
+    resume();
+
+    assertThat(after(ofMinutes(6), 0).steps().getLast().status()).isEqualTo(StepStatus.DONE);
+  }
+
+  @Test
   void resultThatARetryHasRevealedParksNothing() {
     flow.step("charge", String.class, it -> keys.add("first") ? charge(it) : "payment")
         .compensatedBy((it, paid) -> send(it, "refund " + paid.orElseThrow()));

@@ -1,0 +1,212 @@
+package com.example;
+
+import static dev.troupe.transactions.saga.SagaStatus.COMPENSATED;
+import static dev.troupe.transactions.saga.SagaStatus.COMPLETED;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.core.extension.DeadLetters;
+import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.simulation.Simulation;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.SagaDefinition;
+import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.saga.StepStatus;
+import dev.troupe.transactions.typedsaga.SagaFlow;
+import dev.troupe.transactions.typedsaga.SagaService;
+import dev.troupe.transactions.typedsaga.Sagas;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.persistence.typed.internal.JournalFailureException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A call succeeds while its shard has moved, cannot reach it, or runs nowhere. */
+@Tag("slow")
+class UncollectedOutcomesTest {
+  private static final int ORDERS = 12;
+  private static final String SETTINGS =
+      """
+      include required(classpath("troupe.conf"))
+      troupe.voters = [n1, n2, n3]
+      troupe.cluster-journal.nodes = [n1, n2, n3]
+      """;
+  private static final String IMPATIENT =
+      "troupe { calls.abandon-after = 2s, saga.call-timeout = 2s }";
+
+  /** The idempotency keys of all calls. */
+  private final List<String> calls = new ArrayList<>();
+
+  private final Map<String, Sagas<Integer>> orders = new TreeMap<>();
+  private Function<Transactions, Sagas<Integer>> definition =
+      it -> it.sagas(Integer.class, order(1).build());
+  private Set<String> orchestrators = Set.of("n1", "n3");
+  private Simulation sim;
+
+  @AfterEach
+  void close() {
+    sim.close();
+  }
+
+  private static SagaDefinition.Builder order(int version) {
+    return SagaDefinition.named("order", version)
+        .step(Step.of("cards", "charge").undoneBy("refund"));
+  }
+
+  /** Blocks like a client that ignores interrupts. */
+  private String call(String key, int seconds) {
+    calls.add(key);
+    var reply = new CompletableFuture<String>();
+    sim.after(ofSeconds(seconds), () -> reply.complete(key));
+    return reply.join();
+  }
+
+  /** Only n1 runs the service. An order's data is the duration of its slow call, in seconds. */
+  private void start(String settings, int seconds) {
+    SagaService<Integer> cards =
+        SagaService.blocking(
+            (it, time) -> call(it.idempotencyKey(), it.action().equals("charge") ? time : 0));
+    sim =
+        Simulation.seeded(1)
+            .config(SETTINGS + settings)
+            .allowFailure(JournalFailureException.class)
+            .nodes(
+                3,
+                node ->
+                    Behaviors.setup(
+                        context -> {
+                          var transactions = Transactions.get(context.getSystem());
+                          if (node.id().name().equals("n1")) {
+                            transactions.service("cards", Integer.class, cards);
+                          }
+                          if (orchestrators.contains(node.id().name())) {
+                            orders.put(node.id().name(), definition.apply(transactions));
+                          }
+                          return Behaviors.empty();
+                        }))
+            .start();
+    sim.eventually(ofMinutes(1), "a cluster", sim.cluster()::isWhole).runFor(ofSeconds(10));
+    IntStream.range(0, ORDERS).forEach(i -> ask(it -> it.start("" + i, seconds)));
+    sim.runFor(ofSeconds(1));
+  }
+
+  private <R> R ask(Function<Sagas<Integer>, CompletionStage<R>> request) {
+    var reply = new CompletableFuture<CompletableFuture<R>>();
+    sim.node("n3")
+        .call("ask", it -> reply.complete(request.apply(orders.get("n3")).toCompletableFuture()));
+    sim.eventually(ofSeconds(70), "a reply", () -> reply.isDone() && reply.join().isDone());
+    return reply.join().join();
+  }
+
+  private List<Saga.Standing> sagas() {
+    return IntStream.range(0, ORDERS)
+        .mapToObj(i -> ask(it -> it.find("" + i)).orElseThrow())
+        .toList();
+  }
+
+  private void restart(String node, Duration downtime) {
+    sim.node(node).stop();
+    sim.eventually(ofMinutes(1), "the exit", () -> !sim.node(node).isUp());
+    sim.runFor(downtime).node(node).restart();
+    sim.runFor(ofSeconds(20));
+  }
+
+  private void addOrchestrator() {
+    sim.node("n2").call("define", it -> definition.apply(Transactions.get(it)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void restartOfTheOnlyNodeOfAServiceRepeatsNoCall(boolean runsSagasToo) {
+    orchestrators = runsSagasToo ? Set.of("n1", "n2", "n3") : Set.of("n2", "n3");
+    start("", 5);
+
+    restart("n1", Duration.ZERO);
+
+    assertThat(sagas()).map(Saga.Standing::status).containsOnly(COMPLETED);
+    assertThat(calls).hasSize(ORDERS);
+  }
+
+  @Test
+  void serviceKeepsItsOutcomesWhileNoNodeRunsTheSagas() {
+    orchestrators = Set.of("n3");
+    start("", 5);
+
+    restart("n3", ofSeconds(45));
+
+    assertThat(sagas()).map(Saga.Standing::status).containsOnly(COMPLETED);
+    assertThat(calls).hasSize(ORDERS);
+  }
+
+  @Test
+  void shardThatHasMovedWaitsForAPausedMember() {
+    var results = new ArrayList<Optional<String>>();
+    var flow = new SagaFlow<>("order", 1, Integer.class);
+    flow.step("charge", String.class, it -> call(it.idempotencyKey(), it.data()))
+        .compensatedBy((it, paid) -> results.add(paid));
+    definition = it -> it.sagas(flow);
+    start("", 35);
+    IntStream.range(0, ORDERS).forEach(i -> ask(it -> it.cancel("" + i, "test")));
+    sim.node("n1").stop();
+
+    sim.runFor(ofSeconds(8)).node("n1").pause();
+    addOrchestrator();
+    sim.runFor(ofSeconds(8)).node("n1").resume();
+    sim.runFor(ofSeconds(40));
+
+    assertThat(calls).hasSize(ORDERS);
+    assertThat(results).hasSize(ORDERS).allMatch(Optional::isPresent);
+  }
+
+  @Test
+  void successAfterItsVersionWasRemovedBecomesADeadLetter() {
+    orchestrators = Set.of("n3");
+    definition = it -> it.sagas(Integer.class, order(1).deadline(ofSeconds(1)).build());
+    start(IMPATIENT, 50);
+    sim.runFor(ofSeconds(10));
+    assertThat(sagas()).map(Saga.Standing::status).containsOnly(COMPENSATED);
+    var renamed = SagaDefinition.named("order", 2).pivot(Step.of("cards", "pay")).build();
+    definition = it -> it.sagas(Integer.class, renamed);
+
+    restart("n3", ofSeconds(25));
+
+    List<DeadLetters.Entry> entries = ask(it -> it.deadLetterQueue().list(100));
+    assertThat(entries).hasSize(ORDERS).allMatch(it -> it.reason().contains("'charge' has succ"));
+    boolean isDropped = ask(it -> it.deadLetterQueue().drop(entries.getFirst().id()));
+    assertThat(isDropped).isTrue();
+  }
+
+  @Test
+  void abandonedRefundIsRecordedAfterItsShardHasMoved() {
+    var flow = new SagaFlow<>("order", 1, Integer.class);
+    flow.step("charge", it -> {})
+        .compensatedBy((it, none) -> call(it.idempotencyKey(), it.data()))
+        .retried(RetryPolicy.DEFAULT.withMaxAttempts(1), ofSeconds(2));
+    flow.check("approved", it -> false);
+    definition = it -> it.sagas(flow);
+    start(IMPATIENT, 30);
+    sim.runFor(ofSeconds(8));
+
+    addOrchestrator();
+    sim.runFor(ofSeconds(30));
+
+    assertThat(sagas())
+        .map(it -> it.steps().getFirst().status())
+        .containsOnly(StepStatus.COMPENSATED);
+  }
+}
