@@ -56,6 +56,7 @@ class UncollectedOutcomesTest {
   private Function<Transactions, Sagas<Integer>> definition =
       it -> it.sagas(Integer.class, order(1).build());
   private Set<String> orchestrators = Set.of("n1", "n3");
+  private String client = "n3";
   private Simulation sim;
 
   @AfterEach
@@ -107,8 +108,8 @@ class UncollectedOutcomesTest {
 
   private <R> R ask(Function<Sagas<Integer>, CompletionStage<R>> request) {
     var reply = new CompletableFuture<CompletableFuture<R>>();
-    sim.node("n3")
-        .call("ask", it -> reply.complete(request.apply(orders.get("n3")).toCompletableFuture()));
+    sim.node(client)
+        .call("ask", it -> reply.complete(request.apply(orders.get(client)).toCompletableFuture()));
     sim.eventually(ofSeconds(70), "a reply", () -> reply.isDone() && reply.join().isDone());
     return reply.join().join();
   }
@@ -160,13 +161,14 @@ class UncollectedOutcomesTest {
     flow.step("charge", String.class, it -> call(it.idempotencyKey(), it.data()))
         .compensatedBy((it, paid) -> results.add(paid));
     definition = it -> it.sagas(flow);
+    client = "n1";
     start("", 35);
     IntStream.range(0, ORDERS).forEach(i -> ask(it -> it.cancel("" + i, "test")));
-    sim.node("n1").stop();
+    sim.node("n3").stop();
 
-    sim.runFor(ofSeconds(8)).node("n1").pause();
+    sim.runFor(ofSeconds(8)).node("n3").pause();
     addOrchestrator();
-    sim.runFor(ofSeconds(8)).node("n1").resume();
+    sim.runFor(ofSeconds(8)).node("n3").resume();
     sim.runFor(ofSeconds(40));
 
     assertThat(calls).hasSize(ORDERS);

@@ -49,8 +49,9 @@
  *
  * <p><b>Implementation.</b> Start with {@code SagaShard}, the event-sourced actor. {@code
  * SagaState} and {@code Planner} decide its events, {@code Progress} is one saga's state, and
- * {@code SagaEffects} acts once the events are durable. The manual's page <i>The saga engine</i>
- * explains storage and placement.
+ * {@code SagaEffects} acts once the events are durable. {@code typedsaga.Sagas} is the entry point,
+ * the package {@code calls} runs steps, and {@code placement} assigns shards to nodes. The manual's
+ * page <i>The saga engine</i> explains storage and placement.
  *
  * <p><b>Duplicate starts.</b> A start with a known id returns {@code AlreadyStarted}. Once the
  * client's session has expired, it returns {@code StartExpired} and has no effect.
