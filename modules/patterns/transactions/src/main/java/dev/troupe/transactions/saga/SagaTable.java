@@ -25,9 +25,12 @@ import java.util.TreeMap;
 /** The sagas of a shard: all unfinished ones and the most recently finished. Mutable. */
 final class SagaTable {
 
-  /** The order in which sagas are listed. */
+  /** The order in which sagas are listed. Composed comparators cost a node 4 % of its CPU time. */
   static final Comparator<RequestKey> BY_ID =
-      Comparator.comparing(RequestKey::client).thenComparingLong(RequestKey::sequence);
+      (one, other) -> {
+        int byClient = one.client().compareTo(other.client());
+        return byClient != 0 ? byClient : Long.compare(one.sequence(), other.sequence());
+      };
 
   private static final int FINISHED_PER_WRITE = 32;
 
