@@ -77,7 +77,7 @@
     <asm.version>9.10.1</asm.version>
     <byte-buddy.version>1.18.14</byte-buddy.version>
     <jackson.version>2.21.6</jackson.version>
-    <cron-utils.version>9.2.1</cron-utils.version>
+    <spring.version>7.0.11</spring.version>
     <pcollections.version>4.0.2</pcollections.version>
     <pekko.projection.version>1.0.0</pekko.projection.version>
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
@@ -203,9 +203,9 @@
         <version>${postgresql.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.cronutils</groupId>
-        <artifactId>cron-utils</artifactId>
-        <version>${cron-utils.version}</version>
+        <groupId>org.springframework</groupId>
+        <artifactId>spring-context</artifactId>
+        <version>${spring.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>

@@ -132,10 +132,11 @@ public final class JobQueue<T> {
    * schedule begins with its next tick.
    *
    * <p>A time that daylight saving skips ticks when the clocks change, and one that it repeats
-   * ticks the first time. If the hour is {@code *}, the ticks keep their interval instead.
+   * ticks the first time. If it matches every hour, the ticks keep their interval instead.
    *
    * @param id a stable name within the queue, of letters, digits, '-' and '_'
-   * @param cron five fields as in crontab, or six that begin with the second
+   * @param cron five fields as in crontab, six that begin with the second, or a nickname such as
+   *     {@code @daily}. The job queue's page has the grammar
    * @param payload gets the time of the tick; several nodes may call it, and it is retried if it
    *     throws
    * @return stops the schedule on this node
@@ -147,9 +148,7 @@ public final class JobQueue<T> {
           "'%s' is not a valid schedule id: use up to 64 letters, digits, '-' and '_'"
               .formatted(id));
     }
-    var schedule =
-        CronSchedule.parse(
-            cron, Objects.requireNonNull(zone), service.protocol().node().wall().now());
+    var schedule = CronSchedule.parse(cron, Objects.requireNonNull(zone));
     return service.workers.start(
         new Ticker(service, name, id, schedule, payload.andThen(this::request)).behavior());
   }

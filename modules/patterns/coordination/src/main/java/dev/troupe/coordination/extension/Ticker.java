@@ -102,7 +102,7 @@ final class Ticker {
     since = Collections.min(List.of(since, now));
     Instant tick = schedule.latest(now);
     if (tick.equals(handled)) {
-      return CompletableFuture.completedStage(schedule.untilNext(now).orElse(MAX_DELAY));
+      return CompletableFuture.completedStage(schedule.untilNext(now));
     }
     return service
         .ask(new Key.Get(key))
@@ -119,7 +119,7 @@ final class Ticker {
   /** Records a new schedule or tick. Returns false if another node wrote first. */
   private CompletionStage<Boolean> record(Key.Entry entry, Instant tick) {
     var stored = entry.value().map(json::read).orElse(new TickHistory("", since, List.of()));
-    boolean isSame = stored.schedule().equals(schedule.text());
+    boolean isSame = schedule.isSameAs(stored.schedule());
     if (isSame && stored.since().isBefore(since)) {
       since = stored.since();
     }

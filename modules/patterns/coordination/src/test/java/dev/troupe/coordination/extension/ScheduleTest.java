@@ -141,7 +141,7 @@ class ScheduleTest {
   })
   void ticksInBerlinFollowTheRulesForDaylightSaving(String expression, String day, String utc) {
     var midnight = Instant.parse(day + "T00:00:00Z");
-    var schedule = CronSchedule.parse(expression, ZoneId.of("Europe/Berlin"), midnight);
+    var schedule = CronSchedule.parse(expression, ZoneId.of("Europe/Berlin"));
     var found = new ArrayList<String>();
     for (int minute = 0; minute < 180; minute += 5) {
       var now = midnight.plus(ofMinutes(minute));
@@ -168,10 +168,10 @@ class ScheduleTest {
       })
   void latestTickAgreesWithTheNextOne(String expression) {
     var tick = Instant.parse("2026-01-01T00:00:00Z");
-    var schedule = CronSchedule.parse(expression, ZoneOffset.UTC, tick);
+    var schedule = CronSchedule.parse(expression, ZoneOffset.UTC);
     tick = schedule.latest(tick);
     for (int i = 0; i < 40; i++) {
-      var gap = schedule.untilNext(tick).orElseThrow();
+      var gap = schedule.untilNext(tick);
       assertThat(
               Stream.of(tick, tick.plus(gap.dividedBy(2)), tick.plus(gap).minusMillis(1))
                   .map(schedule::latest))
@@ -184,7 +184,7 @@ class ScheduleTest {
   @ValueSource(
       strings = {"", "daily", "60 * * * *", "0 0 30 2 *", "0 0 22-2 * * *", "0 0 0 1 NOV-FEB *"})
   void invalidExpressionIsRejected(String expression) {
-    assertThatThrownBy(() -> CronSchedule.parse(expression, ZoneOffset.UTC, Instant.EPOCH))
+    assertThatThrownBy(() -> CronSchedule.parse(expression, ZoneOffset.UTC))
         .hasMessageStartingWith("Invalid cron expression");
   }
 
