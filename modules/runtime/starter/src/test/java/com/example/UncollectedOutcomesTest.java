@@ -2,6 +2,7 @@ package com.example;
 
 import static dev.troupe.transactions.saga.SagaStatus.COMPENSATED;
 import static dev.troupe.transactions.saga.SagaStatus.COMPLETED;
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -56,6 +57,8 @@ class UncollectedOutcomesTest {
   private Function<Transactions, Sagas<Integer>> definition =
       it -> it.sagas(Integer.class, order(1).build());
   private Set<String> orchestrators = Set.of("n1", "n3");
+  private Set<String> serviceNodes = Set.of("n1");
+  private String caller = "";
   private String client = "n3";
   private Simulation sim;
 
@@ -77,11 +80,16 @@ class UncollectedOutcomesTest {
     return reply.join();
   }
 
-  /** Only n1 runs the service. An order's data is the duration of its slow call, in seconds. */
+  private SagaService<Integer> cards(String node) {
+    return SagaService.blocking(
+        (it, seconds) -> {
+          caller = node;
+          call(it.idempotencyKey(), it.action().equals("charge") ? seconds : 0);
+        });
+  }
+
+  /** An order's data is the duration of its slow call, in seconds. */
   private void start(String settings, int seconds) {
-    SagaService<Integer> cards =
-        SagaService.blocking(
-            (it, time) -> call(it.idempotencyKey(), it.action().equals("charge") ? time : 0));
     sim =
         Simulation.seeded(1)
             .config(SETTINGS + settings)
@@ -92,8 +100,8 @@ class UncollectedOutcomesTest {
                     Behaviors.setup(
                         context -> {
                           var transactions = Transactions.get(context.getSystem());
-                          if (node.id().name().equals("n1")) {
-                            transactions.service("cards", Integer.class, cards);
+                          if (serviceNodes.contains(node.id().name())) {
+                            transactions.service("cards", Integer.class, cards(node.id().name()));
                           }
                           if (orchestrators.contains(node.id().name())) {
                             orders.put(node.id().name(), definition.apply(transactions));
@@ -173,6 +181,43 @@ class UncollectedOutcomesTest {
 
     assertThat(calls).hasSize(ORDERS);
     assertThat(results).hasSize(ORDERS).allMatch(Optional::isPresent);
+  }
+
+  @Test
+  void secondNodeOfAServiceWaitsForTheFirstThatPausesInItsShutdown() {
+    serviceNodes = Set.of("n1", "n2");
+    orchestrators = Set.of("n3");
+    start("", 25);
+    var first = sim.node(caller);
+    first.stop();
+    sim.runFor(ofMillis(200));
+
+    first.pause();
+    sim.runFor(ofSeconds(10));
+    first.resume();
+    sim.runFor(ofSeconds(30));
+
+    assertThat(sagas()).map(Saga.Standing::status).containsOnly(COMPLETED);
+    assertThat(calls).hasSize(ORDERS);
+  }
+
+  @Test
+  void sagaThatIsDroppedDuringACallReportsItsSuccess() {
+    var both =
+        SagaDefinition.named("order", 1)
+            .together(
+                Step.of("cards", "charge").undoneBy("refund"),
+                Step.of("missing", "reserve").undoneBy("release"))
+            .build();
+    definition = it -> it.sagas(Integer.class, both);
+    serviceNodes = orchestrators;
+    start("", 20);
+    sim.runFor(ofSeconds(7));
+
+    IntStream.range(0, ORDERS).forEach(i -> ask(it -> it.deadLetterQueue().drop("" + i)));
+    sim.runFor(ofSeconds(30));
+
+    assertThat(sagas()).allMatch(it -> it.note().contains("'charge' has succeeded"));
   }
 
   @Test

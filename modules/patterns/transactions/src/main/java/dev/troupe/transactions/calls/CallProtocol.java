@@ -4,7 +4,7 @@ import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.runner.Call;
 import dev.troupe.transactions.saga.CallOutcome;
-import dev.troupe.transactions.saga.ConfirmStored;
+import dev.troupe.transactions.saga.ServiceReply;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +30,7 @@ final class CallProtocol {
    * @param isResent whether another node may have the call
    * @param call makes the call on this node
    * @param store passes a success to its saga, wherever that runs, and completes when it is stored
-   * @param remoteShard the shard of a service's request from another node
+   * @param remote present for a request from another node
    */
   record Start(
       RequestKey request,
@@ -39,8 +39,10 @@ final class CallProtocol {
       Supplier<Call<CallOutcome>> call,
       Function<CallOutcome, CompletionStage<Done>> store,
       Consumer<CallOutcome> listener,
-      Optional<ActorRef<ConfirmStored>> remoteShard)
+      Optional<Remote> remote)
       implements Message {}
+
+  record Remote(String service, ActorRef<ServiceReply> shard) {}
 
   record Withdraw(RequestKey request) implements Message {}
 
@@ -66,7 +68,8 @@ final class CallProtocol {
   /** A request also counts as open while another of its step is, which it must not overtake. */
   record Wanted(RequestKey request, String step) {}
 
-  record QueryReply(ActorRef<Message> tracker, boolean draining, List<Found> calls)
+  record QueryReply(
+      ActorRef<Message> tracker, boolean draining, List<String> services, List<Found> calls)
       implements Wire {}
 
   record Found(RequestKey request, CallOutcome outcome) {}
@@ -75,8 +78,13 @@ final class CallProtocol {
    * The result of a query.
    *
    * @param silent the members that did not reply in time, and so may have any call
+   * @param withoutTracker the members that run no calls
    */
-  record Queried(List<RequestKey> requests, List<QueryReply> replies, List<Address> silent)
+  record Queried(
+      List<RequestKey> requests,
+      List<QueryReply> replies,
+      List<Address> silent,
+      List<Address> withoutTracker)
       implements Message {}
 
   record Tick() implements Message {}

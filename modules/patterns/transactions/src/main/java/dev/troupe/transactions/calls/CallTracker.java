@@ -22,7 +22,7 @@ import dev.troupe.transactions.calls.CallProtocol.Wanted;
 import dev.troupe.transactions.calls.CallProtocol.Withdraw;
 import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.CallOutcome.Kind;
-import dev.troupe.transactions.saga.ConfirmStored;
+import dev.troupe.transactions.saga.ServiceReply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -69,9 +70,8 @@ final class CallTracker {
 
   private sealed interface State {}
 
-  /** Another node may have the call. The time is that of the start, or the holder's last reply. */
-  private record Searching(Start start, Optional<ActorRef<Message>> holder, long at)
-      implements State {}
+  /** Another node may have the call. The time is that of the start, or when it was last open. */
+  private record Searching(Start start, long at) implements State {}
 
   /** The call is open here, or waits for a permit. */
   private record Calling(Start start, Call<CallOutcome> call) implements State {}
@@ -88,13 +88,15 @@ final class CallTracker {
   private record Retained(CallOutcome outcome, long at) implements State {}
 
   private final ActorRef<Message> self;
-  private final ActorRef<ConfirmStored.Confirmed> confirmations;
+  private final ActorRef<ServiceReply.Confirmed> confirmations;
   private final TimerScheduler<Message> timers;
   private final Consumer<List<Address>> handOverTo;
+  private final Supplier<List<String>> services;
   private final OtherTrackers others;
   private final MonotonicClock clock;
   private final Map<RequestKey, State> requests = new LinkedHashMap<>();
   private final Map<String, RequestKey> searchesByStep = new LinkedHashMap<>();
+  private final Map<Address, List<String>> servicesByMember = new LinkedHashMap<>();
   private final Set<RequestKey> toQuery = new LinkedHashSet<>();
   private final List<CompletableFuture<Done>> drains = new ArrayList<>();
   private boolean isQuerying;
@@ -102,22 +104,27 @@ final class CallTracker {
 
   /**
    * @param handOverTo moves this node's shards away, given the members that can adopt its calls
+   * @param services returns the names of the services that this node runs
    */
-  static Behavior<Message> create(Consumer<List<Address>> handOverTo) {
+  static Behavior<Message> create(
+      Consumer<List<Address>> handOverTo, Supplier<List<String>> services) {
     return Actors.withTimers(
         (context, timers) ->
-            Behaviors.receiveMessage(new CallTracker(context, timers, handOverTo)::receive));
+            Behaviors.receiveMessage(
+                new CallTracker(context, timers, handOverTo, services)::receive));
   }
 
   private CallTracker(
       ActorContext<Message> context,
       TimerScheduler<Message> timers,
-      Consumer<List<Address>> handOverTo) {
+      Consumer<List<Address>> handOverTo,
+      Supplier<List<String>> services) {
     this.self = context.getSelf();
     this.confirmations =
-        context.messageAdapter(ConfirmStored.Confirmed.class, it -> new Stored(it.request()));
+        context.messageAdapter(ServiceReply.Confirmed.class, it -> new Stored(it.request()));
     this.timers = timers;
     this.handOverTo = handOverTo;
+    this.services = services;
     this.others = new OtherTrackers(context.getSystem());
     this.clock = Troupe.get(context.getSystem()).node().monotonic();
   }
@@ -134,7 +141,9 @@ final class CallTracker {
       }
       case Reported it -> reported(it);
       case SucceededAfterAbandonment it -> succeededLate(it.start(), it.outcome());
-      case Query it -> it.replyTo().tell(new QueryReply(self, isDraining(), find(it.requests())));
+      case Query it ->
+          it.replyTo()
+              .tell(new QueryReply(self, isDraining(), services.get(), find(it.requests())));
       case Queried it -> queried(it);
       case Drain it -> {
         drains.add(it.drained());
@@ -165,11 +174,11 @@ final class CallTracker {
     } else if (state instanceof Calling it) {
       requests.put(key, new Calling(start, it.call()));
     } else if (state instanceof Searching it) {
-      requests.put(key, new Searching(start, it.holder(), it.at()));
+      requests.put(key, new Searching(start, it.at()));
     } else if (isDraining()) {
       end(start, NOT_STARTED, Optional.empty());
     } else if (start.isResent()) {
-      requests.put(key, new Searching(start, Optional.empty(), clock.nanos()));
+      requests.put(key, new Searching(start, clock.nanos()));
       toQuery.add(key);
       // A step that is being compensated must not be called any more.
       Optional.ofNullable(searchesByStep.put(start.step(), key))
@@ -210,9 +219,8 @@ final class CallTracker {
   private void deliver(Start start, CallOutcome outcome) {
     start.listener().accept(outcome);
     if (outcome.settlesRequest()) {
-      start
-          .remoteShard()
-          .ifPresent(it -> it.tell(new ConfirmStored(start.request(), confirmations)));
+      var reply = new ServiceReply.Settled(start.request(), outcome, confirmations);
+      start.remote().ifPresent(it -> it.shard().tell(reply));
     }
   }
 
@@ -260,9 +268,7 @@ final class CallTracker {
     }
   }
 
-  /** An open call stays, so that a shutdown awaits it, and its shard learns of its end. */
   private void discard(RequestKey key) {
-    withdraw(key);
     if (requests.get(key) instanceof Settled it) {
       requests.remove(key);
       it.holder().ifPresent(holder -> holder.tell(new Stored(key)));
@@ -321,6 +327,11 @@ final class CallTracker {
 
   private void queried(Queried query) {
     isQuerying = false;
+    servicesByMember.keySet().retainAll(query.silent());
+    query.withoutTracker().forEach(it -> servicesByMember.put(it, List.of()));
+    query
+        .replies()
+        .forEach(it -> servicesByMember.put(it.tracker().path().address(), it.services()));
     for (RequestKey key : query.requests()) {
       if (requests.get(key) instanceof Searching it) {
         adoptOrCall(it, query);
@@ -343,8 +354,7 @@ final class CallTracker {
         end(search.start(), found.get().outcome(), Optional.of(reply.tracker()));
         return;
       } else if (found.isPresent()) {
-        requests.put(
-            key, new Searching(search.start(), Optional.of(reply.tracker()), clock.nanos()));
+        requests.put(key, new Searching(search.start(), clock.nanos()));
         return;
       }
     }
@@ -354,10 +364,11 @@ final class CallTracker {
     }
   }
 
-  /** Every request of another node is searched for, so it waits only for a known holder. */
+  /** Every request of another node is searched for, so only that service's nodes may delay it. */
   private boolean mayHave(Address member, Searching search) {
-    return search.start().remoteShard().isEmpty()
-        || search.holder().filter(it -> it.path().address().equals(member)).isPresent();
+    var known = Optional.ofNullable(servicesByMember.get(member));
+    return known.isEmpty()
+        || search.start().remote().filter(it -> !known.get().contains(it.service())).isEmpty();
   }
 
   private boolean isDraining() {

@@ -45,7 +45,7 @@ public final class NodeCalls implements StepCalls {
     this.placement = placement;
     this.runners = new StepRunners(system);
     this.storeLateSuccess = storeLateSuccess;
-    var behavior = CallTracker.create(placement::handOverTo);
+    var behavior = CallTracker.create(placement::handOverTo, runners::services);
     this.tracker =
         system.systemActorOf(
             Actors.resuming(behavior), CallProtocol.ACTOR, placement.sagaDispatcher());

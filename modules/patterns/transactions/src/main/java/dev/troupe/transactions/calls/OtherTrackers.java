@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.Identify;
@@ -41,17 +40,24 @@ record OtherTrackers(ActorSystem<?> system) {
     }
     return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
         .handle(
-            (all, failure) ->
-                new Queried(
-                    requests.stream().map(Wanted::request).toList(),
-                    replies.stream()
-                        .filter(it -> !it.isCompletedExceptionally())
-                        .flatMap(it -> it.resultNow().stream())
-                        .toList(),
-                    IntStream.range(0, members.size())
-                        .filter(i -> replies.get(i).isCompletedExceptionally())
-                        .mapToObj(i -> members.get(i).address())
-                        .toList()));
+            (all, failure) -> {
+              var result =
+                  new Queried(
+                      requests.stream().map(Wanted::request).toList(),
+                      new ArrayList<>(),
+                      new ArrayList<>(),
+                      new ArrayList<>());
+              for (int i = 0; i < members.size(); i++) {
+                if (replies.get(i).isCompletedExceptionally()) {
+                  result.silent().add(members.get(i).address());
+                } else if (replies.get(i).resultNow().isEmpty()) {
+                  result.withoutTracker().add(members.get(i).address());
+                } else {
+                  result.replies().add(replies.get(i).resultNow().get());
+                }
+              }
+              return result;
+            });
   }
 
   /**

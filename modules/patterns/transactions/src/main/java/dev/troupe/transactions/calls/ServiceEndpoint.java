@@ -6,6 +6,7 @@ import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.LateSuccess;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.Participant.Perform;
+import dev.troupe.transactions.saga.ServiceReply;
 import dev.troupe.transactions.saga.Setback;
 import dev.troupe.transactions.saga.StartTime;
 import java.util.List;
@@ -39,8 +40,14 @@ record ServiceEndpoint(
   }
 
   private Behavior<Wire> perform(Perform request) {
-    new Setback(Setback.Kind.DRAINING, "'%s' is running on another node".formatted(request.what()))
-        .sendFor(request);
+    ActorRef<ServiceReply> shard =
+        confirms(request) ? request.replyTo().unsafeUpcast() : system.ignoreRef();
+    shard.tell(new ServiceReply.Received(request.key()));
+    if (!confirms(request)) {
+      new Setback(
+              Setback.Kind.DRAINING, "'%s' is running on another node".formatted(request.what()))
+          .sendFor(request);
+    }
     tracker.tell(
         new CallProtocol.Start(
             request.key(),
@@ -49,12 +56,14 @@ record ServiceEndpoint(
             () -> runners.call(service, request),
             outcome -> succeededLate(request, outcome),
             outcome -> reply(request, outcome),
-            Optional.of(
-                confirms(request) ? request.replyTo().unsafeUpcast() : system.ignoreRef())));
+            Optional.of(new CallProtocol.Remote(service, shard))));
     return Behaviors.same();
   }
 
   private void reply(Perform request, CallOutcome outcome) {
+    if (outcome.settlesRequest() && confirms(request)) {
+      return; // The tracker replies.
+    }
     switch (outcome.kind()) {
       case DONE, UNSTORABLE ->
           request.replyTo().tell(new Participant.Done(request.key(), outcome.result()));
@@ -65,7 +74,7 @@ record ServiceEndpoint(
           Setback.unreadable(service, request.what(), outcome.reason()).sendFor(request);
       case OPEN, NOT_STARTED -> {}
     }
-    if (outcome.settlesRequest() && !confirms(request)) {
+    if (outcome.settlesRequest()) {
       tracker.tell(new CallProtocol.Stored(request.key()));
     }
   }

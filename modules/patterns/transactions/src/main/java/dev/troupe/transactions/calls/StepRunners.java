@@ -13,6 +13,7 @@ import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.Request;
 import dev.troupe.transactions.saga.StepCalls.Invocation;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -44,6 +45,10 @@ final class StepRunners {
 
   boolean serves(String participant) {
     return participant.equals(LocalStep.CALLS) || services.containsKey(participant);
+  }
+
+  List<String> services() {
+    return List.copyOf(services.keySet());
   }
 
   Call<CallOutcome> call(Invocation it) {

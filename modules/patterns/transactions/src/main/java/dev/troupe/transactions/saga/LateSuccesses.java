@@ -49,7 +49,7 @@ record LateSuccesses(SagaState state, Instant now) {
     Optional<Progress> resident = state.table().find(id);
     if (resident.stream()
         .flatMap(it -> it.steps().stream())
-        .anyMatch(it -> it.name().equals(success.step()) && !lacksSuccess(it))) {
+        .anyMatch(it -> it.name().equals(success.step()) && !it.lacksSuccess())) {
       return accept(List.of());
     }
     return (resident.isPresent() ? state.definition(resident.get()) : state.definition(saga))
@@ -169,16 +169,6 @@ record LateSuccesses(SagaState state, Instant now) {
         : List.of(new Saga.SagaParked(saga.id(), reason(saga, saga.note()), now));
   }
 
-  /** A success clears the step's note, and the events of a compensation keep it. */
-  private static boolean lacksSuccess(StepProgress step) {
-    return switch (step.status()) {
-      case PENDING, DONE -> false;
-      case DOING, UNKNOWN, REFUSED -> true;
-      case COMPENSATING, COMPENSATED, COMPENSATION_FAILED ->
-          step.results().equals(Facts.NONE) && !step.note().isEmpty();
-    };
-  }
-
   /**
    * Returns the events that bring a finished saga back as it was. Even one that is still here needs
    * them, because a replay with a lower {@code max-finished} evicts it.
@@ -206,7 +196,7 @@ record LateSuccesses(SagaState state, Instant now) {
           resident.map(it -> it.step(name)).orElseGet(() -> presumed(name, success, definition));
       if (step.status() == StepStatus.REFUSED) {
         events.add(new Saga.StepRefused(saga.id(), name, step.note(), step.since()));
-      } else if (lacksSuccess(step)) {
+      } else if (step.lacksSuccess()) {
         events.add(new Saga.StepUnknown(saga.id(), name, step.note(), false, step.since()));
       } else if (step.status() != StepStatus.PENDING) {
         events.add(new Saga.StepDone(saga.id(), name, step.results(), step.since()));
@@ -248,7 +238,8 @@ record LateSuccesses(SagaState state, Instant now) {
         false,
         result,
         stage < 0 ? "" : "its outcome was evicted",
-        now);
+        now,
+        false);
   }
 
   /**

@@ -31,6 +31,9 @@ final class SagaFormat {
           StepStatus.COMPENSATION_FAILED,
           StepStatus.COMPENSATED);
 
+  private static final int KEY_LIVES = 1;
+  private static final int HAD_SUCCEEDED = 2;
+
   private SagaFormat() {}
 
   static Item item(Progress saga) {
@@ -66,7 +69,7 @@ final class SagaFormat {
         .number(STEP_STATUSES.indexOf(step.status()))
         .optional(step.request(), it -> to.request(it, data))
         .number(step.attempts())
-        .flag(step.keyLives())
+        .number((step.keyLives() ? KEY_LIVES : 0) | (step.hadSucceeded() ? HAD_SUCCEEDED : 0))
         .facts(step.results())
         .text(step.note())
         .time(step.since());
@@ -112,15 +115,21 @@ final class SagaFormat {
   }
 
   private static StepProgress step(CompactReader from, Facts data) {
+    String name = from.text();
+    StepStatus status = STEP_STATUSES.get(from.integer());
+    Optional<Request> request = from.optional(() -> from.request(data));
+    int attempts = from.integer();
+    int flags = from.integer();
     return new StepProgress(
-        from.text(),
-        STEP_STATUSES.get(from.integer()),
-        from.optional(() -> from.request(data)),
-        from.integer(),
-        from.flag(),
+        name,
+        status,
+        request,
+        attempts,
+        (flags & KEY_LIVES) != 0,
         from.facts(),
         from.text(),
-        from.time());
+        from.time(),
+        (flags & HAD_SUCCEEDED) != 0);
   }
 
   private static SagaStatus status(CompactReader from) {

@@ -111,7 +111,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   record Called(RequestKey key, CallOutcome outcome) implements Message {}
 
-  record Confirm(ConfirmStored request) implements Message {}
+  record ServiceReplied(ServiceReply reply) implements Message {}
 
   /** An attempt has timed out. */
   record AttemptTimedOut(RequestKey key, int attempt) implements Message {}
@@ -176,7 +176,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     this.host = spec.host();
     // These share the address of the replies.
     context.messageAdapter(Setback.Of.class, SetBack::new);
-    context.messageAdapter(ConfirmStored.class, Confirm::new);
+    context.messageAdapter(ServiceReply.class, ServiceReplied::new);
 
     this.timers = new SagaTimers<>(scheduler, TimerContinues::new);
     this.permitTimeout = permitTimeout;
@@ -279,17 +279,21 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
           endAttempt(state, key, effects.overloaded(state, key, now));
       case Replied(var reply) -> endAttempt(state, reply.key(), effects.replied(state, reply, now));
       case Called(var key, var outcome) ->
-          endAttempt(state, key, effects.called(state, key, outcome, now))
-              .thenRun(
-                  s -> {
-                    if (outcome.settlesRequest()) {
-                      host.orElseThrow().calls().discard(key);
-                    }
-                  });
-      case Confirm(ConfirmStored(var key, var replyTo)) ->
-          state.table().asked(key).isPresent()
-              ? Effect().none()
-              : Effect().reply(replyTo, new ConfirmStored.Confirmed(key));
+          collect(
+              state,
+              key,
+              outcome,
+              effects.called(state, key, outcome, now),
+              () -> host.orElseThrow().calls().discard(key));
+      case ServiceReplied(ServiceReply.Received(var key)) ->
+          endAttempt(state, key, effects.received(state, key, now));
+      case ServiceReplied(ServiceReply.Settled it) ->
+          collect(
+              state,
+              it.request(),
+              it.outcome(),
+              effects.replied(state, it.reply(), now),
+              () -> it.replyTo().tell(new ServiceReply.Confirmed(it.request())));
       case AttemptTimedOut(var key, var attempt) ->
           endAttempt(state, key, effects.attemptTimedOut(state, key, attempt, now));
       case SetBack(Setback.Of(var key, var setback)) ->
@@ -399,6 +403,17 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
         || host.filter(it -> it.partitions().isUpgraded()).isPresent()) {
       store.maintain(state);
     }
+  }
+
+  /**
+   * Persists the outcome of a call, and confirms that. A success that is no longer awaited is not
+   * confirmed, so that it returns as a {@link LateSuccess}.
+   */
+  private Effect<Wire, SagaState> collect(
+      SagaState state, RequestKey key, CallOutcome outcome, List<Event> events, Runnable confirm) {
+    boolean confirms =
+        outcome.isSuccess() ? state.table().asked(key).isPresent() : outcome.settlesRequest();
+    return endAttempt(state, key, events).thenRun(confirms ? confirm::run : () -> {});
   }
 
   /** Persists the outcome of an attempt, after which its saga needs no recovery permit. */

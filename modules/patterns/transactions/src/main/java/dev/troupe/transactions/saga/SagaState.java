@@ -371,7 +371,11 @@ final class SagaState {
   }
 
   private Planner planner(SagaDefinition definition, Instant now) {
-    return new Planner(definition, client, table.sequence(), this::isCall, now);
+    return new Planner(definition, client, table.sequence(), this::isCertainToEnd, now);
+  }
+
+  private boolean isCertainToEnd(RequestKey saga, Request request) {
+    return isCall(request) || table.setbacks().isReceived(saga, request);
   }
 
   Optional<SagaDefinition> definition(Progress saga) {

@@ -49,7 +49,7 @@ final class ShardCalls {
   }
 
   /**
-   * Follows a saga's persisted events. It discards the calls that no longer matter. If the saga is
+   * Follows a saga's persisted events. It withdraws the calls that no longer matter. If the saga is
    * to be compensated, it ends the waits for a permit or for a retry.
    */
   void update(SagaState state, RequestKey saga) {
@@ -63,7 +63,7 @@ final class ShardCalls {
               var asked = state.table().asked(key).filter(it -> it.saga().isActive());
               if (asked.isEmpty()) {
                 requests.remove(key);
-                calls.discard(key);
+                calls.withdraw(key);
               } else if (phase == Phase.CALLED && state.isCompensatedAnyway(asked.get())) {
                 calls.withdraw(key);
               } else if (phase == Phase.BACKING_OFF && state.isCompensatedAnyway(asked.get())) {

@@ -70,6 +70,6 @@ public interface StepCalls {
   /** Prevents the call if it has not started. */
   void withdraw(RequestKey request);
 
-  /** Withdraws the call and drops its outcome, which is stored or no longer matters. */
+  /** Drops the outcome of a call, which is stored or no longer matters. */
   void discard(RequestKey request);
 }

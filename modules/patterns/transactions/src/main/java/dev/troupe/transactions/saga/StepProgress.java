@@ -1,5 +1,6 @@
 package dev.troupe.transactions.saga;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.transactions.saga.Saga.CompensationDecided;
 import dev.troupe.transactions.saga.Saga.CompensationDone;
 import dev.troupe.transactions.saga.Saga.CompensationFailed;
@@ -21,6 +22,8 @@ import org.apiguardian.api.API;
  * @param attempts made for that request
  * @param keyLives whether that request can still arrive and take effect
  * @param results of the action
+ * @param hadSucceeded whether the action had succeeded without a result when its compensation
+ *     failed
  */
 @API(status = API.Status.INTERNAL)
 public record StepProgress(
@@ -31,19 +34,34 @@ public record StepProgress(
     boolean keyLives,
     Facts results,
     String note,
-    Instant since) {
+    Instant since,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hadSucceeded) {
 
   /** The note of a step in the dead letter of a {@link LateSuccess}. A stored value. */
   static final String SAGA_IS_GONE = "its success arrived when its saga could not be reopened";
 
   static StepProgress pending(String name, Instant since) {
     return new StepProgress(
-        name, StepStatus.PENDING, Optional.empty(), 0, false, Facts.NONE, "", since);
+        name, StepStatus.PENDING, Optional.empty(), 0, false, Facts.NONE, "", since, false);
   }
 
   /** Returns whether the action was refused or has an unknown outcome. */
   boolean failed() {
     return status == StepStatus.REFUSED || status == StepStatus.UNKNOWN;
+  }
+
+  /**
+   * Returns whether the action was requested, and is not known to have succeeded. A success clears
+   * the note, which only a failed compensation overwrites.
+   */
+  boolean lacksSuccess() {
+    return switch (status) {
+      case PENDING, DONE -> false;
+      case DOING, REFUSED -> true;
+      case UNKNOWN -> !hadSucceeded && results.equals(Facts.NONE);
+      case COMPENSATING, COMPENSATED, COMPENSATION_FAILED ->
+          !hadSucceeded && results.equals(Facts.NONE) && !note.isEmpty();
+    };
   }
 
   /** Returns whether the request timed out, so that a late reply can still arrive. */
@@ -115,7 +133,16 @@ public record StepProgress(
       case StepUnknown e -> answered(StepStatus.UNKNOWN, e.keyLives(), results, e.reason(), at);
       case CompensationDone e -> answered(StepStatus.COMPENSATED, false, results, note, at);
       case CompensationFailed e ->
-          answered(StepStatus.COMPENSATION_FAILED, e.keyLives(), results, e.reason(), at);
+          new StepProgress(
+              name,
+              StepStatus.COMPENSATION_FAILED,
+              request,
+              attempts,
+              e.keyLives(),
+              results,
+              e.reason(),
+              at,
+              results.equals(Facts.NONE) && !lacksSuccess());
     };
   }
 
@@ -140,16 +167,17 @@ public record StepProgress(
                 it.waitsUntil().isPresent()
                     ? it
                     : new Request(it.key(), it.participant(), it.what(), Facts.NONE));
-    return new StepProgress(name, status, empty, attempts, keyLives, results, note, since);
+    return new StepProgress(
+        name, status, empty, attempts, keyLives, results, note, since, hadSucceeded);
   }
 
   private StepProgress asked(StepStatus next, Optional<Request> what, int attempt, Instant at) {
-    return new StepProgress(name, next, what, attempt, true, results, note, at);
+    return new StepProgress(name, next, what, attempt, true, results, note, at, hadSucceeded);
   }
 
   private StepProgress answered(
       StepStatus next, boolean lives, Facts said, String why, Instant at) {
-    return new StepProgress(name, next, request, attempts, lives, said, why, at);
+    return new StepProgress(name, next, request, attempts, lives, said, why, at, hadSucceeded);
   }
 
   StepStanding standing() {

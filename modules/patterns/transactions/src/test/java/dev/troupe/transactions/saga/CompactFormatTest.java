@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.troupe.core.idempotent.RequestKey;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ class CompactFormatTest {
   private static final Facts DATA = Facts.of("json", "{}");
 
   private final Random random = new Random(1);
+  private boolean hadSucceeded;
 
   private <T> T oneOf(List<T> values) {
     return values.get(random.nextInt(values.size()));
@@ -60,10 +62,17 @@ class CompactFormatTest {
   private Object anyRecord(Class<?> type) {
     try {
       return type.getDeclaredConstructors()[0].newInstance(
-          Stream.of(type.getRecordComponents()).map(it -> any(it.getGenericType())).toArray());
+          Stream.of(type.getRecordComponents()).map(this::anyComponent).toArray());
     } catch (ReflectiveOperationException e) {
       throw new LinkageError(type.getName(), e);
     }
+  }
+
+  /** The checksum is older than this component, whose bit it shows to be an extension. */
+  private Object anyComponent(RecordComponent component) {
+    return component.getName().equals("hadSucceeded")
+        ? hadSucceeded
+        : any(component.getGenericType());
   }
 
   private static byte[] bytes(List<Saga.Event> events) {
@@ -102,6 +111,15 @@ class CompactFormatTest {
           .forEach(checksum::update);
     }
     assertThat(checksum.getValue()).isEqualTo(3_961_814_826L);
+  }
+
+  @Test
+  void successBeforeAFailedCompensationReadsBack() {
+    hadSucceeded = true;
+    for (int i = 0; i < 50; i++) {
+      var saga = (Progress) any(Progress.class);
+      assertThat(SagaFormat.saga(SagaFormat.item(saga))).contains(saga);
+    }
   }
 
   @Test

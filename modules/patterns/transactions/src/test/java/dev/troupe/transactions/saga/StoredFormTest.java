@@ -28,7 +28,8 @@ class StoredFormTest {
           true,
           Facts.of("shelf", "A"),
           "no",
-          AT);
+          AT,
+          false);
 
   private static final Progress PARKED =
       new Progress(

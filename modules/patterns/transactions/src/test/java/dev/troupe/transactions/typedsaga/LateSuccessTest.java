@@ -168,6 +168,32 @@ class LateSuccessTest extends OneNodeOfSagas {
   }
 
   @Test
+  void secondSuccessOfAStepWithoutAResultDoesNotBlockItsFailedRefund() {
+    flow.step(
+            "charge",
+            it -> {
+              if (keys.add("charge")) {
+                charge(it);
+              }
+            })
+        .compensatedBy(
+            (it, none) -> {
+              if (keys.add("refund")) {
+                throw new RejectedException("closed");
+              }
+              calls.add("refund");
+            });
+    flow.check("approved", it -> false);
+    start(1);
+    assertThat(after(ofMinutes(21), 0).note()).contains("closed").doesNotContain("succeeded");
+
+    resume();
+
+    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(COMPENSATED);
+    assertThat(calls).containsExactly("payment", "refund");
+  }
+
+  @Test
   void resultThatARetryHasRevealedParksNothing() {
     flow.step("charge", String.class, it -> keys.add("first") ? charge(it) : "payment")
         .compensatedBy((it, paid) -> send(it, "refund " + paid.orElseThrow()));
