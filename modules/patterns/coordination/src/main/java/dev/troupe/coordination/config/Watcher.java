@@ -15,14 +15,21 @@ import dev.troupe.coordination.config.Key.Watch;
 import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apiguardian.api.API;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * Follows all keys with a prefix. It reads them and then applies every write once and in order. If
@@ -39,10 +46,13 @@ public final class Watcher extends AbstractBehavior<Watcher.Heard> {
 
   private final Coordination coordination;
   private final String prefix;
-  private final Consumer<SortedMap<String, String>> listener;
+  private final BiConsumer<SortedMap<String, String>, Optional<Set<String>>> listener;
 
   /** By key without the prefix. */
-  private final TreeMap<String, String> values = new TreeMap<>();
+  private PSortedMap<String, String> values = TreePMap.empty();
+
+  /** The keys that have changed since the listener's last call; empty if any may have. */
+  private Optional<Set<String>> changed = Optional.empty();
 
   /** The revision at which each page was read, by the page's cursor. */
   private final TreeMap<String, Long> readAt = new TreeMap<>();
@@ -64,6 +74,15 @@ public final class Watcher extends AbstractBehavior<Watcher.Heard> {
    */
   public static Behavior<Heard> all(
       Coordination coordination, String prefix, Consumer<SortedMap<String, String>> listener) {
+    return withChanges(coordination, prefix, (values, changed) -> listener.accept(values));
+  }
+
+  /** Like {@link #all}, and also passes the keys that have changed, unless all were read again. */
+  @API(status = API.Status.INTERNAL)
+  public static Behavior<Heard> withChanges(
+      Coordination coordination,
+      String prefix,
+      BiConsumer<SortedMap<String, String>, Optional<Set<String>>> listener) {
     return Behaviors.setup(context -> new Watcher(context, coordination, prefix, listener));
   }
 
@@ -71,7 +90,7 @@ public final class Watcher extends AbstractBehavior<Watcher.Heard> {
       ActorContext<Heard> context,
       Coordination coordination,
       String prefix,
-      Consumer<SortedMap<String, String>> listener) {
+      BiConsumer<SortedMap<String, String>, Optional<Set<String>>> listener) {
     super(context);
     this.coordination = coordination;
     this.prefix = prefix;
@@ -124,7 +143,8 @@ public final class Watcher extends AbstractBehavior<Watcher.Heard> {
     reading = true;
     after = "";
     seen = Long.MAX_VALUE;
-    values.clear();
+    changed = Optional.empty();
+    values = TreePMap.empty();
     readAt.clear();
     requestNext();
   }
@@ -146,7 +166,7 @@ public final class Watcher extends AbstractBehavior<Watcher.Heard> {
   private void read(Page page) {
     readAt.put(after, page.revision());
     for (Entry entry : page.entries()) {
-      values.put(entry.key().substring(prefix.length()), entry.value().orElseThrow());
+      set(entry.key(), entry.value());
       after = entry.key();
     }
     seen = Math.min(seen, page.revision());
@@ -162,11 +182,18 @@ public final class Watcher extends AbstractBehavior<Watcher.Heard> {
     if (event.revision() <= page.getValue()) {
       return; // the page was read after this write
     }
-    String key = event.key().substring(prefix.length());
-    event.value().ifPresentOrElse(value -> values.put(key, value), () -> values.remove(key));
+    set(event.key(), event.value());
+  }
+
+  private void set(String fullKey, Optional<String> value) {
+    String key = fullKey.substring(prefix.length());
+    values = value.isPresent() ? values.plus(key, value.get()) : values.minus(key);
+    changed.ifPresent(it -> it.add(key));
   }
 
   private void notifyListener() {
-    listener.accept(Collections.unmodifiableSortedMap(new TreeMap<>(values)));
+    var keys = changed;
+    changed = Optional.of(new TreeSet<>());
+    listener.accept(Collections.unmodifiableSortedMap(values), keys);
   }
 }

@@ -9,11 +9,9 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.runner.Runner;
 import dev.troupe.text.Texts;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
@@ -130,34 +128,43 @@ public final class KeyValues<T> {
    * The source outlasts changes of leader, and completes at shutdown.
    */
   public Source<SortedMap<String, T>, NotUsed> watch(String prefix) {
-    return Source.<SortedMap<String, String>>queue(1, OverflowStrategy.dropHead())
-        .mapMaterializedValue(queue -> feed(prefix, queue))
-        .map(texts -> decode(prefix, texts));
+    return Source.<SortedMap<String, T>, NotUsed>fromMaterializer(
+            (materializer, attributes) -> {
+              var values = new WatchedValues<T>((key, text) -> decode(prefix + key, text));
+              return Source.<Done>queue(1, OverflowStrategy.dropHead())
+                  .mapMaterializedValue(updates -> feed(prefix, values, updates))
+                  .mapConcat(update -> values.take());
+            })
+        .mapMaterializedValue(started -> NotUsed.notUsed());
   }
 
-  private NotUsed feed(String prefix, SourceQueueWithComplete<SortedMap<String, String>> queue) {
+  private NotUsed feed(
+      String prefix, WatchedValues<T> values, SourceQueueWithComplete<Done> updates) {
     var watcher =
         service.tasks.start(
-            Watcher.all(service.protocol(), prefix, queue::offer),
+            Watcher.withChanges(
+                service.protocol(),
+                prefix,
+                (texts, changed) -> {
+                  values.add(texts, changed);
+                  updates.offer(Done.done());
+                }),
             () -> {
-              queue.complete();
+              updates.complete();
               return CompletableFuture.completedFuture(null);
             });
-    queue.watchCompletion().handle((done, failure) -> watcher.cancel());
+    updates.watchCompletion().handle((done, failure) -> watcher.cancel());
     return NotUsed.notUsed();
   }
 
-  private SortedMap<String, T> decode(String prefix, SortedMap<String, String> texts) {
-    var values = new TreeMap<String, T>();
-    for (var entry : texts.entrySet()) {
-      try {
-        values.put(entry.getKey(), payloads.read(entry.getValue()));
-      } catch (RejectedException e) {
-        String key = Texts.cut(prefix + entry.getKey(), 100);
-        service.protocol().system().log().warn("A watch omits key {}: {}", key, e.getMessage());
-      }
+  private Optional<T> decode(String key, String text) {
+    try {
+      return Optional.ofNullable(payloads.read(text));
+    } catch (RejectedException e) {
+      var log = service.protocol().system().log();
+      log.warn("A watch omits key {}: {}", Texts.cut(key, 100), e.getMessage());
+      return Optional.empty();
     }
-    return Collections.unmodifiableSortedMap(values);
   }
 
   private static String present(String key) {
