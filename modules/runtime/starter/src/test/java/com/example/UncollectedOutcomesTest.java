@@ -202,6 +202,30 @@ class UncollectedOutcomesTest {
   }
 
   @Test
+  void overdueSagaThatMovesIsNotParkedIfItsRefundFollowsItsCharge() {
+    orchestrators = Set.of("n2", "n3");
+    definition = it -> it.sagas(Integer.class, order(1).deadline(ofSeconds(2)).build());
+    start("", 20);
+
+    sim.runFor(ofSeconds(5)).node("n2").stop();
+    sim.runFor(ofSeconds(40));
+
+    assertThat(sagas()).map(Saga.Standing::status).containsOnly(COMPENSATED);
+    assertThat(calls).hasSize(2 * ORDERS);
+  }
+
+  @Test
+  void crashOfANodeWithoutTheServiceDelaysNoCall() {
+    orchestrators = Set.of("n3");
+    start("", 0);
+
+    sim.node("n2").crash();
+    sim.runFor(ofSeconds(8));
+
+    assertThat(ask(it -> it.run("later", 0, ofSeconds(5))).status()).isEqualTo(COMPLETED);
+  }
+
+  @Test
   void sagaThatIsDroppedDuringACallReportsItsSuccess() {
     var both =
         SagaDefinition.named("order", 1)

@@ -63,14 +63,24 @@ final class CallProtocol {
   record SucceededAfterAbandonment(Start start, CallOutcome outcome) implements Message {}
 
   /** Asks another node which of these requests it has called. */
-  record Query(List<Wanted> requests, ActorRef<QueryReply> replyTo) implements Message, Wire {}
+  record Query(Sender sender, List<Wanted> requests, ActorRef<QueryReply> replyTo)
+      implements Message, Wire {}
 
   /** A request also counts as open while another of its step is, which it must not overtake. */
   record Wanted(RequestKey request, String step) {}
 
-  record QueryReply(
-      ActorRef<Message> tracker, boolean draining, List<String> services, List<Found> calls)
+  /** A tracker, and the services that its node runs. */
+  record Sender(ActorRef<Message> tracker, List<String> services) {
+    Address address() {
+      return tracker.path().address();
+    }
+  }
+
+  record QueryReply(Sender sender, boolean draining, List<Found> calls, List<Earlier> successes)
       implements Wire {}
+
+  /** A success that no shard has confirmed, of the same step as a later request. */
+  record Earlier(RequestKey request, RequestKey success) {}
 
   record Found(RequestKey request, CallOutcome outcome) {}
 
@@ -78,13 +88,8 @@ final class CallProtocol {
    * The result of a query.
    *
    * @param silent the members that did not reply in time, and so may have any call
-   * @param withoutTracker the members that run no calls
    */
-  record Queried(
-      List<RequestKey> requests,
-      List<QueryReply> replies,
-      List<Address> silent,
-      List<Address> withoutTracker)
+  record Queried(List<RequestKey> requests, List<QueryReply> replies, List<Address> silent)
       implements Message {}
 
   record Tick() implements Message {}

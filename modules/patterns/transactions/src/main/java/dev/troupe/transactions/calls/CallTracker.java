@@ -7,6 +7,7 @@ import dev.troupe.core.node.MonotonicClock;
 import dev.troupe.core.runner.Call;
 import dev.troupe.transactions.calls.CallProtocol.Discard;
 import dev.troupe.transactions.calls.CallProtocol.Drain;
+import dev.troupe.transactions.calls.CallProtocol.Earlier;
 import dev.troupe.transactions.calls.CallProtocol.Found;
 import dev.troupe.transactions.calls.CallProtocol.Message;
 import dev.troupe.transactions.calls.CallProtocol.Queried;
@@ -20,6 +21,10 @@ import dev.troupe.transactions.calls.CallProtocol.SuccessStored;
 import dev.troupe.transactions.calls.CallProtocol.Tick;
 import dev.troupe.transactions.calls.CallProtocol.Wanted;
 import dev.troupe.transactions.calls.CallProtocol.Withdraw;
+import dev.troupe.transactions.calls.TrackedCall.Calling;
+import dev.troupe.transactions.calls.TrackedCall.Retained;
+import dev.troupe.transactions.calls.TrackedCall.Searching;
+import dev.troupe.transactions.calls.TrackedCall.Settled;
 import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.CallOutcome.Kind;
 import dev.troupe.transactions.saga.ServiceReply;
@@ -41,62 +46,24 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.jspecify.annotations.Nullable;
 
 /** The actor that holds a node's calls, as the package describes. */
 final class CallTracker {
   private static final Duration TICK = Duration.ofMillis(500);
 
-  /** How long an outcome is kept for a shard that is recovering, here or elsewhere. */
-  private static final Duration OUTCOME_TTL = Duration.ofHours(1);
-
-  /** How long a stored outcome is kept for duplicates of its request that are in flight. */
-  private static final Duration STORED_TTL = Duration.ofSeconds(30);
-
-  /** How long a shard has to collect an outcome. Then a success is sent to its saga. */
-  private static final Duration STORE_TIMEOUT = Duration.ofSeconds(10);
-
-  /** The same in a shutdown, which has little time. */
-  private static final Duration DRAIN_STORE_TIMEOUT = Duration.ofSeconds(2);
-
-  /**
-   * How long a member that may have an open call can fail to reply, unless it is downed earlier.
-   */
-  private static final Duration SILENCE_TIMEOUT = Duration.ofMinutes(1);
-
   private static final CallOutcome OPEN = CallOutcome.of(Kind.OPEN, "");
   private static final CallOutcome NOT_STARTED =
       CallOutcome.of(Kind.NOT_STARTED, "it is moving to another node");
-
-  private sealed interface State {}
-
-  /** Another node may have the call. The time is that of the start, or when it was last open. */
-  private record Searching(Start start, long at) implements State {}
-
-  /** The call is open here, or waits for a permit. */
-  private record Calling(Start start, Call<CallOutcome> call) implements State {}
-
-  /**
-   * The outcome is known, and perhaps not stored.
-   *
-   * @param unsent present while this node has a success that it may have to send to the saga
-   */
-  private record Settled(
-      CallOutcome outcome, Optional<ActorRef<Message>> holder, Optional<Start> unsent, long at)
-      implements State {}
-
-  private record Retained(CallOutcome outcome, long at) implements State {}
 
   private final ActorRef<Message> self;
   private final ActorRef<ServiceReply.Confirmed> confirmations;
   private final TimerScheduler<Message> timers;
   private final Consumer<List<Address>> handOverTo;
-  private final Supplier<List<String>> services;
   private final OtherTrackers others;
   private final MonotonicClock clock;
-  private final Map<RequestKey, State> requests = new LinkedHashMap<>();
+  private final Map<RequestKey, TrackedCall> requests = new LinkedHashMap<>();
   private final Map<String, RequestKey> searchesByStep = new LinkedHashMap<>();
-  private final Map<Address, List<String>> servicesByMember = new LinkedHashMap<>();
+  private final Map<String, RequestKey> remoteCallsByStep = new LinkedHashMap<>();
   private final Set<RequestKey> toQuery = new LinkedHashSet<>();
   private final List<CompletableFuture<Done>> drains = new ArrayList<>();
   private boolean isQuerying;
@@ -124,8 +91,7 @@ final class CallTracker {
         context.messageAdapter(ServiceReply.Confirmed.class, it -> new Stored(it.request()));
     this.timers = timers;
     this.handOverTo = handOverTo;
-    this.services = services;
-    this.others = new OtherTrackers(context.getSystem());
+    this.others = new OtherTrackers(context.getSystem(), self, services);
     this.clock = Troupe.get(context.getSystem()).node().monotonic();
   }
 
@@ -141,13 +107,14 @@ final class CallTracker {
       }
       case Reported it -> reported(it);
       case SucceededAfterAbandonment it -> succeededLate(it.start(), it.outcome());
-      case Query it ->
-          it.replyTo()
-              .tell(new QueryReply(self, isDraining(), services.get(), find(it.requests())));
+      case Query it -> answer(it);
       case Queried it -> queried(it);
       case Drain it -> {
         drains.add(it.drained());
         List.copyOf(requests.keySet()).forEach(this::withdraw);
+        if (!requests.isEmpty()) {
+          query();
+        }
       }
       case Tick it -> tick();
     }
@@ -156,7 +123,7 @@ final class CallTracker {
     }
     if (isDraining()
         && successesInFlight == 0
-        && requests.values().stream().noneMatch(this::delaysShutdown)) {
+        && requests.values().stream().noneMatch(it -> it.delaysShutdown(clock.nanos()))) {
       drains.forEach(it -> it.complete(Done.done()));
     } else if (!requests.isEmpty() && !timers.isTimerActive(new Tick())) {
       timers.startSingleTimer(new Tick(), TICK);
@@ -166,7 +133,7 @@ final class CallTracker {
 
   private void start(Start start) {
     RequestKey key = start.request();
-    State state = requests.get(key);
+    TrackedCall state = requests.get(key);
     if (state instanceof Settled it) {
       deliver(start, it.outcome());
     } else if (state instanceof Retained it) {
@@ -192,6 +159,9 @@ final class CallTracker {
   private void call(Start start) {
     Call<CallOutcome> call = start.call().get();
     requests.put(start.request(), new Calling(start, call));
+    if (start.remote().isPresent()) {
+      remoteCallsByStep.put(start.step(), start.request());
+    }
     StepRunners.observe(call, outcome -> self.tell(new Reported(start.request(), call, outcome)));
     call.onSuccessAfterAbandonment(it -> self.tell(new SucceededAfterAbandonment(start, it)));
   }
@@ -219,7 +189,7 @@ final class CallTracker {
   private void deliver(Start start, CallOutcome outcome) {
     start.listener().accept(outcome);
     if (outcome.settlesRequest()) {
-      var reply = new ServiceReply.Settled(start.request(), outcome, confirmations);
+      var reply = new ServiceReply(start.request(), outcome, confirmations);
       start.remote().ifPresent(it -> it.shard().tell(reply));
     }
   }
@@ -275,33 +245,47 @@ final class CallTracker {
     }
   }
 
-  private List<Found> find(List<Wanted> wanted) {
+  private void answer(Query query) {
+    others.learn(query.sender());
     var openSteps = new LinkedHashSet<String>();
-    for (State state : requests.values()) {
+    var successes = new LinkedHashMap<String, RequestKey>();
+    for (TrackedCall state : requests.values()) {
       if (state instanceof Calling it) {
         openSteps.add(it.start().step());
+      } else if (state instanceof Settled it) {
+        it.unsent().ifPresent(start -> successes.put(start.step(), start.request()));
       }
     }
-    var found = new ArrayList<Found>();
-    for (Wanted one : wanted) {
+    var reply = new QueryReply(others.self(), isDraining(), new ArrayList<>(), new ArrayList<>());
+    for (Wanted one : query.requests()) {
       if (requests.get(one.request()) instanceof Settled it) {
-        found.add(new Found(one.request(), it.outcome()));
+        reply.calls().add(new Found(one.request(), it.outcome()));
       } else if (requests.get(one.request()) instanceof Retained it) {
-        found.add(new Found(one.request(), it.outcome()));
+        reply.calls().add(new Found(one.request(), it.outcome()));
       } else if (openSteps.contains(one.step())) {
-        found.add(new Found(one.request(), OPEN));
+        reply.calls().add(new Found(one.request(), OPEN));
       }
+      Optional.ofNullable(successes.get(one.step()))
+          .filter(it -> it.sequence() < one.request().sequence())
+          .ifPresent(it -> reply.successes().add(new Earlier(one.request(), it)));
     }
-    return found;
+    query.replyTo().tell(reply);
   }
 
   private void tick() {
+    remoteCallsByStep.values().removeIf(it -> !requests.containsKey(it));
     searchesByStep.values().removeIf(it -> !requests.containsKey(it));
-    requests.keySet().stream()
-        .filter(it -> isUncollected(requests.get(it)))
-        .toList()
-        .forEach(this::send);
-    requests.values().removeIf(this::hasExpired);
+    for (RequestKey key : List.copyOf(requests.keySet())) {
+      if (requests.get(key) instanceof Settled it
+          && it.isUncollected(clock.nanos(), isDraining())) {
+        if (it.unsent().filter(this::isSuperseded).isPresent()) {
+          stored(key);
+        } else {
+          send(key);
+        }
+      }
+    }
+    requests.values().removeIf(it -> it.hasExpired(clock.nanos()));
     requests.keySet().stream()
         .filter(it -> requests.get(it) instanceof Searching)
         .forEach(toQuery::add);
@@ -327,11 +311,7 @@ final class CallTracker {
 
   private void queried(Queried query) {
     isQuerying = false;
-    servicesByMember.keySet().retainAll(query.silent());
-    query.withoutTracker().forEach(it -> servicesByMember.put(it, List.of()));
-    query
-        .replies()
-        .forEach(it -> servicesByMember.put(it.tracker().path().address(), it.services()));
+    others.learn(query);
     for (RequestKey key : query.requests()) {
       if (requests.get(key) instanceof Searching it) {
         adoptOrCall(it, query);
@@ -341,7 +321,7 @@ final class CallTracker {
       handOverTo.accept(
           query.replies().stream()
               .filter(it -> !it.draining())
-              .map(it -> it.tracker().path().address())
+              .map(it -> it.sender().address())
               .toList());
     }
   }
@@ -351,50 +331,40 @@ final class CallTracker {
     for (QueryReply reply : query.replies()) {
       var found = reply.calls().stream().filter(it -> it.request().equals(key)).findAny();
       if (found.isPresent() && found.get().outcome().settlesRequest()) {
-        end(search.start(), found.get().outcome(), Optional.of(reply.tracker()));
+        end(search.start(), found.get().outcome(), Optional.of(reply.sender().tracker()));
         return;
       } else if (found.isPresent()) {
         requests.put(key, new Searching(search.start(), clock.nanos()));
         return;
       }
     }
-    if (query.silent().stream().noneMatch(it -> mayHave(it, search))
-        || hasElapsed(search.at(), SILENCE_TIMEOUT)) {
+    if (!others.isAwaited(query, search.start()) || search.hasTimedOut(clock.nanos())) {
       call(search.start());
+      if (search.start().remote().isPresent()) {
+        query.replies().forEach(it -> supersede(key, it));
+      }
     }
   }
 
-  /** Every request of another node is searched for, so only that service's nodes may delay it. */
-  private boolean mayHave(Address member, Searching search) {
-    var known = Optional.ofNullable(servicesByMember.get(member));
-    return known.isEmpty()
-        || search.start().remote().filter(it -> !known.get().contains(it.service())).isEmpty();
+  /**
+   * Reports that a compensation runs after the successes of its step; see {@link #isSuperseded}.
+   */
+  private static void supersede(RequestKey called, QueryReply reply) {
+    reply.successes().stream()
+        .filter(it -> it.request().equals(called))
+        .forEach(it -> reply.sender().tracker().tell(new Stored(it.success())));
   }
 
   private boolean isDraining() {
     return !drains.isEmpty();
   }
 
-  private boolean isUncollected(@Nullable State state) {
-    return state instanceof Settled it
-        && hasElapsed(it.at(), isDraining() ? DRAIN_STORE_TIMEOUT : STORE_TIMEOUT);
-  }
-
-  private boolean delaysShutdown(State state) {
-    return switch (state) {
-      case Searching it -> true;
-      case Calling it -> true;
-      case Settled it -> it.unsent().isPresent() || !hasElapsed(it.at(), STORE_TIMEOUT);
-      case Retained it -> false;
-    };
-  }
-
-  private boolean hasExpired(State state) {
-    return (state instanceof Settled it && hasElapsed(it.at(), OUTCOME_TTL))
-        || (state instanceof Retained old && hasElapsed(old.at(), STORED_TTL));
-  }
-
-  private boolean hasElapsed(long since, Duration time) {
-    return clock.nanos() - since >= time.toNanos();
+  /**
+   * A shard gives up on a service of another node at its deadline, and sends the compensation. That
+   * runs after the open call, so it undoes the success, which has no result to record.
+   */
+  private boolean isSuperseded(Start succeeded) {
+    RequestKey latest = remoteCallsByStep.getOrDefault(succeeded.step(), succeeded.request());
+    return latest.sequence() > succeeded.request().sequence();
   }
 }

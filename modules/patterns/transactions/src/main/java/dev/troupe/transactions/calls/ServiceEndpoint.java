@@ -42,12 +42,8 @@ record ServiceEndpoint(
   private Behavior<Wire> perform(Perform request) {
     ActorRef<ServiceReply> shard =
         confirms(request) ? request.replyTo().unsafeUpcast() : system.ignoreRef();
-    shard.tell(new ServiceReply.Received(request.key()));
-    if (!confirms(request)) {
-      new Setback(
-              Setback.Kind.DRAINING, "'%s' is running on another node".formatted(request.what()))
-          .sendFor(request);
-    }
+    new Setback(Setback.Kind.DRAINING, "'%s' is running on another node".formatted(request.what()))
+        .sendFor(request);
     tracker.tell(
         new CallProtocol.Start(
             request.key(),

@@ -16,8 +16,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -28,21 +28,20 @@ final class Planner {
 
   private final SagaDefinition definition;
   private final String client;
-  private final BiPredicate<RequestKey, Request> isCall;
+  private final Predicate<Request> isCall;
   private final Instant now;
   private long sequence;
 
   /**
    * @param client the client name in new request keys
    * @param sequence the last sequence number used
-   * @param isCall whether a saga's request goes to {@link StepCalls}, or has reached a service on
-   *     another node, and so is certain to end
+   * @param isCall whether a request goes to {@link StepCalls}, and so is certain to end
    */
   Planner(
       SagaDefinition definition,
       String client,
       long sequence,
-      BiPredicate<RequestKey, Request> isCall,
+      Predicate<Request> isCall,
       Instant now) {
     this.isCall = isCall;
     this.definition = definition;
@@ -153,7 +152,7 @@ final class Planner {
    */
   private boolean isAwaited(Progress saga, StepProgress step) {
     return definition.step(step.name()).undo().isPresent()
-        && (!saga.pastDeadline() || isCall.test(saga.id(), step.request().orElseThrow()));
+        && (!saga.pastDeadline() || isCall.test(step.request().orElseThrow()));
   }
 
   private boolean isSkipped(Progress saga, StepProgress step) {

@@ -280,16 +280,6 @@ final class SagaEffects {
         : state.answered(new Participant.Refused(key, cause + " before it was called"), now);
   }
 
-  /** A service on another node has the request. It is resent without using an attempt. */
-  List<Event> received(SagaState state, RequestKey key, Instant now) {
-    var asked = state.table().asked(key);
-    asked.ifPresent(state.table().setbacks()::addReceived);
-    String reason =
-        "'%s' is running on another node"
-            .formatted(asked.map(it -> it.request().what()).orElse(""));
-    return setBack(state, key, new Setback(Setback.Kind.DRAINING, reason), now);
-  }
-
   /** Returns the events that a participant's final reply leads to. */
   List<Event> replied(SagaState state, Participant.Reply reply, Instant now) {
     replied(reply.key());

@@ -285,9 +285,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
               outcome,
               effects.called(state, key, outcome, now),
               () -> host.orElseThrow().calls().discard(key));
-      case ServiceReplied(ServiceReply.Received(var key)) ->
-          endAttempt(state, key, effects.received(state, key, now));
-      case ServiceReplied(ServiceReply.Settled it) ->
+      case ServiceReplied(var it) ->
           collect(
               state,
               it.request(),

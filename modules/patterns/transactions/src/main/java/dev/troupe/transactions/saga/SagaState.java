@@ -371,11 +371,7 @@ final class SagaState {
   }
 
   private Planner planner(SagaDefinition definition, Instant now) {
-    return new Planner(definition, client, table.sequence(), this::isCertainToEnd, now);
-  }
-
-  private boolean isCertainToEnd(RequestKey saga, Request request) {
-    return isCall(request) || table.setbacks().isReceived(saga, request);
+    return new Planner(definition, client, table.sequence(), this::isCall, now);
   }
 
   Optional<SagaDefinition> definition(Progress saga) {

@@ -5,22 +5,16 @@ import dev.troupe.core.idempotent.RequestKey;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apiguardian.api.API;
 
-/** What a service on another node sends to a shard of this release. */
+/** A success or a refusal of a service on another node, which keeps it until it is confirmed. */
 @API(status = API.Status.INTERNAL)
-public sealed interface ServiceReply extends Wire {
-  /** The service has the request, and will report its end. */
-  record Received(RequestKey request) implements ServiceReply {}
+public record ServiceReply(RequestKey request, CallOutcome outcome, ActorRef<Confirmed> replyTo)
+    implements Wire {
+  /** The shard has stored the outcome. It confirms no success that it no longer awaited. */
+  public record Confirmed(RequestKey request) implements Wire {}
 
-  /** A success or a refusal, which the service's node keeps until it is confirmed. */
-  record Settled(RequestKey request, CallOutcome outcome, ActorRef<Confirmed> replyTo)
-      implements ServiceReply {
-    Participant.Reply reply() {
-      return outcome.isSuccess()
-          ? new Participant.Done(request, outcome.result())
-          : new Participant.Refused(request, outcome.reason());
-    }
+  Participant.Reply reply() {
+    return outcome.isSuccess()
+        ? new Participant.Done(request, outcome.result())
+        : new Participant.Refused(request, outcome.reason());
   }
-
-  /** The shard has stored the outcome. It confirms none that it no longer awaited. */
-  record Confirmed(RequestKey request) implements Wire {}
 }

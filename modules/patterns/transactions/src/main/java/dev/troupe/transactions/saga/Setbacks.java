@@ -21,17 +21,6 @@ final class Setbacks {
 
   private final SequencedSet<String> waiting = new LinkedHashSet<>();
 
-  /** By saga, the pending requests that a service on another node has received. */
-  private final Map<RequestKey, Set<RequestKey>> received = new TreeMap<>(SagaTable.BY_ID);
-
-  void addReceived(PendingRequest asked) {
-    received.computeIfAbsent(asked.id(), any -> new LinkedHashSet<>()).add(asked.request().key());
-  }
-
-  boolean isReceived(RequestKey saga, Request request) {
-    return received.containsKey(saga) && received.get(saga).contains(request.key());
-  }
-
   void add(Progress saga, Setback setback) {
     latest.put(saga.id(), setback);
     update(saga);
@@ -44,9 +33,6 @@ final class Setbacks {
             || of(saga.id()).filter(it -> it.kind() == Setback.Kind.NO_DEFINITION).isPresent();
     if (!remains || saga.status().ended()) {
       latest.remove(saga.id());
-    }
-    if (received.containsKey(saga.id()) && (saga.status().ended() || saga.isWaiting())) {
-      received.remove(saga.id());
     }
     update(saga);
   }
