@@ -192,6 +192,7 @@ final class Intake {
     var unread =
         reader
             .problem()
+            .or(overflow::problem)
             .or(
                 () ->
                     Optional.of("troupe.outbox.max-waiting is reached")

@@ -32,6 +32,7 @@ final class Overflow {
   private final JournalReader reader;
   private final SortedMap<String, Range> byKey = new TreeMap<>();
   private final SortedSet<String> reading = new TreeSet<>();
+  private Optional<String> problem = Optional.empty();
 
   Overflow(JournalReader reader) {
     this.reader = reader;
@@ -85,6 +86,7 @@ final class Overflow {
                         });
               }
             });
+    problem = reader.problem();
     for (String key : List.copyOf(reading)) {
       Range range = byKey.get(key);
       if (Cursor.compare(range.last, reader.cursor()) <= 0) {
@@ -98,6 +100,11 @@ final class Overflow {
       reading.clear();
       reader.stop();
     }
+  }
+
+  /** Returns why the second stream has stopped, until it reads events again. */
+  Optional<String> problem() {
+    return problem.filter(any -> !byKey.isEmpty());
   }
 
   void requestMore() {

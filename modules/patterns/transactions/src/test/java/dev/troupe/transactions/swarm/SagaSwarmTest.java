@@ -52,7 +52,7 @@ class SagaSwarmTest {
 
   @SimulationTest(
       seeds = 30,
-      also = {7100160, 8100217, 9400051, 9400902},
+      also = {7100160, 8100217, 9400051, 9400902, 40066, 40667},
       mustReach = {
         "COMPLETED",
         "COMPENSATED",
@@ -94,6 +94,9 @@ class SagaSwarmTest {
       sim.runUntilFaultsEnd();
       faultsEnded = true;
       sim.runFor(Duration.ofSeconds(1));
+      if (pattern.equals("choreography")) {
+        sim.nodes().stream().filter(this::reportsCorruptEvent).forEach(this::replaceDisk);
+      }
       workload.faultsEnded();
       sim.runFor(Duration.ofSeconds(12));
       sim.awaitHealth(Duration.ofMinutes(sim.damagedNodes().isEmpty() ? 3 : 20));
@@ -154,6 +157,20 @@ class SagaSwarmTest {
       node.disk().replace();
     }
     sim.after(Duration.ofSeconds(1), () -> restart(node));
+  }
+
+  /** A choreography's outbox never skips a corrupt event, and its warning advises a restore. */
+  private boolean reportsCorruptEvent(SimulatedNode node) {
+    return sim.events().stream()
+        .filter(
+            it -> it.node().equals(node.id().name()) && it.what().equals("outbox-reads-nothing"))
+        .anyMatch(it -> it.text("why").contains("is corrupt"));
+  }
+
+  private void replaceDisk(SimulatedNode node) {
+    node.kill();
+    node.disk().replace();
+    node.restart();
   }
 
   private void restart(SimulatedNode node) {
