@@ -136,7 +136,7 @@ class UncollectedOutcomesTest {
   }
 
   private void addOrchestrator() {
-    sim.node("n2").call("define", it -> definition.apply(Transactions.get(it)));
+    sim.node("n2").call("define", it -> orders.put("n2", definition.apply(Transactions.get(it))));
   }
 
   @ParameterizedTest

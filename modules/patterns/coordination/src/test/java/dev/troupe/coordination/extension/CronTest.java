@@ -91,9 +91,10 @@ class CronTest {
     var schedule = CronSchedule.parse(expression, zone);
     var all = new ArrayList<Instant>();
     Instant first = FROM.atZone(zone).toInstant();
-    Instant tick = UNTIL.atZone(zone).toInstant();
-    while ((tick = schedule.latest(tick.minusSeconds(1))).isAfter(first)) {
+    Instant tick = schedule.latest(UNTIL.atZone(zone).toInstant().minusSeconds(1));
+    while (tick.isAfter(first)) {
       all.add(tick);
+      tick = schedule.latest(tick.minusSeconds(1));
     }
     return all.reversed();
   }

@@ -119,7 +119,7 @@ final class OtherTrackers {
   private CompletionStage<Optional<QueryReply>> query(
       ActorRef<Message> tracker, Function<ActorRef<QueryReply>, Message> query) {
     return Asks.get(system)
-        .<Message, QueryReply>ask(tracker, query::apply, TIMEOUT)
+        .<Message, QueryReply>ask(tracker, query, TIMEOUT)
         .thenApply(Optional::of);
   }
 
