@@ -32,10 +32,12 @@ class WatchCostTest {
     List<Map<String, Flag>> seen = new ArrayList<>();
     try (var sim = Nodes.of(1, 3).start()) {
       IntStream.range(0, KEYS).forEach(key -> put(sim, key, "{\"percent\":0}"));
-      call(
-          sim,
-          "n1",
-          it -> it.keys(Flag.class).watch("flag/").runForeach(seen::add, it.protocol().system()));
+      var watch =
+          call(
+              sim,
+              "n1",
+              it ->
+                  it.keys(Flag.class).watch("flag/").runForeach(seen::add, it.protocol().system()));
       sim.runFor(ofSeconds(1));
       BUILT.set(0);
 
@@ -44,6 +46,7 @@ class WatchCostTest {
       await(sim, "n1", it -> it.keys(String.class).delete("flag/3"));
       sim.runFor(ofSeconds(1));
 
+      assertThat(watch).isNotDone();
       assertThat(BUILT).hasValue(1);
       assertThat(seen.getLast())
           .hasSize(KEYS - 2)
