@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -22,15 +21,6 @@ import java.util.stream.IntStream;
  * @param dates the days of the {@link #CYCLE}
  */
 record CronExpression(BitSet times, BitSet dates) {
-  private static final Map<String, String> NICKNAMES =
-      Map.of(
-          "@YEARLY", "0 0 1 1 *",
-          "@ANNUALLY", "0 0 1 1 *",
-          "@MONTHLY", "0 0 1 * *",
-          "@WEEKLY", "0 0 * * 0",
-          "@DAILY", "0 0 * * *",
-          "@MIDNIGHT", "0 0 * * *",
-          "@HOURLY", "0 * * * *");
   private static final Pattern LAST_DAY = Pattern.compile("L(?:-(\\w+))?");
   private static final Pattern NTH_WEEKDAY = Pattern.compile("(\\w+)#(\\w+)");
   private static final int SECONDS_PER_HOUR = 3_600;
@@ -49,7 +39,7 @@ record CronExpression(BitSet times, BitSet dates) {
    */
   static CronExpression parse(String expression) {
     String text = expression.strip().toUpperCase(Locale.ROOT);
-    var fields = new ArrayList<>(List.of(NICKNAMES.getOrDefault(text, text).split("\\s+", -1)));
+    var fields = new ArrayList<>(List.of(withoutNickname(text).split("\\s+", -1)));
     boolean hasSeconds = fields.size() == 6;
     if (fields.size() == 5) {
       fields.addFirst("0");
@@ -69,6 +59,17 @@ record CronExpression(BitSet times, BitSet dates) {
       throw new IllegalArgumentException("no date matches it");
     }
     return new CronExpression(times(fields), dates);
+  }
+
+  private static String withoutNickname(String text) {
+    return switch (text) {
+      case "@YEARLY", "@ANNUALLY" -> "0 0 1 1 *";
+      case "@MONTHLY" -> "0 0 1 * *";
+      case "@WEEKLY" -> "0 0 * * 0";
+      case "@DAILY", "@MIDNIGHT" -> "0 0 * * *";
+      case "@HOURLY" -> "0 * * * *";
+      default -> text;
+    };
   }
 
   private static boolean isWildcard(String field) {
