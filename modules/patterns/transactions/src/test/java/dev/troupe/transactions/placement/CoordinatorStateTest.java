@@ -55,6 +55,17 @@ class CoordinatorStateTest {
   }
 
   @Test
+  void rowsAreAllowedOnlyOnceEveryHostCanReadThem() {
+    report(1, 3, List.of());
+    state.decide(List.of(2), INITIAL);
+    assertThat(state.assignmentOf(0).orElseThrow().table().allowsRows()).isFalse();
+
+    report(1, 4, List.of());
+    state.decide(List.of(2), INITIAL);
+    assertThat(state.assignmentOf(0).orElseThrow().table().allowsRows()).isTrue();
+  }
+
+  @Test
   void buildWithoutRowsGetsNoPartitionOnceRowsWereAllowed() {
     report(1, 0, List.of());
     assertThat(owners(new Partitions.View(Partitions.Table.NONE, 0, true, true)))
