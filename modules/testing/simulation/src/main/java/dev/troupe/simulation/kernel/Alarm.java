@@ -26,6 +26,12 @@ public final class Alarm {
     return task != null && wanted.test(task);
   }
 
+  void replaceIf(Predicate<Task> wanted, Task other) {
+    if (matches(wanted)) {
+      task = other;
+    }
+  }
+
   /** Cancels the task, and returns whether it was still pending. */
   public boolean cancel() {
     boolean first = take() != null;

@@ -75,6 +75,13 @@ final class Alarms {
     return alarms[first].take();
   }
 
+  /** Replaces the matching tasks, whose alarms keep their times and their order. */
+  void replaceAll(Predicate<Task> wanted, Task other) {
+    for (int i = 0; i < size; i++) {
+      alarms[i].replaceIf(wanted, other);
+    }
+  }
+
   void oneIsCancelled() {
     cancelled++;
   }

@@ -27,6 +27,12 @@ public final class Loop {
   private static final long MAX_STEPS_AT_ONCE = 2_000_000;
   private static final ThreadLocal<Loop> RUNNING = new ThreadLocal<>();
 
+  /**
+   * Replaces an alarm's task when its host dies. It still becomes ready, because the number of
+   * ready tasks determines the schedule of a seed.
+   */
+  private static final Task OF_DEAD_HOST = new Task(null, "dead", "", () -> {});
+
   final ThreadTable threads = new ThreadTable();
   private final Thread thread = Thread.currentThread();
   private final RandomGenerator schedule;
@@ -115,9 +121,14 @@ public final class Loop {
     return threads.running;
   }
 
-  /** Ends the threads of dead hosts before the next step. */
+  /** Ends the threads of dead hosts before the next step, and releases their timers' tasks. */
   public void hostDied() {
     threads.hasDeadHost = true;
+    alarms.replaceAll(it -> !isAlive(it), OF_DEAD_HOST);
+  }
+
+  private static boolean isAlive(Task task) {
+    return task.host() != null && task.host().alive();
   }
 
   /** Runs the body of a simulated thread, for which this is the running loop. */
@@ -330,7 +341,7 @@ public final class Loop {
   }
 
   private void run(Task task) {
-    if (!task.host().alive()) {
+    if (!isAlive(task)) {
       return;
     }
     if (task.host().paused()) {
