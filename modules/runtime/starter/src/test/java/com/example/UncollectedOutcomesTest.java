@@ -18,6 +18,7 @@ import dev.troupe.transactions.saga.StepStatus;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaService;
 import dev.troupe.transactions.typedsaga.Sagas;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +60,7 @@ class UncollectedOutcomesTest {
   private Set<String> orchestrators = Set.of("n1", "n3");
   private Set<String> serviceNodes = Set.of("n1");
   private String caller = "";
+  private boolean refundsFail;
   private String client = "n3";
   private Simulation sim;
 
@@ -84,6 +86,9 @@ class UncollectedOutcomesTest {
     return SagaService.blocking(
         (it, seconds) -> {
           caller = node;
+          if (it.action().equals("refund") && refundsFail) {
+            throw new IOException("503");
+          }
           call(it.idempotencyKey(), it.action().equals("charge") ? seconds : 0);
         });
   }
@@ -210,6 +215,52 @@ class UncollectedOutcomesTest {
     sim.runFor(ofSeconds(5)).node("n2").stop();
     sim.runFor(ofSeconds(40));
 
+    assertThat(sagas()).map(Saga.Standing::status).containsOnly(COMPENSATED);
+    assertThat(calls).hasSize(2 * ORDERS);
+  }
+
+  @Test
+  void refundThatFollowsItsChargeKeepsItsRetries() {
+    orchestrators = Set.of("n3");
+    refundsFail = true;
+    startOverdue(15);
+
+    sim.runFor(ofSeconds(45));
+    refundsFail = false;
+    sim.runFor(ofSeconds(65));
+
+    assertAllRefunded();
+  }
+
+  @Test
+  void overdueSagaThatMovesToItsServiceIsNotParked() {
+    client = "n1";
+    startOverdue(20);
+
+    sim.runFor(ofSeconds(7)).node("n3").stop();
+    sim.runFor(ofSeconds(45));
+
+    assertAllRefunded();
+  }
+
+  @Test
+  void overdueSagaIsNotParkedWhileItsRefundAwaitsACrashedNode() {
+    orchestrators = Set.of("n3");
+    serviceNodes = Set.of("n1", "n2");
+    startOverdue(8);
+
+    sim.node(caller.equals("n1") ? "n2" : "n1").crash();
+    sim.runFor(ofSeconds(70));
+
+    assertAllRefunded();
+  }
+
+  private void startOverdue(int seconds) {
+    definition = it -> it.sagas(Integer.class, order(1).deadline(ofSeconds(5)).build());
+    start("", seconds);
+  }
+
+  private void assertAllRefunded() {
     assertThat(sagas()).map(Saga.Standing::status).containsOnly(COMPENSATED);
     assertThat(calls).hasSize(2 * ORDERS);
   }

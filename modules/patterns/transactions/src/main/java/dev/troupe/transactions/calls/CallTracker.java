@@ -159,6 +159,10 @@ final class CallTracker {
   private void call(Start start) {
     Call<CallOutcome> call = start.call().get();
     requests.put(start.request(), new Calling(start, call));
+    RequestKey earlier = remoteCallsByStep.get(start.step());
+    if (earlier != null && earlier.sequence() < start.request().sequence()) {
+      dropSuccess(earlier);
+    }
     if (start.remote().isPresent()) {
       remoteCallsByStep.put(start.step(), start.request());
     }
@@ -172,8 +176,24 @@ final class CallTracker {
         it.start().listener().accept(report.outcome());
       } else {
         end(it.start(), report.outcome(), Optional.empty());
+        if (isSuperseded(it.start())) {
+          dropSuccess(report.request());
+        }
       }
     }
+  }
+
+  private void dropSuccess(RequestKey key) {
+    if (requests.get(key) instanceof Settled it && it.unsent().isPresent()) {
+      stored(key);
+    }
+  }
+
+  /** Returns whether a later request of the step is about to be called, or adopted. */
+  private boolean awaitsCompensation(Start succeeded) {
+    RequestKey later = searchesByStep.get(succeeded.step());
+    return requests.get(later) instanceof Searching
+        && later.sequence() > succeeded.request().sequence();
   }
 
   private void end(Start start, CallOutcome outcome, Optional<ActorRef<Message>> holder) {
@@ -277,12 +297,9 @@ final class CallTracker {
     searchesByStep.values().removeIf(it -> !requests.containsKey(it));
     for (RequestKey key : List.copyOf(requests.keySet())) {
       if (requests.get(key) instanceof Settled it
-          && it.isUncollected(clock.nanos(), isDraining())) {
-        if (it.unsent().filter(this::isSuperseded).isPresent()) {
-          stored(key);
-        } else {
-          send(key);
-        }
+          && it.isUncollected(clock.nanos(), isDraining())
+          && it.unsent().filter(this::awaitsCompensation).isEmpty()) {
+        send(key);
       }
     }
     requests.values().removeIf(it -> it.hasExpired(clock.nanos()));
