@@ -229,7 +229,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     }
     return switch (command) {
       case Read(var signal) -> run(() -> read(signal));
-      case ReadOverflow(var signal) -> run(() -> overflow.handle(signal, mapper, intake::enqueue));
+      case ReadOverflow(var signal) -> run(() -> readOverflow(signal));
       case Attempted(var item, var outcome) -> run(() -> attempted(item, outcome));
       case SentLate it -> sentLate(state, it);
       case Tick.MAPPED -> run(this::mapped);
@@ -274,15 +274,24 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     }
   }
 
+  private void readOverflow(JournalReader.Signal signal) {
+    boolean wasReading = overflow.problem().isEmpty();
+    overflow.handle(signal, mapper, intake::enqueue);
+    overflow.problem().ifPresent(reason -> cannotRead(reason, wasReading));
+  }
+
+  private void cannotRead(String reason, boolean isNew) {
+    if (isNew) {
+      String line = "outbox {} cannot read the journal, and keeps trying: {}";
+      context.getLog().warn(line, name, Texts.oneLine(reason));
+    }
+    node.trace().emit("outbox-reads-nothing", "outbox", name, "why", reason);
+  }
+
   private void read(JournalReader.Signal signal) {
     boolean wasReading = reader.problem().isEmpty();
     if (!intake.read(signal, node.wall().now())) {
-      String reason = reader.problem().orElseThrow();
-      if (wasReading) {
-        String line = "outbox {} cannot read the journal, and keeps trying: {}";
-        context.getLog().warn(line, name, Texts.oneLine(reason));
-      }
-      node.trace().emit("outbox-reads-nothing", "outbox", name, "why", reason);
+      cannotRead(reader.problem().orElseThrow(), wasReading);
       timers.startSingleTimer(Tick.RESTART_READER, RESTART_DELAY);
     }
     schedule(Tick.SAVE_PROGRESS, settings.progressInterval());

@@ -161,10 +161,12 @@ class SagaSwarmTest {
 
   /** A choreography's outbox never skips a corrupt event, and its warning advises a restore. */
   private boolean reportsCorruptEvent(SimulatedNode node) {
-    return sim.events().stream()
-        .filter(
-            it -> it.node().equals(node.id().name()) && it.what().equals("outbox-reads-nothing"))
-        .anyMatch(it -> it.text("why").contains("is corrupt"));
+    return sim.damagedNodes().contains(node.id())
+        && sim.events().stream()
+            .filter(
+                it ->
+                    it.node().equals(node.id().name()) && it.what().equals("outbox-reads-nothing"))
+            .anyMatch(it -> it.text("why").contains("is corrupt"));
   }
 
   private void replaceDisk(SimulatedNode node) {
