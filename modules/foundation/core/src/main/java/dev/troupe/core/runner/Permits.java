@@ -37,6 +37,11 @@ final class Permits<C> {
     return nanosUntilAvailable(now).orElse(1) <= 0;
   }
 
+  /** Returns how many calls can start without the permit of a straggler. */
+  int free() {
+    return Math.max(0, (int) Math.ceil(window) - holders.size());
+  }
+
   /** Returns when a permit is available; empty if a call must end first. */
   OptionalLong nanosUntilAvailable(long now) {
     if (holders.size() < window) {

@@ -145,6 +145,11 @@ public final class Runner {
     return permits.isNextAProbe();
   }
 
+  /** Returns how many items a caller may fetch at once if {@link #isAvailable} is true. */
+  public synchronized int availablePermits() {
+    return Math.max(1, permits.free());
+  }
+
   /** Completes when {@link #isAvailable} is true, for a caller that fetches its items. */
   public CompletionStage<Done> whenAvailable() {
     CompletionStage<Done> stage;

@@ -10,6 +10,8 @@ import org.apiguardian.api.API;
 /** Reads and validates settings, with errors that name the key. Keys are full paths. */
 @API(status = API.Status.INTERNAL)
 public final class Keys {
+
+  private static final String IDEMPOTENCY_TTL = "troupe.idempotency-ttl";
   private final Config config;
 
   /**
@@ -78,6 +80,26 @@ public final class Keys {
   /** Returns whether the application sets a key, even if to its default. */
   public boolean isSet(String key) {
     return !"reference.conf".equals(config.getValue(key).origin().resource());
+  }
+
+  /** Returns {@code troupe.idempotency-ttl}. */
+  @API(status = API.Status.INTERNAL)
+  public Duration idempotencyTtl() {
+    return duration(IDEMPOTENCY_TTL, Duration.ofSeconds(1));
+  }
+
+  /**
+   * Returns the TTL of a kind of key that also has an older setting. Whichever of the two is set
+   * applies, and the longer if both are.
+   */
+  @API(status = API.Status.INTERNAL)
+  public Duration idempotencyTtl(String own, Duration least) {
+    Duration common = idempotencyTtl();
+    if (!isSet(own)) {
+      return common;
+    }
+    Duration chosen = duration(own, least);
+    return isSet(IDEMPOTENCY_TTL) && common.compareTo(chosen) > 0 ? common : chosen;
   }
 
   public boolean flag(String key) {

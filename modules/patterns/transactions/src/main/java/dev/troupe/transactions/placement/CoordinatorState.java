@@ -61,6 +61,9 @@ final class CoordinatorState {
   private Table table = Table.NONE;
   private long version;
 
+  /** Empty until it is agreed, which it cannot be among nodes of earlier releases. */
+  private Optional<Long> calendar = Optional.empty();
+
   CoordinatorState(Settings settings, long uid, ActorRef<PartitionHost.Message> host) {
     this.settings = settings;
     self.host = host;
@@ -97,6 +100,11 @@ final class CoordinatorState {
     peers.values().stream()
         .filter(it -> report.host().equals(it.host))
         .forEach(it -> reported(it, report, nowMillis));
+  }
+
+  /** Sets how far the cluster's calendar is ahead of this node's own time. */
+  void calendarIs(long offsetMillis) {
+    calendar = Optional.of(offsetMillis);
   }
 
   private void reported(Peer peer, Report report, long nowMillis) {
@@ -207,7 +215,10 @@ final class CoordinatorState {
         && (areAllKnown() || known.wasUpgraded());
   }
 
-  /** Moves the hosts to the median of their clocks, and returns whether that changes anything. */
+  /**
+   * Moves the hosts to the calendar, or else to the median of their clocks, and returns whether
+   * that changes anything.
+   */
   private boolean correctClocks(Partitions.View known, List<Peer> hosts) {
     long[] offsets = hosts.stream().mapToLong(it -> it.clockOffset).sorted().toArray();
     // If the hosts are evenly divided, the time stays as it is.
@@ -216,12 +227,12 @@ final class CoordinatorState {
             known.correctionMillis(),
             offsets[(offsets.length - 1) / 2],
             offsets[offsets.length / 2]);
+    long time = calendar.orElse(median);
     var wrong =
         hosts.stream()
-            .filter(
-                it -> Math.abs(it.clockOffset + it.correction - median) > CLOCK_TOLERANCE_MILLIS)
+            .filter(it -> Math.abs(it.clockOffset + it.correction - time) > CLOCK_TOLERANCE_MILLIS)
             .toList();
-    wrong.forEach(it -> it.correction = median - it.clockOffset);
+    wrong.forEach(it -> it.correction = time - it.clockOffset);
     return !wrong.isEmpty();
   }
 }

@@ -121,6 +121,7 @@ final class PartitionCoordinator {
         return Behaviors.same();
       }
     }
+    shared.calendarOffset().ifPresent(state::calendarIs);
     if (state.decide(layout, shared.view)) {
       state.members().forEach(this::sendTable);
     }

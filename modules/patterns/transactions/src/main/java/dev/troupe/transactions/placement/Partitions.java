@@ -1,6 +1,7 @@
 package dev.troupe.transactions.placement;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.calendar.ClusterCalendar;
 import dev.troupe.core.node.MonotonicClock;
 import dev.troupe.core.node.NodeContext;
 import java.time.Instant;
@@ -84,6 +85,7 @@ public final class Partitions {
 
   static final String PREFIX = "troupe-partitions-";
 
+  private final ClusterCalendar calendar;
   private final MonotonicClock monotonic;
   private final Instant began;
   private final long beganNanos;
@@ -94,7 +96,8 @@ public final class Partitions {
   /** Only the host replaces it. */
   volatile View view = View.INITIAL;
 
-  Partitions(NodeContext node) {
+  Partitions(NodeContext node, ClusterCalendar calendar) {
+    this.calendar = calendar;
     this.monotonic = node.monotonic();
     this.began = node.wall().now();
     this.beganNanos = monotonic.nanos();
@@ -127,7 +130,7 @@ public final class Partitions {
     return view.table().allowsRows();
   }
 
-  /** Returns the time on which most hosts agree, to within a minute. */
+  /** Returns the time of the cluster's calendar, to within a minute. */
   public Instant now() {
     return ownTime().plusMillis(view.correctionMillis());
   }
@@ -154,6 +157,15 @@ public final class Partitions {
     cluster.getUnreachable().forEach(it -> reachable.remove(it.address()));
     return view.table().hosts().stream()
         .anyMatch(it -> it.isEmpty() || !reachable.contains(it.get().path().address()));
+  }
+
+  /**
+   * Returns by how many milliseconds the calendar is ahead of {@link #ownTime}, if it is agreed.
+   */
+  Optional<Long> calendarOffset() {
+    return calendar.isAgreed()
+        ? Optional.of(calendar.now().toEpochMilli() - ownTime().toEpochMilli())
+        : Optional.empty();
   }
 
   /** Follows the monotonic clock, so a jump of the wall clock has no effect until a restart. */

@@ -3,6 +3,7 @@ package dev.troupe.transactions.placement;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.calendar.ClusterCalendar;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.settings.SettingsException;
@@ -124,7 +125,8 @@ public final class Placement {
   }
 
   private Placed placeHost(String name, Function<Partitions, Partitions.Work> factory) {
-    var partitions = new Partitions(Troupe.get(system).node());
+    var node = Troupe.get(system).node();
+    var partitions = new Partitions(node, ClusterCalendar.of(system, node));
     var work = factory.apply(partitions);
     var coordinator = new AtomicReference<Placed>();
     var behavior = PartitionHost.create(partitions, work, it -> coordinator.get().tell(it));

@@ -17,8 +17,14 @@ public final class StartTime {
   private StartTime() {}
 
   static Facts addTo(Facts request, Progress saga) {
-    return Callbacks.call(
-        () -> request.with(ENTRY, saga.started().toEpochMilli()), tooLarge -> request);
+    return addTo(request, saga.started().toEpochMilli());
+  }
+
+  /** Adds the time. For an action outside a saga, that is the first use of its key. */
+  public static Facts addTo(Facts data, long millis) {
+    return millis == UNKNOWN
+        ? data
+        : Callbacks.call(() -> data.with(ENTRY, millis), tooLarge -> data);
   }
 
   /** Returns the time in epoch milliseconds, or {@link #UNKNOWN}. */

@@ -8,8 +8,10 @@ import dev.troupe.transactions.passivation.Pages;
 import dev.troupe.transactions.passivation.Passivation.Item;
 import dev.troupe.transactions.passivation.RowState;
 import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.StartTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,7 +22,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * Takes a partition's outcomes out of its heap. A parked saga can be resumed at any time, so its
  * outcomes are evicted only a whole window after its orchestrator has reported it finished. With
  * rows, the outcomes of any saga can be passivated, like the states. With pages, only those of a
- * saga that stays unfinished are.
+ * saga that stays unfinished are. An action outside a saga counts as unfinished for its key's TTL.
  *
  * @param passivatesOutcomes false for the original partition, which must know when it has none
  */
@@ -30,6 +32,7 @@ record OutcomeExpiry(
     SpreadParticipant participant,
     PendingChanges changes,
     Duration window,
+    Duration keyTtl,
     boolean passivatesOutcomes)
     implements ItemStore.Items<PartitionState> {
 
@@ -58,12 +61,22 @@ record OutcomeExpiry(
   /** Notes a request, after which the saga has outcomes in the heap. */
   void used(PartitionState state, String saga) {
     checkAfter(saga, window);
-    // The entries of an action outside a saga are in two partitions, and must expire together.
-    if (passivatesOutcomes
-        && state.rows.takesFinished()
-        && !Failures.definitionOf(saga).isEmpty()) {
+    if (passivatesOutcomes && state.rows.takesFinished()) {
       state.idle.addLast(PartitionState.OUTCOMES + saga);
     }
+  }
+
+  /** Returns whether these are the outcomes of an action outside a saga, whose key has expired. */
+  boolean hasExpired(PartitionState state, String saga) {
+    return keyExpiry(state, saga).filter(it -> !it.isAfter(now())).isPresent();
+  }
+
+  /** Earlier releases did not record a key's first use, and kept it for one window. */
+  private Optional<Instant> keyExpiry(PartitionState state, String saga) {
+    long started = state.resident.startOf(saga);
+    return Failures.definitionOf(saga).isEmpty() && started != StartTime.UNKNOWN
+        ? Optional.of(Instant.ofEpochMilli(started).plus(keyTtl))
+        : Optional.empty();
   }
 
   private void checkAfter(String saga, Duration delay) {
@@ -77,7 +90,7 @@ record OutcomeExpiry(
       case Message it when !state.resident.outcomes().containsKey(saga) -> {}
       case Check it ->
           context.pipeToSelf(
-              phaseOf(saga),
+              phaseOf(state, saga),
               (phase, failure) -> new Checked(saga, failure == null ? phase : Phase.UNFINISHED));
       case Checked it when timers.isTimerActive(saga) -> {} // A request has arrived meanwhile.
       case Checked it when it.phase() != Phase.UNFINISHED -> {
@@ -98,10 +111,11 @@ record OutcomeExpiry(
     }
   }
 
-  private CompletionStage<Phase> phaseOf(String saga) {
+  private CompletionStage<Phase> phaseOf(PartitionState state, String saga) {
     String definition = Failures.definitionOf(saga);
     if (definition.isEmpty()) {
-      return CompletableFuture.completedStage(Phase.FINISHED);
+      return CompletableFuture.completedStage(
+          keyExpiry(state, saga).map(this::phaseOf).orElse(Phase.FINISHED));
     }
     var id = RequestKey.of(saga.replaceFirst("/1$", ""));
     return Resender.call(
@@ -112,6 +126,14 @@ record OutcomeExpiry(
                     it -> new Saga.Get(id, it),
                     () -> new UnavailableException("No reply about " + saga)))
         .thenApply(reply -> reply instanceof Saga.Standing it ? phaseOf(it) : Phase.EXPIRED);
+  }
+
+  /** The window covers the difference between the clocks of the key's two partitions. */
+  private Phase phaseOf(Instant keyExpiry) {
+    if (keyExpiry.plus(window).isBefore(now())) {
+      return Phase.EXPIRED;
+    }
+    return passivatesOutcomes && keyExpiry.isAfter(now()) ? Phase.UNFINISHED : Phase.FINISHED;
   }
 
   private Phase phaseOf(Saga.Standing saga) {
@@ -142,7 +164,12 @@ record OutcomeExpiry(
 
   @Override
   public Item encode(PartitionState state, String key) {
-    return state.encode(key, now().plus(PASSIVATED_CHECK_INTERVAL));
+    Optional<Instant> expiry =
+        key.startsWith(PartitionState.OUTCOMES)
+            ? keyExpiry(state, key.substring(1))
+            : Optional.empty();
+    return state.encode(
+        key, expiry.map(it -> it.plus(window)).orElse(now().plus(PASSIVATED_CHECK_INTERVAL)));
   }
 
   @Override

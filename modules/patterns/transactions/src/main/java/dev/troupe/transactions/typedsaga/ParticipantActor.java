@@ -6,12 +6,14 @@ import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.retention.PersistentActor;
+import dev.troupe.core.settings.Keys;
 import dev.troupe.transactions.passivation.ItemStore;
 import dev.troupe.transactions.passivation.Passivation.Continuation;
 import dev.troupe.transactions.passivation.RowsFormat;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.SagaSettings;
+import dev.troupe.transactions.saga.StartTime;
 import dev.troupe.transactions.typedsaga.ParticipantProtocol.Pin;
 import dev.troupe.transactions.typedsaga.ParticipantProtocol.Seal;
 import dev.troupe.transactions.typedsaga.ParticipantProtocol.ToPartition;
@@ -85,7 +87,14 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
     this.failures = participant.failures();
     this.expiry =
         new OutcomeExpiry(
-            context, timers, participant, changes, settings.sessions().window(), !isOriginal);
+            context,
+            timers,
+            participant,
+            changes,
+            settings.sessions().window(),
+            new Keys(context.getSystem().settings().config())
+                .idempotencyTtl("troupe.saga.sessions.window", Duration.ZERO),
+            !isOriginal);
     this.passivation =
         new ItemStore<>(
             this, context, timers, Effect(), expiry, Continue::new, participant.maxResident());
@@ -205,15 +214,7 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
         .filter(state.resident::hasOutcomesOfAnotherSaga)
         .ifPresent(it -> state.remove(PartitionState.OUTCOMES + it.saga()));
     return switch (request.content()) {
-      case Pin(var it, var replyTo) -> {
-        String first =
-            state
-                .resident
-                .outcomesOf(it)
-                .getOrDefault("data:" + it.step(), it.facts().text(Sagas.DATA));
-        yield note(state, it, "data:" + it.step(), first)
-            .thenReply(replyTo, any -> Facts.of(Sagas.DATA, first));
-      }
+      case Pin(var it, var replyTo) -> pin(state, it, replyTo);
       case Seal it when state.resident.wasPerformed(it.request()) ->
           Effect().reply(it.replyTo(), true);
       case Seal it when isOriginal && state.isSplit -> Effect().reply(it.replyTo(), false);
@@ -221,6 +222,32 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
           note(state, it.request(), it.entry(), it.detail()).thenReply(it.replyTo(), any -> false);
       default -> inherit(state, request.key().orElseThrow(), request);
     };
+  }
+
+  /**
+   * Replies with the data and the time of a key's first use. By that time, the action's partition
+   * tells this use from an expired one.
+   */
+  private Effect<Wire, PartitionState> pin(
+      PartitionState state, Perform request, ActorRef<Facts> replyTo) {
+    if (expiry.hasExpired(state, request.saga())) {
+      state.remove(PartitionState.OUTCOMES + request.saga());
+    }
+    var known = state.resident.outcomesOf(request);
+    String entry = "data:" + request.step();
+    String data = known.getOrDefault(entry, request.facts().text(Sagas.DATA));
+    long started =
+        known.isEmpty() ? expiry.now().toEpochMilli() : state.resident.startOf(request.saga());
+    Facts first = StartTime.addTo(Facts.of(Sagas.DATA, data), started);
+    var dated =
+        new Perform(
+            request.key(),
+            request.saga(),
+            request.step(),
+            request.what(),
+            first,
+            request.replyTo());
+    return note(state, dated, entry, data).thenReply(replyTo, any -> first);
   }
 
   /** Adds an entry to the outcomes of a saga, unless it is there. */

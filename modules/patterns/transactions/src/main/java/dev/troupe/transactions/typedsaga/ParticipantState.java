@@ -121,6 +121,12 @@ record ParticipantState(
     return recorded != null && started != StartTime.UNKNOWN && started != Long.parseLong(recorded);
   }
 
+  /** Returns when the saga of these outcomes started, or {@link StartTime#UNKNOWN}. */
+  long startOf(String saga) {
+    String recorded = outcomes.getOrDefault(saga, new TreeMap<>()).get(STARTED);
+    return recorded == null ? StartTime.UNKNOWN : Long.parseLong(recorded);
+  }
+
   boolean wasPerformed(Perform request) {
     return outcomesOf(request).containsKey(done(request));
   }

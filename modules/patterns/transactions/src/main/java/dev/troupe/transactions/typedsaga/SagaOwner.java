@@ -49,7 +49,7 @@ record SagaOwner(
         partitions,
         calls,
         FailureReporter.of(system, FailureReporter.Kind.SAGA, definition),
-        SagaTimers.bounded(keys.duration("troupe.saga.finished-ttl", Duration.ZERO)),
+        SagaTimers.bounded(keys.idempotencyTtl("troupe.saga.finished-ttl", Duration.ZERO)),
         keys.integer("troupe.saga.max-failing", 0, 1_000_000),
         keys.integer("troupe.saga.max-resident-sagas", 2, 100_000_000),
         new TreeMap<>());

@@ -105,7 +105,7 @@ record SpreadParticipant(
     calls.route(
         request,
         () -> {
-          if (first.equals(request.facts()) || isSameData.test(first, request.facts())) {
+          if (isSameText(first, request.facts()) || isSameData.test(first, request.facts())) {
             partitions.tell(
                 ToPartition.of(ParticipantState.checked(keyOf.apply(first), ""), pinned));
           } else {
@@ -114,6 +114,10 @@ record SpreadParticipant(
           }
         },
         failure -> withoutKey(pinned, failure));
+  }
+
+  private static boolean isSameText(Facts first, Facts later) {
+    return first.find(Sagas.DATA).equals(later.find(Sagas.DATA));
   }
 
   /** Another build may have found a key, so only all partitions together know the outcome. */
