@@ -62,11 +62,13 @@ public final class PluginClient {
   private final ActorRef actor;
 
   public PluginClient(ExtendedActorSystem system) {
+    this(system, "plugin-client-" + CLIENTS.incrementAndGet());
+  }
+
+  /** Creates a client whose actor has this name, which must be unique. */
+  public PluginClient(ExtendedActorSystem system, String name) {
     this.system = system;
-    this.actor =
-        system.systemActorOf(
-            Props.create(Collector.class, Collector::new),
-            "plugin-client-" + CLIENTS.incrementAndGet());
+    this.actor = system.systemActorOf(Props.create(Collector.class, Collector::new), name);
   }
 
   public static ActorRef journal(Persistence persistence, String plugin) {

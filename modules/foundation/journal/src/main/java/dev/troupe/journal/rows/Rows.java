@@ -23,9 +23,9 @@ public interface Rows {
   /**
    * Says whose rows to read, and how current they must be.
    *
-   * @param writer the id's persistent actor, whose read fails once it was replaced. Without one,
-   *     the read is linearizable
-   * @param minVersion any replica that has this version may answer the writer
+   * @param writer the id's persistent actor, whose read fails once it was replaced
+   * @param minVersion any replica that has this version may answer. The read fails if none has. If
+   *     it is 0 and there is no writer, the read is linearizable
    */
   record Reader(String id, Optional<ActorRef<?>> writer, long minVersion) {
     public static Reader linearizable(String id) {

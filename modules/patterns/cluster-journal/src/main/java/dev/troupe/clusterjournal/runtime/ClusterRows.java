@@ -62,7 +62,7 @@ public final class ClusterRows implements Rows {
   }
 
   private CompletionStage<Result> read(Reader reader, Journal.Query query) {
-    if (reader.writer().isEmpty()) {
+    if (reader.writer().isEmpty() && reader.minVersion() == 0) {
       return groups.read(reader.id(), query, Result.class);
     }
     return groups
@@ -79,11 +79,10 @@ public final class ClusterRows implements Rows {
   /** The token proves that the replica has the writer's history, also after a forced recovery. */
   private boolean isCurrent(Reader reader, Result result) {
     return result.version() >= reader.minVersion()
-        && groups
-            .claims()
-            .own(reader.id(), Adapter.toClassic(reader.writer().orElseThrow()))
-            .flatMap(ActorClaim::fencingToken)
-            .equals(Optional.of(result.token()));
+        && reader.writer().stream()
+            .map(it -> groups.claims().own(reader.id(), Adapter.toClassic(it)))
+            .map(claim -> claim.flatMap(ActorClaim::fencingToken))
+            .allMatch(Optional.of(result.token())::equals);
   }
 
   private Result checked(Reader reader, Result result) {

@@ -6,6 +6,8 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import dev.troupe.consensus.rows.GroupRows;
+import dev.troupe.consensus.state.Host;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.extension.Troupe;
@@ -78,6 +80,15 @@ public final class MovableGroups {
   /** Returns the groups of which this node runs a member, if only an idle one. */
   public List<String> hosted() {
     return List.copyOf(hosted.keySet());
+  }
+
+  /**
+   * Returns whether a group may begin to keep data in the journal's rows. That is safe only if the
+   * journal backs it up, restores it and forces it together with itself.
+   */
+  public boolean mayUseRows(Host<?> member) {
+    return hosted.containsKey(member.group().name())
+        && member.settings().waiting().commandBytes() >= 2 * GroupRows.MAX_VALUE_BYTES;
   }
 
   /** Returns the groups of which this node runs a client. */

@@ -125,6 +125,21 @@ public interface StateMachine {
     return false;
   }
 
+  /** Tells the leader when it has applied all earlier entries, and when it steps down. */
+  @API(status = API.Status.INTERNAL)
+  default void leads(boolean isLeader) {
+    // Most state machines do the same on all members.
+  }
+
+  /**
+   * Returns a command as its client has sent it, if {@link #takesOver} has added something to it.
+   * Sessions recognize a retry by these bytes, and {@code max-command-bytes} applies to them.
+   */
+  @API(status = API.Status.INTERNAL)
+  default byte[] asSent(byte[] command) {
+    return command;
+  }
+
   /**
    * Applies a committed command.
    *

@@ -1,6 +1,9 @@
 package dev.troupe.consensus.state;
 
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The changes that wait for a place in a client's window; see {@link QueueClass}. */
 final class Backlog<T> {
@@ -42,6 +45,17 @@ final class Backlog<T> {
   long nextId() {
     lastWasRenewal = others.isEmpty() || !renewals.isEmpty() && !lastWasRenewal;
     return (lastWasRenewal ? renewals : others).firstKey();
+  }
+
+  int size() {
+    return renewals.size() + others.size();
+  }
+
+  /** Returns the id of the oldest change that is not a renewal, if it meets the condition. */
+  Optional<Long> oldestIf(Predicate<T> condition) {
+    return Optional.ofNullable(others.firstEntry())
+        .filter(it -> condition.test(it.getValue().change()))
+        .map(Map.Entry::getKey);
   }
 
   /** Removes a change that this backlog contains. */

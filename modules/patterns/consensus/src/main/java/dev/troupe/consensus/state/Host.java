@@ -14,6 +14,7 @@ import dev.troupe.core.node.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -81,13 +82,18 @@ public record Host<S extends ReplicatedState<S>>(
     if (group.form() instanceof StateGroup.OwnMachine<S> own) {
       return own.machine(this, allowsBootstrap);
     }
-    var keeper = spawn(StateKeeper.create(node, group), "waiting");
-    return new TypedMachine<S>(group, node.trace(), it -> keeper.tell(new StateKeeper.News<>(it))) {
+    return new TypedMachine<S>(this) {
       @Override
       public boolean allowsBootstrap() {
         return allowsBootstrap.getAsBoolean();
       }
     };
+  }
+
+  /** Starts the actor that holds waiting queries, and returns what passes it the new states. */
+  Consumer<TypedMachine.Changed<S>> startKeeper() {
+    var keeper = spawn(StateKeeper.create(node, group), "waiting");
+    return it -> keeper.tell(new StateKeeper.News<>(it));
   }
 
   /** If a child stops, the client stops and passes the cause on, so Pekko need not log it too. */

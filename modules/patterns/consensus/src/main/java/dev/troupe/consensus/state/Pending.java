@@ -16,12 +16,13 @@ final class Pending {
   final Bytes bytes;
 
   /** The deadline, on the monotonic clock. */
-  private final long until;
+  final long until;
 
   /** The session in which a change was sent; 0 until it is sent. */
   long session;
 
   boolean wasSubmitted;
+  boolean wasBatched;
 
   final BooleanSupplier isWithdrawn;
 
@@ -64,8 +65,23 @@ final class Pending {
     return left() < host.settings().waiting().patience().toNanos();
   }
 
+  boolean isBatch() {
+    return call.ask() instanceof Batch.Changes;
+  }
+
+  static Outcome<Object> outcomeOf(StateForm<?> form, Bytes result) {
+    Object reply = form.message(result.array());
+    return reply instanceof Ask.Refusal(var why)
+        ? new Outcome.Refused<>(why)
+        : new Outcome.Answered<>(reply);
+  }
+
   /** Measures the request, and replies. If the group has no quorum, the reason names the voters. */
   void finish(Outcome<?> outcome) {
+    if (isBatch()) { // Its changes are measured instead.
+      call.complete(outcome);
+      return;
+    }
     double took = (call.timeout().toNanos() - left()) / 1e9;
     String name = host.group().name();
     String type = call.ask().getClass().getSimpleName();

@@ -16,7 +16,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.SessionOpened;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
 import dev.troupe.consensus.state.Ask.Awaited;
 import dev.troupe.consensus.state.Ask.Change;
-import dev.troupe.consensus.state.Ask.Refusal;
 import dev.troupe.consensus.state.Outcome.Answered;
 import dev.troupe.consensus.state.Outcome.NotDone;
 import dev.troupe.consensus.state.Outcome.Refused;
@@ -55,6 +54,9 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       "the change timed out behind earlier ones, because the group is overloaded or has no leader";
 
   private static final Duration PAUSE = Duration.ofMillis(50);
+
+  /** With this many changes in flight, further ones wait to be sent as a {@link Batch}. */
+  private static final int BUSY = 2;
 
   /** The messages of this actor. */
   public sealed interface Message {}
@@ -106,6 +108,8 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
 
   private record Retry(long id) implements Message {}
 
+  private record Flush() implements Message {}
+
   private record WaiterStopped(ActorRef<StateKeeper.Message> waiter) implements Message {}
 
   /** A member may have left the group. Its state would never answer the queries that it holds. */
@@ -136,6 +140,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   private final TreeMap<Long, Pending> questions = new TreeMap<>();
   private final TreeSet<Long> unsent = new TreeSet<>();
   private final Backlog<Pending> backlog = new Backlog<>();
+  private final Batcher batcher;
   private long lastChange = -1;
   private long lastOther;
   private long session;
@@ -164,6 +169,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     this.member = member;
     this.waiters = waiters;
     this.window = Math.max(1, host.settings().clients().answersEach() / 2);
+    this.batcher = new Batcher(host, this::queue);
     this.attemptTimeout = host.settings().waiting().patience();
     this.replies = context.messageAdapter(ReplicatedLog.Reply.class, Replied::new);
     this.answers = context.messageAdapter(StateKeeper.Reply.class, WaiterReplied::new);
@@ -192,6 +198,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       case WaiterReplied(NotYet(long id)) -> notYet(id);
       case WaiterReplied(StateKeeper.Refused(long id, String why)) -> end(id, new Refused<>(why));
       case Retry(long id) -> again(id);
+      case Flush flush -> send();
       case TimedOut(long id) when backlog.contains(id) ->
           backlog.remove(id).finish(new NotDone<>(NOT_SENT));
       case TimedOut(long id) -> late(id);
@@ -223,17 +230,31 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       return;
     }
     var pending = new Pending(host, call, bytes, isWithdrawn);
-    if (!(call.ask() instanceof Change<?> change)) {
+    if (!(call.ask() instanceof Change<?>)) {
       lastOther += 2;
       questions.put(lastOther, pending);
       timers.startSingleTimer(new TimedOut(lastOther), call.timeout());
       again(lastOther);
-    } else if (hasFreeSlot()) {
-      admit(pending, call.timeout());
+    } else {
+      queue(pending);
+    }
+  }
+
+  private void queue(Pending pending) {
+    var change = (Change<?>) pending.call.ask();
+    var timeout = Duration.ofNanos(Math.max(0, pending.left()));
+    boolean awaitsOthers = changes.size() >= BUSY && batcher.accepts(pending);
+    if (hasFreeSlot() && backlog.isEmpty() && !awaitsOthers) {
+      admit(pending, timeout);
       send();
     } else if (backlog.offer(lastOther + 2, change.queueClass(), pending)) {
       lastOther += 2;
-      timers.startSingleTimer(new TimedOut(lastOther), call.timeout());
+      timers.startSingleTimer(new TimedOut(lastOther), timeout);
+      if (!awaitsOthers || backlog.size() >= Batcher.MAX_CHANGES) {
+        send();
+      } else if (backlog.size() == 1) {
+        timers.startSingleTimer(new Flush(), Batcher.MAX_DELAY);
+      }
     } else {
       String reason = Backlog.CAPACITY + " changes are already pending on this node: retry later";
       pending.finish(new NotDone<>(reason));
@@ -255,12 +276,12 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   /** Fills the window and sends its unsent changes, opening a session first if necessary. */
   private void send() {
     while (!backlog.isEmpty() && hasFreeSlot()) {
-      long id = backlog.nextId();
-      timers.cancel(new TimedOut(id));
-      Pending next = backlog.remove(id);
+      Pending next = dequeue(backlog.nextId());
       long left = next.left();
       if (left > 0) {
-        admit(next, Duration.ofNanos(left));
+        admit(
+            batcher.merge(next, it -> backlog.oldestIf(it).map(this::dequeue)),
+            Duration.ofNanos(left));
       } else {
         next.finish(new NotDone<>(NOT_SENT));
       }
@@ -277,13 +298,20 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     }
   }
 
+  private Pending dequeue(long id) {
+    timers.cancel(new TimedOut(id));
+    return backlog.remove(id);
+  }
+
   private void again(long id) {
     Pending pending = changes.getOrDefault(id, questions.get(id));
     if (id == opening) {
       group.tell(new OpenSession(id, replies));
     } else if (pending == null) {
       return; // it has timed out or been answered
-    } else if (pending.isWithdrawn.getAsBoolean()) {
+    } else if (pending.isBatch() && !pending.mayBeApplied && pending.isWithdrawn.getAsBoolean()) {
+      end(id, new Answered<>(new Batch.Replies(List.of())));
+    } else if (!pending.isBatch() && pending.isWithdrawn.getAsBoolean()) {
       timers.startSingleTimer(new TimedOut(id), Duration.ZERO);
     } else if (pending.call.ask() instanceof Change<?>) {
       submit(pending, new Propose(pending.session, id, pending.bytes, replies));
@@ -398,8 +426,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   }
 
   private void answered(long id, Bytes result) {
-    Object reply = form.message(result.array());
-    end(id, reply instanceof Refusal(var why) ? new Refused<>(why) : new Answered<>(reply));
+    end(id, Pending.outcomeOf(form, result));
   }
 
   /** Times a request out. A change that was sent may still be applied. */

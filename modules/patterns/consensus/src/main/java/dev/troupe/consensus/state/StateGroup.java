@@ -52,7 +52,7 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
     }
   }
 
-  /** A format that needs more than a {@link TypedMachine}, and has no waiting queries. */
+  /** A format that needs more than a {@link TypedMachine}. */
   @API(status = API.Status.INTERNAL)
   public interface OwnMachine<S extends ReplicatedState<S>> extends StateForm<S> {
     /** Creates the state machine of this node's member, and starts the actors that it needs. */

@@ -1,5 +1,6 @@
 package dev.troupe.consensus.state;
 
+import dev.troupe.consensus.replicatedlog.Deferral;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.SizeLimits;
 import dev.troupe.consensus.replicatedlog.StateMachine;
@@ -67,6 +68,12 @@ public class TypedMachine<S extends ReplicatedState<S>> implements StateMachine 
     this.state = group.empty().withImage(group.empty().image());
   }
 
+  /** Creates a member's state machine, and starts the actor that holds its waiting queries. */
+  @API(status = API.Status.INTERNAL)
+  protected TypedMachine(Host<S> host) {
+    this(host.group(), host.node().trace(), host.startKeeper());
+  }
+
   @API(status = API.Status.INTERNAL)
   protected final S appliedState() {
     return state;
@@ -112,6 +119,9 @@ public class TypedMachine<S extends ReplicatedState<S>> implements StateMachine 
   public byte[] apply(long index, byte[] command) {
     applied = index;
     var step = state.apply((Change<?>) form.message(command), millis);
+    if (step.reply() instanceof Deferral) {
+      return Deferral.reply();
+    }
     Optional<byte[]> reply;
     try {
       reply = form.bytesWithin(step.reply(), sizes.replyBytes());

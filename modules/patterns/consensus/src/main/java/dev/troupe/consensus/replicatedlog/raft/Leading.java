@@ -293,6 +293,7 @@ final class Leading implements Role {
     if (!wasKnown) {
       reads.commitIsKnown(replication.lastSentAt());
       change.resume();
+      server.machine.user.leads(true);
     }
   }
 
@@ -353,6 +354,7 @@ final class Leading implements Role {
   @Override
   public void leave(long now) {
     server.bindUntil(lease.promised()); // subscribers may still act on the lease
+    server.machine.user.leads(false);
     proposals.leave();
     reads.leave();
     change.leave();

@@ -1,5 +1,6 @@
 package dev.troupe.consensus.replicatedlog.raft;
 
+import dev.troupe.consensus.replicatedlog.Deferral;
 import dev.troupe.consensus.replicatedlog.Entry;
 import dev.troupe.consensus.replicatedlog.Entry.Blank;
 import dev.troupe.consensus.replicatedlog.Entry.Command;
@@ -52,10 +53,13 @@ public final class Machine {
   private static final long MAX_LOST_TOKENS = 1L << 32;
 
   /** The result of applying an entry. */
-  sealed interface Outcome permits Noted, Opened, Done, Taken, Expired {}
+  sealed interface Outcome permits Noted, Deferred, Opened, Done, Taken, Expired {}
 
   /** The entry was not for a client. */
   record Noted() implements Outcome {}
+
+  /** See {@link Deferral}. */
+  record Deferred() implements Outcome {}
 
   record Opened(long session) implements Outcome {}
 
@@ -124,7 +128,7 @@ public final class Machine {
         yield new Opened(entry.index());
       }
       case Command(long session, long sequence, Bytes bytes) when session == Propose.NO_SESSION ->
-          new Done(entry.index(), new Bytes(user.apply(entry.index(), bytes.array())));
+          run(entry.index(), bytes);
       case Command it when it.equals(SKIP_TOKENS) && featureLevel >= FeatureLevel.LEVEL_3 -> {
         user.skipTokens(MAX_LOST_TOKENS);
         yield new Done(entry.index(), Bytes.NONE);
@@ -192,17 +196,30 @@ public final class Machine {
   }
 
   private Outcome once(long index, Command command) {
-    if (sessions.find(command) instanceof Outcome known) {
+    Command sent = asSent(command);
+    if (sessions.find(sent) instanceof Outcome known) {
       return known;
     }
-    var done = new Done(index, new Bytes(user.apply(index, command.bytes().array())));
-    sessions.answered(command, done);
-    return done;
+    Outcome outcome = run(index, command.bytes());
+    if (outcome instanceof Done done) {
+      sessions.answered(sent, done);
+    }
+    return outcome;
+  }
+
+  private Outcome run(long index, Bytes command) {
+    byte[] reply = user.apply(index, command.array());
+    return Deferral.is(reply) ? new Deferred() : new Done(index, new Bytes(reply));
+  }
+
+  private Command asSent(Command command) {
+    var bytes = new Bytes(user.asSent(command.bytes().array()));
+    return new Command(command.session(), command.sequence(), bytes);
   }
 
   /** Looks a command up in the sessions. An unseen command may be in the log, not yet applied. */
   Sessions.Lookup peek(Command command) {
-    return sessions.peek(command);
+    return sessions.peek(asSent(command));
   }
 
   /** Returns the reason why a command must not enter the log, if there is one. */

@@ -48,7 +48,9 @@ final class Proposals {
 
   void propose(Propose request, long now) {
     var command = new Command(request.session(), request.id(), request.command());
-    if (request.command().length() > limits.commandBytes() && request.session() != Seed.SESSION) {
+    if (request.command().length() > limits.commandBytes()
+        && request.session() != Seed.SESSION
+        && server.machine.user.asSent(request.command().array()).length > limits.commandBytes()) {
       refuse(
           request,
           "the command has %d bytes, at most %d are allowed: split it, or raise max-command-bytes"
@@ -120,6 +122,8 @@ final class Proposals {
           new SessionExpired(
               request.id(), request instanceof Propose propose ? propose.session() : 0);
       case Taken(long index) -> conflict(request, index);
+      case Machine.Deferred deferred ->
+          new Refused(request.id(), "the group is waiting for the cluster journal or the calendar");
       case Noted noted ->
           throw new IllegalStateException("a client request cannot have the outcome " + noted);
     };
