@@ -155,7 +155,7 @@ public record Coordination(
   /** Returns the group's definition. */
   @API(status = API.Status.INTERNAL)
   public static StateGroup<CoordinationState> group(CoordinationSettings settings) {
-    return new StateGroup<>(GROUP, CoordinationState.empty(settings), CoordinationState.CODEC);
+    return new StateGroup<>(GROUP, CoordinationState.empty(settings), new CoordinationForm());
   }
 
   /** Returns the service of an actor system, once it has started and has been granted a lease. */

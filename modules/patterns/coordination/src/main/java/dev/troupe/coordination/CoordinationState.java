@@ -1,25 +1,32 @@
 package dev.troupe.coordination;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.troupe.consensus.replicatedlog.Deferral;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.consensus.rows.RowLog;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Ask.Awaited;
 import dev.troupe.consensus.state.Ask.Change;
+import dev.troupe.consensus.state.Batch;
 import dev.troupe.consensus.state.CborForm;
 import dev.troupe.consensus.state.RestorableState;
 import dev.troupe.consensus.state.Step;
+import dev.troupe.coordination.LeaderCommands.Context;
 import dev.troupe.coordination.config.Key;
 import dev.troupe.coordination.config.KeySpace;
 import dev.troupe.coordination.jobs.Claims;
 import dev.troupe.coordination.jobs.Item;
 import dev.troupe.coordination.jobs.Job;
+import dev.troupe.coordination.jobs.JobCommands;
+import dev.troupe.coordination.jobs.JobStore;
 import dev.troupe.coordination.jobs.Jobs;
+import dev.troupe.coordination.jobs.StoredJobs;
 import dev.troupe.coordination.lease.Lease;
 import dev.troupe.coordination.lease.Leases;
 import dev.troupe.coordination.lock.Lock;
 import dev.troupe.coordination.lock.Locks;
 import dev.troupe.coordination.ratelimit.Limit;
 import dev.troupe.coordination.ratelimit.Limits;
-import dev.troupe.core.Bytes;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -42,6 +49,7 @@ public record CoordinationState(
     Locks locks,
     KeySpace keys,
     Jobs jobs,
+    StoredJobs stored,
     Limits limits,
     IdempotencyKeys idempotencyKeys,
     Quota quota,
@@ -54,6 +62,7 @@ public record CoordinationState(
    * @param most {@code max-entries}
    * @param idempotencyKeys empty in snapshots of builds that predate them
    * @param baseline empty below feature level 2
+   * @param stored empty until the group uses rows
    */
   public record Image(
       Leases leases,
@@ -63,7 +72,8 @@ public record CoordinationState(
       Limits limits,
       long most,
       Optional<IdempotencyKeys> idempotencyKeys,
-      Optional<Quota.Baseline> baseline) {}
+      Optional<Quota.Baseline> baseline,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<StoredJobs> stored) {}
 
   static final CborForm<CoordinationState> CODEC =
       new CborForm<>(
@@ -74,7 +84,10 @@ public record CoordinationState(
           Job.class,
           Claims.class,
           Limit.class,
-          Requests.class);
+          Requests.class,
+          LeaderCommands.class,
+          RowLog.class,
+          Batch.class);
 
   private static final String REASON_DROPPED = "(no space for the reason)";
 
@@ -84,6 +97,7 @@ public record CoordinationState(
         Locks.NONE,
         KeySpace.empty(settings.history()),
         Jobs.NONE,
+        StoredJobs.NONE,
         Limits.NONE,
         IdempotencyKeys.NONE,
         settings.quota(),
@@ -100,7 +114,8 @@ public record CoordinationState(
         limits,
         quota.maxEntries(),
         Optional.of(idempotencyKeys),
-        quota.baseline());
+        quota.baseline(),
+        Optional.of(stored).filter(it -> it.rows().usesRows()));
   }
 
   @Override
@@ -111,6 +126,7 @@ public record CoordinationState(
         image.locks().recounted(),
         image.keys().recounted(),
         image.jobs().recounted(),
+        image.stored().orElse(StoredJobs.NONE),
         image.limits().recounted(),
         image.idempotencyKeys().orElse(IdempotencyKeys.NONE),
         new Quota(image.most(), quota.maxBytes(), quota.historyBytes(), image.baseline()),
@@ -135,6 +151,7 @@ public record CoordinationState(
         locks,
         keys.keeping(history),
         jobs,
+        stored,
         limits,
         idempotencyKeys,
         quota.under(rules),
@@ -147,24 +164,46 @@ public record CoordinationState(
         level >= FeatureLevel.LEVEL_2 && quota.baseline().isEmpty()
             ? quota.with(QuotaCheck.baseline(this))
             : quota;
-    return new CoordinationState(leases, locks, keys, jobs, limits, idempotencyKeys, next, level);
+    return new CoordinationState(
+        leases, locks, keys, jobs, stored, limits, idempotencyKeys, next, level);
   }
 
   @Override
   public Step<CoordinationState> apply(Change<?> change, long time) {
-    if (change instanceof Requests.Once once) {
-      return applyOnce(once, time);
-    }
-    if (change instanceof Requests.WriteAndEnqueue both) {
-      return both.applyTo(this, time);
-    }
+    return apply(change, time, Context.NONE);
+  }
+
+  Step<CoordinationState> apply(Change<?> change, long time, Context context) {
+    var done = new LeaderCommands.Done();
+    return switch (change) {
+      case LeaderCommands.Prepared it -> Envelopes.apply(this, it, time);
+      case Batch.Changes it -> Envelopes.apply(this, it, time, context);
+      case Requests.Once it -> Envelopes.apply(this, it, time, context);
+      case Requests.WriteAndEnqueue it -> it.applyTo(this, time);
+      case Requests.EnqueueAndRecord it -> it.applyTo(this, time);
+      case LeaderCommands.SetDate(long date) -> Step.of(with(jobs.at(date, time)), done);
+      case LeaderCommands.LoadJobs(var position, var scan) -> {
+        var loaded = jobStore().loaded(position, scan, context.rows());
+        yield then(JobCommands.afterLoad(loaded, position.queue(), time), this::with)
+            .replying(done);
+      }
+      case RowLog.Command it ->
+          then(
+              stored.rows().apply(it),
+              rows -> with(with(jobs, stored.with(rows)).jobStore().relieved()));
+      case Claims.EnqueueAt it when jobs.dueTimes().isEmpty() -> Step.of(this, Deferral.INSTANCE);
+      default -> applyWithinQuota(change, time, context);
+    };
+  }
+
+  private Step<CoordinationState> applyWithinQuota(Change<?> change, long time, Context context) {
     boolean unattached = change instanceof Key.Write write && write.lease() == 0;
     if (change instanceof Lease.Bound bound && !unattached && !leases.has(bound.lease())) {
       return Step.refused(
           this,
           "lease %d has ended or never existed: request a new lease".formatted(bound.lease()));
     }
-    var step = execute(change, time);
+    var step = execute(change, time, context);
     var violation = new QuotaCheck(this, step.state()).violation(change);
     // A revocation grows the job pool, because it gives each claimed job a reason for its failure.
     if (violation.isEmpty()
@@ -173,9 +212,11 @@ public record CoordinationState(
     }
     // A worker must be able to return its job, however full the queue is.
     return switch (change) {
-      case Job.Fail fail -> execute(withoutReason(fail), time);
+      case Job.Fail fail -> execute(withoutReason(fail), time, context);
       case Claims.Return(var fail, var cause) ->
-          execute(new Claims.Return(withoutReason(fail), cause), time);
+          execute(new Claims.Return(withoutReason(fail), cause), time, context);
+      case Change<?> it when stored.rows().isFull() && new Needs(it).addsRows() ->
+          Step.of(this, Deferral.INSTANCE);
       default -> Step.refused(this, violation.get());
     };
   }
@@ -184,7 +225,7 @@ public record CoordinationState(
     return new Job.Fail(fail.job(), fail.token(), REASON_DROPPED, fail.delay());
   }
 
-  private Step<CoordinationState> execute(Change<?> change, long time) {
+  private Step<CoordinationState> execute(Change<?> change, long time, Context context) {
     return switch (change) {
       case Lease.Revoke revoke -> revoke(revoke, time);
       case Lease.Command<?> it -> then(leases.apply(it, time), this::with);
@@ -193,58 +234,10 @@ public record CoordinationState(
       case Requests.Withdraw it ->
           then(locks.withdraw(it.name(), it.lease(), it.ticket()), this::with);
       case Key.Write it -> then(keys.apply(it), this::with);
-      case Job.Command<?> it -> then(jobs.apply(it, time), this::with);
-      case Claims.Command<?> it -> then(jobs.apply(it, time), this::with);
       case Limit.Claim it ->
           then(limits.claim(it, featureLevel >= FeatureLevel.LEVEL_3), this::with);
-      default -> throw new IllegalArgumentException("not a coordination command: " + change);
+      default -> then(JobCommands.apply(jobStore(), change, time, context.rows()), this::with);
     };
-  }
-
-  private Step<CoordinationState> applyOnce(Requests.Once once, long time) {
-    Optional<Change<?>> command = decode(once.command());
-    if (command.isEmpty()) {
-      return Step.refused(this, "the request under this idempotency key is not a command");
-    }
-    var first = idempotencyKeys.entries().get(once.key());
-    if (first != null) {
-      return Step.of(
-          this,
-          first.isFor(once) ? CODEC.message(first.reply().array()) : new Requests.KeyReused());
-    }
-    var step = apply(command.get(), time);
-    if (step.reply() instanceof Ask.Refusal) {
-      return step;
-    }
-    var recorded = idempotencyKeys.plus(once, new Bytes(CODEC.bytes(step.reply())), time);
-    var violation = quota.violation(idempotencyKeys.usage(), recorded.usage());
-    if (violation.isEmpty()) {
-      return then(step, next -> next.with(recorded));
-    }
-    return freesResources(command.get(), step.reply()) ? step : Step.refused(this, violation.get());
-  }
-
-  static Optional<Change<?>> decode(Bytes bytes) {
-    try {
-      return CODEC.message(bytes.array()) instanceof Change<?> change
-              && !(change instanceof Requests.Once)
-          ? Optional.of(change)
-          : Optional.empty();
-    } catch (RuntimeException unreadable) {
-      return Optional.empty();
-    }
-  }
-
-  /** Such a command is applied even when its idempotency key cannot be recorded. */
-  private boolean freesResources(Change<?> command, Object reply) {
-    if (reply instanceof Lock.Released(int left) && featureLevel >= FeatureLevel.LEVEL_2) {
-      return left == 0; // the retry of an inner release would release the outer acquisition
-    }
-    return command instanceof Lease.Revoke
-        || command instanceof Lock.Release
-        || command instanceof Job.Command<?> && !(command instanceof Job.Enqueue)
-        || command instanceof Key.Write write
-            && write.then().stream().allMatch(operation -> operation.value().isEmpty());
   }
 
   private Step<CoordinationState> revoke(Lease.Revoke revoke, long time) {
@@ -261,33 +254,54 @@ public record CoordinationState(
 
   private CoordinationState with(Leases other) {
     return new CoordinationState(
-        other, locks, keys, jobs, limits, idempotencyKeys, quota, featureLevel);
+        other, locks, keys, jobs, stored, limits, idempotencyKeys, quota, featureLevel);
   }
 
   private CoordinationState with(Locks other) {
     return new CoordinationState(
-        leases, other, keys, jobs, limits, idempotencyKeys, quota, featureLevel);
+        leases, other, keys, jobs, stored, limits, idempotencyKeys, quota, featureLevel);
   }
 
   private CoordinationState with(KeySpace other) {
     var trimmed =
         featureLevel < FeatureLevel.LEVEL_1 ? other : other.withHistoryWithin(quota.historyBytes());
     return new CoordinationState(
-        leases, locks, trimmed, jobs, limits, idempotencyKeys, quota, featureLevel);
+        leases, locks, trimmed, jobs, stored, limits, idempotencyKeys, quota, featureLevel);
   }
 
-  private CoordinationState with(Jobs other) {
+  CoordinationState with(Jobs other) {
+    return with(other, stored);
+  }
+
+  private CoordinationState with(JobStore other) {
+    return with(other.heap(), other.stored());
+  }
+
+  private CoordinationState with(Jobs inHeap, StoredJobs inRows) {
     return new CoordinationState(
-        leases, locks, keys, other, limits, idempotencyKeys, quota, featureLevel);
+        leases, locks, keys, inHeap, inRows, limits, idempotencyKeys, quota, featureLevel);
+  }
+
+  CoordinationState with(KeyStore other) {
+    return with(other.heap()).with(jobs, stored.with(other.rows()));
+  }
+
+  JobStore jobStore() {
+    return new JobStore(jobs, stored, quota.poolBytes());
+  }
+
+  KeyStore keyStore() {
+    return new KeyStore(idempotencyKeys, stored.rows(), quota);
   }
 
   private CoordinationState with(Limits other) {
     return new CoordinationState(
-        leases, locks, keys, jobs, other, idempotencyKeys, quota, featureLevel);
+        leases, locks, keys, jobs, stored, other, idempotencyKeys, quota, featureLevel);
   }
 
   private CoordinationState with(IdempotencyKeys other) {
-    return new CoordinationState(leases, locks, keys, jobs, limits, other, quota, featureLevel);
+    return new CoordinationState(
+        leases, locks, keys, jobs, stored, limits, other, quota, featureLevel);
   }
 
   @Override
@@ -301,12 +315,12 @@ public record CoordinationState(
       case Key.Get it -> keys.answer(it);
       case Key.Browse it -> keys.answer(it);
       case Key.Watch it -> keys.answer(it);
-      case Job.AwaitWork it -> jobs.answer(it);
-      case Job.Browse it -> jobs.answer(it);
-      case Claims.Await it -> jobs.answer(it);
-      case Claims.GetUsage it -> jobs.answer(it);
+      case Job.AwaitWork it -> JobCommands.answer(jobStore(), it);
+      case Job.Browse it -> JobCommands.answer(jobStore(), it);
+      case Claims.Await it -> JobCommands.answer(jobStore(), it);
+      case Claims.GetUsage it -> JobCommands.answer(jobStore(), it);
       case Limit.Look it -> limits.answer(it);
-      case Requests.ListQueues it -> Optional.of(Listings.queues(jobs, it));
+      case Requests.ListQueues it -> Optional.of(Listings.queues(jobStore(), it));
       case Requests.ListLocks it -> Optional.of(Listings.locks(locks, it));
       case Requests.FindJob(long job) ->
           Optional.of(
@@ -349,13 +363,14 @@ public record CoordinationState(
     return steps.endingIn(
         ended
             .with(steps.take(ended.locks.pass(time)))
-            .with(steps.take(ended.jobs.pass(time)))
+            .with(steps.take(JobCommands.pass(ended.jobStore(), time)))
             .with(idempotencyKeys.expire(time)));
   }
 
   @Override
   public boolean hasApplicationData() {
-    return jobs.size() > 0 || keys.values().values().stream().anyMatch(it -> it.lease() == 0);
+    return jobs.size() + stored.count() > 0
+        || keys.values().values().stream().anyMatch(it -> it.lease() == 0);
   }
 
   /**

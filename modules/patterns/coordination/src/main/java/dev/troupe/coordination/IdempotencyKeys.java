@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.core.Bytes;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.apiguardian.api.API;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -14,6 +15,7 @@ public record IdempotencyKeys(PSortedMap<String, Entry> entries, Timetable expir
 
   static final IdempotencyKeys NONE = new IdempotencyKeys(TreePMap.empty(), Timetable.EMPTY, 0);
 
+  /** The TTL of earlier releases, and the least that a key gets in a full pool. */
   private static final long TTL_MILLIS = 10 * 60_000;
 
   /** Keys expire in batches, because each expiry takes a log entry. */
@@ -21,11 +23,16 @@ public record IdempotencyKeys(PSortedMap<String, Entry> entries, Timetable expir
 
   private static final int ENTRY_BYTES = 200;
 
-  /** The first reply under a key, with the hashes of its command. */
+  /**
+   * The first reply under a key, with the hashes of its command.
+   *
+   * @param recordedAt in group time; 0 if it has the TTL of earlier releases
+   */
   public record Entry(
       long fingerprint,
       Bytes reply,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> content) {
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> content,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long recordedAt) {
 
     boolean isFor(Requests.Once request) {
       return fingerprint == hash(request.command())
@@ -33,13 +40,42 @@ public record IdempotencyKeys(PSortedMap<String, Entry> entries, Timetable expir
     }
   }
 
-  IdempotencyKeys plus(Requests.Once request, Bytes reply, long time) {
-    var entry = new Entry(hash(request.command()), reply, request.content());
-    long expiry = Math.ceilDiv(time + TTL_MILLIS, BATCH_MILLIS) * BATCH_MILLIS;
+  record Dated(String key, Entry entry, long expiry) {}
+
+  /**
+   * @param keyMillis the TTL, or 0 for that of earlier releases
+   */
+  IdempotencyKeys plus(Requests.Once request, Bytes reply, long time, long keyMillis) {
+    var entry =
+        new Entry(hash(request.command()), reply, request.content(), keyMillis == 0 ? 0 : time);
+    long ttl = keyMillis == 0 ? TTL_MILLIS : keyMillis;
+    long expiry = Math.ceilDiv(time + ttl, BATCH_MILLIS) * BATCH_MILLIS;
     return new IdempotencyKeys(
         entries.plus(request.key(), entry),
         expiries.plus(expiry, request.key()),
         bytes + bytes(request.key(), entry));
+  }
+
+  /** Returns the key that expires first among those that meet a condition. */
+  Optional<Dated> oldest(Predicate<Entry> condition) {
+    for (var due : expiries.at().entrySet()) {
+      for (String key : due.getValue().keySet()) {
+        if (condition.test(entries.get(key))) {
+          return Optional.of(new Dated(key, entries.get(key), due.getKey()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  boolean mayForgetOldest(long time) {
+    long recordedAt = oldest(any -> true).map(it -> it.entry.recordedAt).orElse(0L);
+    return recordedAt > 0 && time - recordedAt >= TTL_MILLIS;
+  }
+
+  IdempotencyKeys minus(Dated it) {
+    return new IdempotencyKeys(
+        entries.minus(it.key), expiries.minus(it.expiry, it.key), bytes - bytes(it.key, it.entry));
   }
 
   IdempotencyKeys expire(long time) {

@@ -6,10 +6,12 @@ import dev.troupe.coordination.Requests.LockPage;
 import dev.troupe.coordination.Requests.LockSummary;
 import dev.troupe.coordination.Requests.QueuePage;
 import dev.troupe.coordination.Requests.QueueSummary;
-import dev.troupe.coordination.jobs.Jobs;
+import dev.troupe.coordination.jobs.Claims;
+import dev.troupe.coordination.jobs.JobStore;
 import dev.troupe.coordination.lock.Locks;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 
 /** Answers an operator's queries for all queues and all locks. */
@@ -17,8 +19,17 @@ final class Listings {
 
   private Listings() {}
 
-  static QueuePage queues(Jobs jobs, ListQueues query) {
-    var rest = jobs.usages().orElseThrow().byQueue().tailMap(query.after(), false);
+  static QueuePage queues(JobStore jobs, ListQueues query) {
+    long enough = Math.max(0, query.limit()) + 1L;
+    var inHeap = jobs.heap().usages().orElseThrow().byQueue().tailMap(query.after(), false);
+    var inRows = jobs.stored().queues().tailMap(query.after(), false);
+    var rest = new TreeMap<String, Claims.Usage>();
+    for (var names : List.of(inHeap.keySet(), inRows.keySet())) {
+      names.stream()
+          .filter(it -> jobs.usage(it).jobs() > 0)
+          .limit(enough)
+          .forEach(it -> rest.put(it, jobs.usage(it)));
+    }
     var page =
         page(
             rest,

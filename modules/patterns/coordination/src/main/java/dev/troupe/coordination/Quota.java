@@ -80,6 +80,11 @@ public record Quota(
     return new Quota(maxEntries, maxBytes, historyBytes, Optional.of(recorded));
   }
 
+  /** Returns the size of a pool, by which the state decides what to keep in the heap. */
+  long poolBytes() {
+    return maxBytes.orElse(DEFAULT_GROWTH_BYTES);
+  }
+
   /** Returns why a change is rejected. One that does not grow the pool never is. */
   Optional<String> violation(Usage before, Usage after) {
     if (after.entries() > Math.max(maxEntries, before.entries())) {

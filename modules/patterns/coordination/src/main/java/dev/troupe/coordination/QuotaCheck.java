@@ -5,6 +5,7 @@ import dev.troupe.consensus.state.Ask.Change;
 import dev.troupe.coordination.Quota.Pool;
 import dev.troupe.coordination.Quota.Usage;
 import dev.troupe.coordination.jobs.Claims;
+import dev.troupe.coordination.jobs.Item;
 import dev.troupe.coordination.jobs.Job;
 import dev.troupe.coordination.jobs.Jobs;
 import java.util.Optional;
@@ -29,19 +30,28 @@ record QuotaCheck(CoordinationState before, CoordinationState after) {
 
   private Optional<String> fullQueue(Change<?> change) {
     Jobs jobs = before.jobs();
-    if (before.featureLevel() < FeatureLevel.LEVEL_3 || after.jobs().bytes() <= jobs.bytes()) {
+    Usage from = usage(before, Pool.JOBS);
+    Usage to = usage(after, Pool.JOBS);
+    if (before.featureLevel() < FeatureLevel.LEVEL_3
+        || to.bytes() <= from.bytes() && to.entries() <= from.entries()) {
       return Optional.empty();
     }
     Optional<String> queue =
         switch (change) {
           case Job.Enqueue it -> Optional.of(it.queue());
-          case Job.Fail it -> Optional.of(jobs.items().get(it.job()).queue());
-          case Claims.Return it -> Optional.of(jobs.items().get(it.fail().job()).queue());
+          case Claims.EnqueueAt it -> Optional.of(it.job().queue());
+          case Job.Fail it -> Optional.ofNullable(jobs.items().get(it.job())).map(Item::queue);
+          case Claims.Return it ->
+              Optional.ofNullable(jobs.items().get(it.fail().job())).map(Item::queue);
           default -> Optional.empty();
         };
-    Usage from = usage(before, Pool.JOBS);
-    Usage to = usage(after, Pool.JOBS);
-    return queue.flatMap(name -> before.quota().queueViolation(name, jobs.usage(name), from, to));
+    return queue.flatMap(name -> before.quota().queueViolation(name, shareOf(name), from, to));
+  }
+
+  /** Jobs in rows count as entries, but use no heap. */
+  private Claims.Usage shareOf(String queue) {
+    return new Claims.Usage(
+        before.jobStore().usage(queue).jobs(), before.jobs().usage(queue).bytes(), 0);
   }
 
   static Quota.Baseline baseline(CoordinationState of) {
@@ -52,7 +62,11 @@ record QuotaCheck(CoordinationState before, CoordinationState after) {
     long leased = of.leases().held().size() + of.locks().size() + of.limits().size();
     return switch (pool) {
       case KEYS -> new Usage(pool, of.keys().size(), of.keys().bytes());
-      case JOBS -> new Usage(pool, of.jobs().size(), of.jobs().bytes());
+      case JOBS ->
+          new Usage(
+              pool,
+              of.jobs().size() + of.stored().count(),
+              of.jobs().bytes() + of.stored().bytes());
       case LEASES ->
           new Usage(pool, leased, of.leases().bytes() + of.locks().bytes() + of.limits().bytes());
       case IDEMPOTENCY_KEYS -> of.idempotencyKeys().usage();

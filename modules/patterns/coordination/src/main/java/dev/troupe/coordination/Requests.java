@@ -47,7 +47,7 @@ public final class Requests {
 
     @Override
     public QueueClass queueClass() {
-      return CoordinationState.decode(command).map(Change::queueClass).orElse(QueueClass.ORDINARY);
+      return Envelopes.open(this, command).map(Change::queueClass).orElse(QueueClass.ORDINARY);
     }
 
     @Override
@@ -109,6 +109,29 @@ public final class Requests {
       return enqueued.reply() instanceof Job.Enqueued
           ? new Step<>(enqueued.state(), written.reply(), touched, enqueued.events())
           : Step.of(state, enqueued.reply());
+    }
+  }
+
+  /** Like {@link WriteAndEnqueue}, and also sets a key to the id of the job. */
+  public record EnqueueAndRecord(WriteAndEnqueue first, String key)
+      implements Change<Key.WriteReply> {
+
+    @Override
+    public int requiredFeatureLevel() {
+      return FeatureLevel.LEVEL_4;
+    }
+
+    Step<CoordinationState> applyTo(CoordinationState state, long time) {
+      var steps = new Steps();
+      var enqueued = first.applyTo(state, time);
+      if (!(enqueued.reply() instanceof Key.Written)) {
+        return enqueued;
+      }
+      var put = Key.Operation.put(key, Long.toString(enqueued.state().jobs().last()));
+      var recorded = steps.take(enqueued).apply(new Key.Write(0, List.of(), List.of(put)), time);
+      return recorded.reply() instanceof Key.Written
+          ? steps.endingIn(steps.take(recorded)).replying(enqueued.reply())
+          : Step.of(state, recorded.reply());
     }
   }
 

@@ -10,8 +10,10 @@
  * answers queries from memory, and they are linearizable. A query that waits for a change is held
  * by one member, which may lag behind the leader.
  *
- * <p><b>Limits.</b> Every member keeps the whole state in memory, within {@code max-entries} and
- * {@code max-bytes}. It is not meant for bulk data.
+ * <p><b>Limits.</b> Every member keeps the state in memory, within {@code max-entries} and {@code
+ * max-bytes}. It is not meant for bulk data. Only jobs and idempotency keys move to the cluster
+ * journal's rows. The leader's {@code Preparer} reads those, and the calendar, for the commands
+ * that need them.
  *
  * <p><b>Settings.</b> {@code troupe.coordination} in {@code reference.conf}.
  */

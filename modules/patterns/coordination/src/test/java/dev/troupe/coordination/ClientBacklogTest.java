@@ -29,6 +29,9 @@ class ClientBacklogTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Job.Enqueue ORDINARY = new Job.Enqueue("mail", "x", 0, 0, 1);
 
+  /** An ordinary change that takes a place in the window of its own. */
+  private static final Job.Revive UNBATCHED = new Job.Revive(0);
+
   /** The replies, and the outcomes without one, in order of arrival. */
   private final List<Object> received = new ArrayList<>();
 
@@ -92,9 +95,22 @@ class ClientBacklogTest {
 
   @Test
   void renewalOvertakesTheBacklog() {
-    send(300, ORDINARY);
+    send(300, UNBATCHED);
     send(1, new Lease.Renew(List.of(lease)));
     assertThat(received.indexOf(await(Lease.Renewed.class))).isLessThan(150);
+  }
+
+  @Test
+  void batchesKeepTheOrderOfTheirChangesAndARenewalOvertakesThem() {
+    send(5_000, ORDINARY);
+    send(1, new Lease.Renew(List.of(lease)));
+    sim.runFor(Duration.ofSeconds(2));
+    assertThat(received.indexOf(await(Lease.Renewed.class))).isLessThan(1_200);
+    assertThat(received)
+        .filteredOn(Job.Enqueued.class::isInstance)
+        .map(it -> ((Job.Enqueued) it).job())
+        .hasSize(5_000)
+        .isSorted();
   }
 
   @Tag("slow")
@@ -107,10 +123,10 @@ class ClientBacklogTest {
 
   @Test
   void changeThatTimesOutInTheBacklogIsNeverApplied() {
-    send(300, ORDINARY);
+    send(300, UNBATCHED);
     send(new Lock.Acquire("door", lease, ""), Duration.ofNanos(1));
     sim.runFor(Duration.ofSeconds(1));
-    assertThat(received).filteredOn(Job.Enqueued.class::isInstance).hasSize(300);
+    assertThat(received).filteredOn(Job.Lost.class::isInstance).hasSize(300);
     assertThat(received).filteredOn(NotDone.class::isInstance).hasSize(1);
     assertLockIsFree();
   }

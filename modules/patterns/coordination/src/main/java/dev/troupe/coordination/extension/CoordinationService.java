@@ -18,6 +18,7 @@ import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.runner.ShutdownDrain;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
@@ -41,7 +42,8 @@ import org.apiguardian.api.API;
  *
  * <p><b>Backpressure.</b> On each node, up to 10,000 changes wait to be sent to the group, and more
  * are rejected. Renewals, and changes that free something, each have a further capacity of 10,000.
- * Renewals also overtake the other waiting changes.
+ * Renewals also overtake the other waiting changes. Waiting writes of keys and jobs share a log
+ * entry.
  */
 @API(status = API.Status.EXPERIMENTAL)
 public final class CoordinationService implements Extension {
@@ -164,6 +166,7 @@ public final class CoordinationService implements Extension {
         payloads(type),
         5,
         Duration.ZERO,
+        Optional.empty(),
         workerSettings.retry().maxAttempts(),
         workerSettings);
   }

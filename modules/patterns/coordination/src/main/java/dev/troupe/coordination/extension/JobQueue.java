@@ -1,7 +1,9 @@
 package dev.troupe.coordination.extension;
 
 import dev.troupe.consensus.extension.Stages;
+import dev.troupe.consensus.state.Ask;
 import dev.troupe.coordination.Requests;
+import dev.troupe.coordination.jobs.Claims;
 import dev.troupe.coordination.jobs.Job;
 import dev.troupe.coordination.jobs.Worker;
 import dev.troupe.coordination.jobs.WorkerSettings;
@@ -34,11 +36,14 @@ public final class JobQueue<T> {
   /** One attempt at a job, with its fencing token. The first attempt has the number 1. */
   public record Attempt<T>(long jobId, T payload, long token, int number) {}
 
+  private static final Instant MAX_DUE_TIME = Instant.parse("9999-12-31T00:00:00Z");
+
   private final CoordinationService service;
   private final String name;
   private final Payloads<T> payloads;
   private final int priority;
   private final Duration delay;
+  private final Optional<Instant> dueTime;
   private final int maxAttempts;
   private final WorkerSettings worker;
 
@@ -48,6 +53,7 @@ public final class JobQueue<T> {
       Payloads<T> payloads,
       int priority,
       Duration delay,
+      Optional<Instant> dueTime,
       int maxAttempts,
       WorkerSettings worker) {
     this.service = service;
@@ -55,23 +61,39 @@ public final class JobQueue<T> {
     this.payloads = payloads;
     this.priority = priority;
     this.delay = delay;
+    this.dueTime = dueTime;
     this.maxAttempts = maxAttempts;
     this.worker = worker;
   }
 
   /** Returns a view that enqueues with this priority, from 0 to 9. The default is 5; 9 is first. */
   public JobQueue<T> withPriority(int priority) {
-    return new JobQueue<>(service, name, payloads, priority, delay, maxAttempts, worker);
+    return new JobQueue<>(service, name, payloads, priority, delay, dueTime, maxAttempts, worker);
   }
 
-  /** Returns a view whose jobs start after this delay, of at most one year. */
+  /**
+   * Returns a view whose jobs start after this delay, of at most one year. Time passes by the
+   * calendar, so also while the cluster is down.
+   */
   public JobQueue<T> withDelay(Duration delay) {
-    return new JobQueue<>(service, name, payloads, priority, delay, maxAttempts, worker);
+    return dueAt(delay, Optional.empty());
+  }
+
+  /**
+   * Returns a view whose jobs start at this time, or at once if it has passed. It replaces a delay.
+   * All voters must support feature level 4.
+   */
+  public JobQueue<T> withDueTime(Instant time) {
+    return dueAt(Duration.ZERO, Optional.of(time));
+  }
+
+  private JobQueue<T> dueAt(Duration after, Optional<Instant> at) {
+    return new JobQueue<>(service, name, payloads, priority, after, at, maxAttempts, worker);
   }
 
   /** Returns a view whose jobs are dead-lettered after this many attempts. The default is 1,500. */
   public JobQueue<T> withMaxAttempts(int maxAttempts) {
-    return new JobQueue<>(service, name, payloads, priority, delay, maxAttempts, worker);
+    return new JobQueue<>(service, name, payloads, priority, delay, dueTime, maxAttempts, worker);
   }
 
   /** Returns a view that enqueues with this policy's attempts, and whose workers use its delays. */
@@ -96,19 +118,19 @@ public final class JobQueue<T> {
   }
 
   private JobQueue<T> with(WorkerSettings other) {
-    return new JobQueue<>(service, name, payloads, priority, delay, maxAttempts, other);
+    return new JobQueue<>(service, name, payloads, priority, delay, dueTime, maxAttempts, other);
   }
 
   /** Adds a job, and returns its id. */
   public CompletionStage<Long> enqueue(T payload) {
     return Stages.cancellable(
-        call -> service.ask(request(payload), call).thenApply(Job.Enqueued::job));
+        call -> service.ask(timed(request(payload)), call).thenApply(Job.Enqueued::job));
   }
 
   /**
-   * Adds a job once per idempotency key, and returns its id. For ten minutes, a retry from any node
-   * returns the same id, even if the job is done. With another payload or other options it fails
-   * with {@link RejectedException}. Each queue has its own keys.
+   * Adds a job once per idempotency key, and returns its id. For {@code troupe.idempotency-ttl}, a
+   * retry from any node returns the same id, even if the job is done. With another payload or other
+   * options it fails with {@link RejectedException}. Each queue has its own keys.
    */
   public CompletionStage<Long> enqueue(String key, T payload) {
     return Stages.cancellable(
@@ -143,6 +165,25 @@ public final class JobQueue<T> {
    * @throws IllegalArgumentException if the id or the expression is invalid
    */
   public Cancellable schedule(String id, String cron, ZoneId zone, Function<Instant, T> payload) {
+    return schedule(id, cron, zone, payload, true);
+  }
+
+  /**
+   * Like {@link #schedule}, but skips a tick while the job of an earlier one waits, runs or is
+   * being retried. A dead letter counts as finished. All voters must support feature level 4.
+   */
+  public Cancellable scheduleWithoutOverlap(
+      String id, String cron, ZoneId zone, Function<Instant, T> payload) {
+    return schedule(id, cron, zone, payload, false);
+  }
+
+  private Cancellable schedule(
+      String id, String cron, ZoneId zone, Function<Instant, T> payload, boolean overlaps) {
+    if (dueTime.isPresent()) {
+      throw new IllegalArgumentException(
+          "the jobs of schedule '%s' cannot all be due at %s: use a view without a due time"
+              .formatted(id, dueTime.get()));
+    }
     if (!id.matches("[\\w-]{1,64}")) {
       throw new IllegalArgumentException(
           "'%s' is not a valid schedule id: use up to 64 letters, digits, '-' and '_'"
@@ -150,7 +191,8 @@ public final class JobQueue<T> {
     }
     var schedule = CronSchedule.parse(cron, Objects.requireNonNull(zone));
     return service.workers.start(
-        new Ticker(service, name, id, schedule, payload.andThen(this::request)).behavior());
+        new Ticker(service, name, id, schedule, payload.andThen(this::request), overlaps)
+            .behavior());
   }
 
   private Requests.Once once(String key, T payload) {
@@ -158,11 +200,22 @@ public final class JobQueue<T> {
       throw RejectedException.byTroupe("The queue's name or the idempotency key is missing");
     }
     try {
-      return Requests.Once.of("job/" + name.length() + "/" + name + "/" + key, request(payload))
-          .identifiedBy(requestOf(Long.toString(payloads.json().fingerprint(payload))));
+      return Requests.Once.of(
+              "job/" + name.length() + "/" + name + "/" + key, timed(request(payload)))
+          .identifiedBy(timed(requestOf(Long.toString(payloads.json().fingerprint(payload)))));
     } catch (IllegalArgumentException unencodable) {
       throw RejectedException.byTroupe(unencodable.getMessage());
     }
+  }
+
+  private Ask.Change<Job.Enqueued> timed(Job.Enqueue job) {
+    Instant time = dueTime.orElse(Instant.EPOCH);
+    if (time.isAfter(MAX_DUE_TIME)) {
+      throw RejectedException.byTroupe(
+          "The due time %s is too late: use one up to %s".formatted(time, MAX_DUE_TIME));
+    }
+    long millis = time.isBefore(Instant.EPOCH) ? 0 : time.plusNanos(999_999).toEpochMilli();
+    return dueTime.isPresent() ? new Claims.EnqueueAt(job, millis) : job;
   }
 
   private Job.Enqueue request(T payload) {

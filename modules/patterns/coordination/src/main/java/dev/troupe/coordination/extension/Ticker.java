@@ -3,6 +3,7 @@ package dev.troupe.coordination.extension;
 import dev.troupe.coordination.Requests;
 import dev.troupe.coordination.config.Key;
 import dev.troupe.coordination.jobs.Job;
+import dev.troupe.core.calendar.ClusterCalendar;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.extension.JsonValues;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -28,33 +30,43 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class Ticker {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
   private static final Duration MAX_DELAY = Duration.ofMinutes(1);
-  private static final Duration MAX_CLOCK_STEP = Duration.ofSeconds(10);
+  private static final Duration CALENDAR_POLL_INTERVAL = Duration.ofMillis(250);
 
   private final CoordinationService service;
   private final NodeContext node;
+  private final ClusterCalendar calendar;
+  private final String queue;
   private final String key;
+
+  /** The key with the id of the latest job, if jobs must not overlap. */
+  private final Optional<String> jobKey;
+
   private final CronSchedule schedule;
   private final Function<Instant, Job.Enqueue> job;
   private final JsonValues<TickHistory> json;
   private final FailureReporter failures;
   private final Runner runner;
 
+  private final long startedAt;
+
   // One check runs at a time, and its stage may change these.
   private volatile Instant since;
   private volatile Instant handled;
-
-  /** The wall time at which the monotonic clock was zero. It changes when the wall clock is set. */
-  private Instant origin;
 
   Ticker(
       CoordinationService service,
       String queue,
       String name,
       CronSchedule schedule,
-      Function<Instant, Job.Enqueue> job) {
+      Function<Instant, Job.Enqueue> job,
+      boolean overlaps) {
     this.service = service;
     this.node = service.protocol().node();
     this.key = "troupe/schedules/" + queue + "/" + name;
+    this.calendar = ClusterCalendar.of(service.protocol().system(), node);
+    this.queue = queue;
+    this.jobKey =
+        Optional.of("troupe/schedule-jobs/" + queue + "/" + name).filter(any -> !overlaps);
     this.schedule = schedule;
     this.job = job;
     this.json = JsonValues.of(service.protocol().system(), TickHistory.class);
@@ -62,8 +74,7 @@ final class Ticker {
         FailureReporter.of(service.protocol().system(), FailureReporter.Kind.JOB, queue);
     this.runner =
         new Runner(service.protocol().system(), "schedule", queue + "/" + name, CallLimit.NONE);
-    this.since = node.wall().now();
-    this.origin = since.minusNanos(node.monotonic().nanos());
+    this.startedAt = node.monotonic().nanos();
   }
 
   /** Each message is the delay until the next check. */
@@ -92,12 +103,12 @@ final class Ticker {
   }
 
   private CompletionStage<Duration> check() {
-    Instant now = node.wall().now();
-    Duration step = Duration.between(origin, now.minusNanos(node.monotonic().nanos()));
-    origin = origin.plus(step);
-    if (step.abs().compareTo(MAX_CLOCK_STEP) > 0) {
-      node.trace().emit("schedule-clock-stepped", "schedule", key, "seconds", step.toSeconds());
-      return CompletableFuture.completedStage(MAX_DELAY);
+    if (!calendar.isUsable()) {
+      return CompletableFuture.completedStage(CALENDAR_POLL_INTERVAL);
+    }
+    Instant now = calendar.now();
+    if (since == null) {
+      since = now.minusNanos(node.monotonic().nanos() - startedAt);
     }
     since = Collections.min(List.of(since, now));
     Instant tick = schedule.latest(now);
@@ -133,15 +144,51 @@ final class Ticker {
     }
     var unchanged = List.of(Key.Condition.revision(key, entry.revision()));
     var write = new Key.Write(0, unchanged, List.of(Key.Operation.put(key, json.write(history))));
-    if (!isDue) {
-      return service.ask(write).thenApply(Key.Written.class::isInstance);
-    }
+    return (isDue
+            ? isBusy().thenCompose(isBusy -> isBusy ? skip(write, tick) : enqueue(write, tick))
+            : service.ask(write))
+        .thenApply(Key.Written.class::isInstance);
+  }
+
+  /** A later job would also have changed the history, so the write of this tick would fail. */
+  private CompletionStage<Boolean> isBusy() {
+    return jobKey
+        .map(it -> service.ask(new Key.Get(it)).thenCompose(this::isUnfinished))
+        .orElse(CompletableFuture.completedStage(false));
+  }
+
+  private CompletionStage<Boolean> isUnfinished(Key.Entry latest) {
+    long id = latest.value().filter(it -> it.matches("\\d{1,18}")).map(Long::valueOf).orElse(0L);
+    return service
+        .ask(new Job.Browse(queue, false, id - 1, 1))
+        .thenApply(
+            page ->
+                page.jobs().stream().anyMatch(it -> it.job() == id && !it.state().equals("dead")));
+  }
+
+  private CompletionStage<Key.WriteReply> skip(Key.Write write, Instant tick) {
+    return service
+        .ask(write)
+        .thenApply(
+            reply -> {
+              if (reply instanceof Key.Written) {
+                node.trace()
+                    .emit("schedule-tick-skipped", "schedule", key, "tick", tick.toString());
+              }
+              return reply;
+            });
+  }
+
+  private CompletionStage<Key.WriteReply> enqueue(Key.Write write, Instant tick) {
     return runner
         .call(
             new Attempt(tick.toString(), "payload", 1, service.settings.jobTimeout()),
             () -> job.apply(tick))
         .result()
-        .thenCompose(enqueue -> service.ask(new Requests.WriteAndEnqueue(write, enqueue)))
-        .thenApply(Key.Written.class::isInstance);
+        .thenApply(enqueue -> new Requests.WriteAndEnqueue(write, enqueue))
+        .thenCompose(
+            both ->
+                service.ask(
+                    jobKey.isPresent() ? new Requests.EnqueueAndRecord(both, jobKey.get()) : both));
   }
 }

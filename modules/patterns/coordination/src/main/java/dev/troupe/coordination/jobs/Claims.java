@@ -61,6 +61,46 @@ public final class Claims {
 
   public record Claimed(Optional<Job.Taken> job, Lane lane) {}
 
+  /**
+   * Claims up to this many jobs. It ends after one that is not new, since the worker limits those.
+   * The leader answers it without a log entry if no job is left for it.
+   */
+  public record ClaimMany(Claim claim, int max) implements Ask.Change<ClaimedMany>, Lease.Bound {
+    @Override
+    public long lease() {
+      return claim.lease();
+    }
+
+    @Override
+    public int requiredFeatureLevel() {
+      return FeatureLevel.LEVEL_4;
+    }
+
+    @Override
+    public QueueClass queueClass() {
+      return QueueClass.DRAINING;
+    }
+  }
+
+  public record ClaimedMany(List<Claimed> jobs) {}
+
+  /**
+   * Adds a job that is due at a time of the calendar.
+   *
+   * @param at in epoch milliseconds
+   */
+  public record EnqueueAt(Job.Enqueue job, long at) implements Command<Job.Enqueued> {
+    @Override
+    public int requiredFeatureLevel() {
+      return FeatureLevel.LEVEL_4;
+    }
+
+    @Override
+    public QueueClass queueClass() {
+      return QueueClass.ORDINARY;
+    }
+  }
+
   /** Reports that an attempt did not complete its job. */
   public record Return(Job.Fail fail, Cause cause) implements Command<Job.Reply> {}
 

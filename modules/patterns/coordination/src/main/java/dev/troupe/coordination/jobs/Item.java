@@ -15,7 +15,7 @@ import org.apiguardian.api.API;
  * @param attempt the number of the latest attempt; 0 before the first
  * @param lease the lease of the worker that has claimed it, or 0
  * @param token the token of the latest attempt
- * @param until when its delay, claim or retention expires, or 0
+ * @param until when its delay, claim or retention expires, or 0; see {@link Jobs#due}
  * @param why the reason for the latest failure
  * @param history empty until a command of {@link Claims} changes the job, so older logs replay
  *     unchanged
@@ -39,7 +39,7 @@ public record Item(
    */
   private static final int MAX_LOST_WORKERS = 5;
 
-  private static final long ORDERS_PER_LANE = 1L << 60;
+  static final long ORDERS_PER_LANE = 1L << 60;
 
   /**
    * How the job's latest attempts ended.

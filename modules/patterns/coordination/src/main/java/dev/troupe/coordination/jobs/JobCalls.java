@@ -43,6 +43,11 @@ final class JobCalls {
     return returned.isDone() && runner.isAvailable();
   }
 
+  /** Returns how many jobs would start at once, if one would. */
+  int availablePermits() {
+    return runner.availablePermits();
+  }
+
   CompletionStage<Done> whenAvailable() {
     return returned.thenCompose(done -> runner.whenAvailable());
   }

@@ -1,5 +1,6 @@
 package dev.troupe.coordination.jobs;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.coordination.Attached;
@@ -39,12 +40,13 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * All jobs that have not been completed.
+ * The jobs in the heap. {@link JobStore} keeps the others in rows.
  *
  * @param ready for each queue, its ready jobs in the order in which they are claimed
- * @param due when delays, claims and dead letters expire
+ * @param due when claims expire, in group time. Without {@code dueTimes}, all other deadlines too
  * @param last the highest job id or token so far
  * @param usages empty in an older snapshot, until it is {@link #recounted}
+ * @param dueTimes empty until a leader has recorded the calendar's time, from feature level 4
  */
 @API(status = API.Status.INTERNAL)
 public record Jobs(
@@ -54,7 +56,8 @@ public record Jobs(
     Timetable due,
     long last,
     long bytes,
-    Optional<Usages> usages) {
+    Optional<Usages> usages,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<DueTimes> dueTimes) {
 
   private static final long MAX_MILLIS = 365L * 24 * 3600 * 1000;
 
@@ -66,10 +69,11 @@ public record Jobs(
           Timetable.EMPTY,
           0,
           0,
-          Optional.of(Usages.NONE));
+          Optional.of(Usages.NONE),
+          Optional.empty());
 
   /** The heap that a job and its index entries use, apart from the characters of its strings. */
-  private static final int JOB_BYTES = 400;
+  static final int JOB_BYTES = 400;
 
   /** Returns this state with {@link #bytes} computed from its content, for older snapshots. */
   public Jobs recounted() {
@@ -78,12 +82,37 @@ public record Jobs(
       counted = counted.plus(1, item);
     }
     long total = items.values().stream().mapToLong(Jobs::bytes).sum();
-    return new Jobs(items, ready, leases, due, last, total, Optional.of(counted));
+    return new Jobs(items, ready, leases, due, last, total, Optional.of(counted), dueTimes);
   }
 
   /** Returns these jobs with the ids and tokens up to this one used. */
   public Jobs continuingAfter(long used) {
-    return new Jobs(items, ready, leases, due, used, bytes, usages);
+    return new Jobs(items, ready, leases, due, used, bytes, usages, dueTimes);
+  }
+
+  /** Returns these jobs after the calendar has shown this date at this group time. */
+  public Jobs at(long date, long time) {
+    var times = new DueTimes(date - time, dueTimes.orElse(DueTimes.NONE).jobs());
+    if (dueTimes.isPresent()) {
+      return new Jobs(items, ready, leases, due, last, bytes, usages, Optional.of(times));
+    }
+    var all = items;
+    var claims = due;
+    for (var it : items.entrySet()) {
+      Item item = it.getValue();
+      if (DueTimes.covers(item)) {
+        claims = claims.minus(item.until(), it.getKey().toString());
+        item = item.until() == 0 ? item : item.until(item.until() + times.offset());
+        all = all.plus(it.getKey(), item);
+        times = times.plus(it.getKey(), item);
+      }
+    }
+    return new Jobs(all, ready, leases, claims, last, bytes, usages, Optional.of(times));
+  }
+
+  /** Returns the calendar's time at this group time. Until it is recorded, they are the same. */
+  public long date(long time) {
+    return dueTimes.isPresent() ? time + dueTimes.get().offset() : time;
   }
 
   public Claims.Usage usage(String queue) {
@@ -100,8 +129,9 @@ public record Jobs(
   }
 
   public Step<Jobs> apply(Command<?> command, long time) {
+    long date = date(time);
     return switch (command) {
-      case Enqueue wanted -> enqueue(wanted, time);
+      case Enqueue wanted -> enqueue(wanted, wanted.delay() == 0 ? 0 : date + wanted.delay());
       case Take take ->
           next(take.queue(), List.of(Lane.values()))
               .map(job -> take(job, items.get(job), take, time))
@@ -110,7 +140,7 @@ public record Jobs(
           own(job, token, item -> item.until(time + Math.clamp(millis, 1, MAX_MILLIS)));
       case Complete(long job, long token) -> own(job, token, item -> null);
       case Fail(long job, long token, String why, long delay) ->
-          own(job, token, item -> item.failed(why, time + Math.clamp(delay, 0, MAX_MILLIS), time));
+          own(job, token, item -> item.failed(why, date + Math.clamp(delay, 0, MAX_MILLIS), date));
       case Discard(long job) ->
           items.containsKey(job) && items.get(job).state() != State.TAKEN
               ? replaced(job, null, new Done())
@@ -125,7 +155,9 @@ public record Jobs(
   }
 
   public Step<Jobs> apply(Claims.Command<?> command, long time) {
+    long date = date(time);
     return switch (command) {
+      case Claims.EnqueueAt(var wanted, long at) -> enqueue(wanted, at <= date ? 0 : at);
       case Claims.Claim claim ->
           next(claim.take().queue(), claim.lanes())
               .map(job -> claim(job, claim, time))
@@ -134,11 +166,12 @@ public record Jobs(
           own(
               job,
               token,
-              item -> item.returned(cause, reason, time + Math.clamp(delay, 0, MAX_MILLIS), time));
+              item -> item.returned(cause, reason, date + Math.clamp(delay, 0, MAX_MILLIS), date));
     };
   }
 
-  private Step<Jobs> enqueue(Enqueue wanted, long time) {
+  /** Adds a job that may start at this date, or at once if that is 0. */
+  private Step<Jobs> enqueue(Enqueue wanted, long from) {
     if (wanted.priority() < 0 || wanted.priority() > 9) {
       return Step.refused(this, "invalid priority %d: use 0 to 9".formatted(wanted.priority()));
     }
@@ -149,8 +182,15 @@ public record Jobs(
               .formatted(wanted.attempts(), wanted.delay()));
     }
     long job = last + 1;
-    var item = Item.of(wanted, wanted.delay() == 0 ? 0 : time + wanted.delay());
+    var item = Item.of(wanted, from);
     return continuingAfter(job).replaced(job, item, new Enqueued(job));
+  }
+
+  /** Returns the ready jobs of a lane, by their order. */
+  PSortedMap<Long, Long> lane(String queue, Lane lane) {
+    return ready
+        .getOrDefault(queue, TreePMap.empty())
+        .subMap(Item.firstOrder(lane), Item.firstOrder(lane) + Item.ORDERS_PER_LANE);
   }
 
   /** Returns the first ready job of these lanes. */
@@ -189,30 +229,39 @@ public record Jobs(
    *
    * @param item null to delete the job
    */
-  private Step<Jobs> replaced(long job, Item item, Object reply) {
+  Step<Jobs> replaced(long job, Item item, Object reply) {
     String name = Long.toString(job);
     Item before = items.get(job);
     var queues = ready;
     var attached = leases;
     var times = due;
+    var dates = dueTimes;
     long used = bytes - bytes(before) + bytes(item);
     var sizes = usages.map(it -> it.plus(-1, before).plus(1, item));
     if (before != null) {
       queues = before.state() == State.READY ? withoutReady(before, job) : queues;
       attached = before.lease() == 0 ? attached : attached.minus(before.lease(), name);
       times = times.minus(before.until(), name);
+      dates = DueTimes.covers(before) ? dates.map(it -> it.minus(job, before)) : dates;
     }
     if (item == null) {
-      return Step.of(new Jobs(items.minus(job), queues, attached, times, last, used, sizes), reply);
+      return Step.of(
+          new Jobs(items.minus(job), queues, attached, times, last, used, sizes, dates), reply);
     }
     if (item.state() == State.READY) {
       var here = queues.getOrDefault(item.queue(), TreePMap.<Long, Long>empty());
       queues = queues.plus(item.queue(), here.plus(item.order(job), job));
     }
     attached = item.lease() == 0 ? attached : attached.plus(item.lease(), name, job);
-    times = item.until() == 0 ? times : times.plus(item.until(), name);
+    if (dates.isPresent() && DueTimes.covers(item)) {
+      dates = dates.map(it -> it.plus(job, item));
+    } else if (item.until() != 0) {
+      times = times.plus(item.until(), name);
+    }
     var step =
-        Step.of(new Jobs(items.plus(job, item), queues, attached, times, last, used, sizes), reply);
+        Step.of(
+            new Jobs(items.plus(job, item), queues, attached, times, last, used, sizes, dates),
+            reply);
     if (item.state() == State.DEAD) {
       step =
           step.telling(
@@ -238,7 +287,7 @@ public record Jobs(
     };
   }
 
-  private Page page(Browse browse) {
+  Page page(Browse browse) {
     var found = new ArrayList<Details>();
     var budget = new ReplyBudget();
     for (var one : items.tailMap(browse.after(), false).entrySet()) {
@@ -255,17 +304,19 @@ public record Jobs(
 
   /** Releases everything that is attached to a lease that has ended. */
   public Step<Jobs> leaseEnded(long lease, long time) {
-    return changeAll(leases.names(lease).stream().toList(), item -> item.workerLost(time));
+    return changeAll(leases.names(lease).stream().toList(), item -> item.workerLost(date(time)));
   }
 
   public Step<Jobs> pass(long time) {
+    var names = new ArrayList<>(due.dueAt(time));
+    dueTimes.ifPresent(it -> it.dueAt(time).forEach(job -> names.add(job.toString())));
     return changeAll(
-        due.dueAt(time),
+        names,
         item ->
             switch (item.state()) {
               case DELAYED -> item.ready();
               case DEAD -> null;
-              case READY, TAKEN -> item.failed("its worker took too long", 0, time);
+              case READY, TAKEN -> item.failed("its worker took too long", 0, date(time));
             });
   }
 
@@ -284,6 +335,6 @@ public record Jobs(
   }
 
   public long nextDue() {
-    return due.next();
+    return Math.min(due.next(), dueTimes.orElse(DueTimes.NONE).next());
   }
 }

@@ -25,11 +25,16 @@ record QueueClient(Coordination coordination, String queue, WorkerSettings setti
   private static final Duration POLL_TIMEOUT = Duration.ofMinutes(10);
   private static final int MAX_COMPLETE_REQUESTS = 6;
 
-  /** The reply is a {@link Claims.Claimed} or a {@link Job.TakeReply}. */
-  CompletionStage<Outcome<?>> claim(HeldLease lease, List<Lane> lanes) {
+  /** The reply is a {@link Claims.ClaimedMany}, or in an older group what one claim gets. */
+  CompletionStage<Outcome<?>> claim(HeldLease lease, List<Lane> lanes, int max) {
     var take = new Job.Take(queue, lease.number(), VISIBILITY_TIMEOUT.toMillis());
     var claim = new Claims.Claim(take, lanes, settings.retention().toMillis());
-    return ask(claim, lanes.contains(Lane.NEW), take, coordination.patience());
+    return send(new Claims.ClaimMany(claim, max))
+        .thenCompose(
+            outcome ->
+                outcome instanceof Refused
+                    ? ask(claim, lanes.contains(Lane.NEW), take, coordination.patience())
+                    : CompletableFuture.<Outcome<?>>completedStage(outcome));
   }
 
   CompletionStage<Outcome<?>> await(List<Lane> lanes) {

@@ -19,13 +19,15 @@ public record Usages(PSortedMap<String, Usage> byQueue) {
     if (item == null) {
       return this;
     }
-    Usage before = of(item.queue());
-    var after =
-        new Usage(
-            before.jobs() + sign,
-            before.bytes() + sign * Jobs.bytes(item),
-            before.deadLetters() + (item.state() == Item.State.DEAD ? sign : 0));
+    Usage after = plus(of(item.queue()), sign, item);
     return new Usages(
         after.jobs() == 0 ? byQueue.minus(item.queue()) : byQueue.plus(item.queue(), after));
+  }
+
+  static Usage plus(Usage before, int sign, Item item) {
+    return new Usage(
+        before.jobs() + sign,
+        before.bytes() + sign * Jobs.bytes(item),
+        before.deadLetters() + (item.state() == Item.State.DEAD ? sign : 0));
   }
 }

@@ -52,7 +52,7 @@ import org.apiguardian.api.API;
 public final class Worker extends AbstractBehavior<Worker.Message> {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-  /** A lagging member reports work that is gone, and each attempt to claim it is a log entry. */
+  /** A lagging member reports work that is gone, so a worker would keep trying to claim it. */
   private static final Duration MIN_CLAIM_INTERVAL = Duration.ofMillis(100);
 
   /** How long interrupted work gets to end before a shutdown returns its job. */
@@ -339,7 +339,9 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
     if (isWoken || isEager && lanes.contains(Lane.NEW)) {
       HeldLease held = lease.get();
       isClaiming = true;
-      pipe(client.claim(held, lanes), outcome -> new ClaimReply(held, now, isWoken, outcome));
+      pipe(
+          client.claim(held, lanes, calls.availablePermits()),
+          outcome -> new ClaimReply(held, now, isWoken, outcome));
     } else if (!lanes.isEmpty() && !awaited.contains(lanes)) {
       awaited.add(lanes);
       pipe(client.await(lanes), outcome -> new AwaitReply(lanes, outcome));
@@ -360,14 +362,20 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
     rejected = reply.outcome() instanceof Refused;
     isClaiming = false;
     switch (reply.outcome()) {
-      case Answered<?>(Claims.Claimed(var job, Lane lane)) when job.isPresent() ->
-          start(job.get(), lane, reply);
-      case Answered<?>(Taken job) -> start(job, Lane.NEW, reply);
+      case Answered<?>(Claims.ClaimedMany(var jobs)) when !jobs.isEmpty() -> start(jobs, reply);
+      case Answered<?>(Claims.Claimed one) when one.job().isPresent() -> start(List.of(one), reply);
+      case Answered<?>(Taken job) ->
+          start(List.of(new Claims.Claimed(Optional.of(job), Lane.NEW)), reply);
       case Answered<?> none when reply.wasWoken() ->
           timers.startSingleTimer(Signal.RESUME, MIN_CLAIM_INTERVAL);
       case Answered<?> none -> poll(false, false);
       default -> timers.startSingleTimer(Signal.RETRY, RETRY_DELAY);
     }
+  }
+
+  private void start(List<Claims.Claimed> jobs, ClaimReply claim) {
+    jobs.forEach(it -> start(it.job().orElseThrow(), it.lane(), claim));
+    poll(true, false);
   }
 
   private void start(Taken job, Lane lane, ClaimReply claim) {
@@ -386,7 +394,6 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
                 failure == null
                     ? new Completed(attempt, outcome)
                     : new Failed(attempt, Callbacks.cause(failure)));
-    poll(true, false);
   }
 
   private void extend(RunningJob attempt, long sentAt) {

@@ -111,16 +111,14 @@ class ScheduleTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"365, 20, 0", "-365, 20, 0", "365, 80, 2", "-365, 80, 1"})
-  void wrongClockNeitherSuppressesNorRepeatsATick(int days, int seconds, int wrongTicks) {
+  @CsvSource({"365, 20", "-365, 20", "365, 150", "-365, 150"})
+  void wrongClockNeitherAddsNorSuppressesATick(int days, int seconds) {
     try (var sim = cluster(1).runFor(ofSeconds(15))) {
       sim.node("n2").clocks().jump(ofDays(days));
       sim.runFor(ofSeconds(seconds)).node("n2").clocks().jump(ofDays(-days));
 
       var all = enqueued(sim.runFor(ofSeconds(160 - seconds)));
-      assertThat(all)
-          .containsAll(IntStream.rangeClosed(1, 17).mapToObj(it -> it * 10).toList())
-          .hasSize(17 + wrongTicks);
+      assertThat(all).isEqualTo(IntStream.rangeClosed(1, 17).mapToObj(it -> it * 10).toList());
     }
   }
 

@@ -1,0 +1,216 @@
+package dev.troupe.coordination;
+
+import static dev.troupe.coordination.CoordinationState.CODEC;
+
+import dev.troupe.consensus.replicatedlog.ReplicatedLog;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
+import dev.troupe.consensus.rows.Evidence;
+import dev.troupe.consensus.rows.RowStore;
+import dev.troupe.consensus.state.Host;
+import dev.troupe.coordination.AppliedState.View;
+import dev.troupe.coordination.LeaderCommands.Context;
+import dev.troupe.coordination.LeaderCommands.Prepared;
+import dev.troupe.coordination.jobs.JobCommands;
+import dev.troupe.core.Bytes;
+import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.OwnThreads;
+import dev.troupe.core.calendar.ClusterCalendar;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.Peers;
+import dev.troupe.core.settings.Keys;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * Reads the calendar and rows for the leader. It adds them to a client's command, and proposes that
+ * in the client's name. It also keeps the state's date current, and has jobs loaded in time.
+ *
+ * <p>The state checks all that it is given, and defers a command for which something is missing. So
+ * it does no harm if this node is no longer the leader.
+ */
+final class Preparer {
+
+  /** A command is then proposed with what there is. */
+  private static final long MAX_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+  private static final Duration CALENDAR_STARTS = Duration.ofSeconds(5);
+  private static final long MAX_DATE_ERROR_MILLIS = 1_000;
+  private static final int MAX_KEYS_PER_READ = 1_000;
+
+  sealed interface Message {}
+
+  record Prepare(Propose request, Needs needs) implements Message {}
+
+  /** A claim will soon need jobs that are in rows. */
+  record Load(JobCommands.Source source) implements Message {}
+
+  enum Signal implements Message {
+    CHANGED,
+    POLL,
+    DUE
+  }
+
+  private record RowsRead(List<Held> commands, Optional<RowStore.Found> found) implements Message {}
+
+  private record Held(Propose request, Needs needs, long deadline) {}
+
+  private final ActorContext<Message> context;
+  private final TimerScheduler<Message> timers;
+  private final NodeContext node;
+  private final AppliedState latest;
+  private final RowStore rows;
+  private final ClusterCalendar calendar;
+  private final JobLoader loader;
+  private final Peers<ReplicatedLog.Command> members;
+  private final ActorRef<ReplicatedLog.Reply> replies;
+  private final long keyMillis;
+  private List<Held> held = new ArrayList<>();
+  private boolean isReading;
+  private long nextReadAt = Long.MIN_VALUE;
+  private long nextDateAt = Long.MIN_VALUE;
+  private long dueCheckAt = Long.MAX_VALUE;
+
+  static ActorRef<Message> start(
+      Host<?> host, AppliedState latest, RowStore rows, ClusterCalendar calendar) {
+    long keyMillis =
+        new Keys(host.context().getSystem().settings().config()).idempotencyTtl().toMillis();
+    Behavior<Message> behavior =
+        Actors.withTimers(
+            (context, timers) ->
+                Behaviors.receiveMessage(
+                    new Preparer(context, timers, host.node(), latest, rows, calendar, keyMillis)
+                        ::receive));
+    return Actors.spawnWatched(host.context(), behavior, "preparer", OwnThreads.DISPATCHER);
+  }
+
+  private Preparer(
+      ActorContext<Message> context,
+      TimerScheduler<Message> timers,
+      NodeContext node,
+      AppliedState latest,
+      RowStore rows,
+      ClusterCalendar calendar,
+      long keyMillis) {
+    this.context = context;
+    this.timers = timers;
+    this.node = node;
+    this.latest = latest;
+    this.rows = rows;
+    this.calendar = calendar;
+    this.keyMillis = keyMillis;
+    this.members = node.discovery().peers(ReplicatedLog.key(Coordination.GROUP));
+    this.replies = context.messageAdapter(ReplicatedLog.Reply.class, any -> Signal.CHANGED);
+    var self = context.getSelf();
+    this.loader =
+        new JobLoader(context.getSystem(), node, latest, rows, () -> self.tell(Signal.CHANGED));
+    members.find(node.id()); // starts the lookup
+  }
+
+  private Behavior<Message> receive(Message message) {
+    long now = node.monotonic().nanos();
+    switch (message) {
+      case Prepare(var request, var needs) ->
+          held.add(new Held(request, needs, now + MAX_WAIT_NANOS));
+      case Load(var source) -> loader.loadReady(source);
+      case RowsRead(var commands, var found) -> {
+        isReading = false;
+        if (found.isPresent()) {
+          commands.forEach(it -> propose(it, found));
+        } else {
+          held.addAll(0, commands);
+          nextReadAt = now + POLL_INTERVAL.toNanos();
+        }
+      }
+      case Signal.DUE -> dueCheckAt = Long.MAX_VALUE;
+      case Signal.CHANGED, Signal.POLL -> {
+        // What follows reads the latest state.
+      }
+    }
+    View view = latest.take();
+    if (!held.isEmpty()) {
+      release(view.state(), now);
+    }
+    if (view.isLeader()) {
+      correctDate(view, now);
+      awaitDueJobs(loader.loadDue(view, now), now);
+    }
+    return Behaviors.same();
+  }
+
+  /** Proposes the commands that need wait no longer. Those that need rows share one read. */
+  private void release(CoordinationState state, long now) {
+    var waiting = new ArrayList<Held>();
+    var reading = new ArrayList<Held>();
+    var keys = new ArrayList<String>();
+    boolean awaitsCalendar = !calendar.isAgreed() && calendar.age().compareTo(CALENDAR_STARTS) < 0;
+    for (Held it : held) {
+      if (now >= it.deadline) {
+        propose(it, Optional.empty());
+      } else if (it.needs.mustWait(state) || (it.needs.needsDate && awaitsCalendar)) {
+        it.needs.claims.forEach(loader::loadReady);
+        waiting.add(it);
+      } else if (!it.needs.readsRows(state)) {
+        propose(it, Optional.empty());
+      } else if (isReading || now < nextReadAt || keys.size() >= MAX_KEYS_PER_READ) {
+        waiting.add(it);
+      } else {
+        reading.add(it);
+        keys.addAll(it.needs.rowKeys());
+      }
+    }
+    held = waiting;
+    if (!reading.isEmpty()) {
+      isReading = true;
+      context.pipeToSelf(
+          rows.read(state.stored().rows(), keys),
+          (found, failure) -> new RowsRead(reading, Optional.ofNullable(found)));
+    }
+    if (!held.isEmpty() && !timers.isTimerActive(Signal.POLL)) {
+      timers.startSingleTimer(Signal.POLL, POLL_INTERVAL);
+    }
+  }
+
+  private void propose(Held command, Optional<RowStore.Found> found) {
+    Propose request = command.request;
+    long date = command.needs.needsDate && calendar.isAgreed() ? calendar.now().toEpochMilli() : 0;
+    Evidence evidence = found.map(it -> it.about(command.needs.rowKeys())).orElse(Evidence.NONE);
+    var prepared = new Prepared(new Context(date, keyMillis, evidence), request.command());
+    var bytes = new Bytes(CODEC.bytes(prepared));
+    members
+        .find(node.id())
+        .ifPresentOrElse(
+            it -> it.tell(new Propose(request.session(), request.id(), bytes, request.replyTo())),
+            () ->
+                request.replyTo().tell(new ReplicatedLog.Refused(request.id(), "it is starting")));
+  }
+
+  /** The group time, by which the state counts between two dates, stands still without a leader. */
+  private void correctDate(View view, long now) {
+    var jobs = view.state().jobs();
+    long date = calendar.now().toEpochMilli();
+    boolean isWrong =
+        jobs.dueTimes().isPresent()
+            ? Math.abs(date - view.dateAt(now)) > MAX_DATE_ERROR_MILLIS
+            : jobs.size() > 0;
+    if (isWrong && calendar.isAgreed() && now >= nextDateAt) {
+      nextDateAt = now + MAX_WAIT_NANOS;
+      var command = new Bytes(CODEC.bytes(new LeaderCommands.SetDate(date)));
+      members.tell(node.id(), new Propose(Propose.NO_SESSION, 0, command, replies));
+    }
+  }
+
+  private void awaitDueJobs(long at, long now) {
+    if (at < dueCheckAt) {
+      dueCheckAt = at;
+      timers.startSingleTimer(Signal.DUE, Duration.ofNanos(Math.max(0, at - now)));
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package dev.troupe.starter.jobs;
+
+import static dev.troupe.starter.jobs.Mailer.WORKERS;
+import static dev.troupe.starter.jobs.Mailer.mails;
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.coordination.jobs.Job;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.typedsaga.SagaFlow;
+import java.time.ZoneOffset;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Delays, waits and schedules follow one calendar. */
+@Tag("slow")
+class CalendarTest {
+
+  @Test
+  void outageCountsTowardsADelayThatBeganBeforeIt() {
+    try (var app = new Mailer(1, 3, WORKERS)) {
+      app.enqueue(1, 2, ofMinutes(2));
+      app.enqueue(2, 3, ofHours(2));
+
+      app.restartAfter(ofHours(1), "");
+      app.enqueue(3, 4, ofMinutes(10));
+
+      app.sim.runFor(ofSeconds(5));
+      assertThat(app.sent).containsExactly(1);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1, 365", "n2, -365", "n3, 365"})
+  void oneWrongClockMovesNoDueTimeEvenAfterARestart(String node, int days) {
+    try (var app = new Mailer(1, 3, WORKERS)) {
+      app.enqueue(1, 2, ofMinutes(1));
+      app.sim.node(node).clocks().jump(ofDays(days));
+      app.restartAfter(ofSeconds(1), "");
+      app.enqueue(2, 3, ofSeconds(30));
+      var flow = new SagaFlow<>("reminder", 1, Integer.class);
+      flow.sleep("wait", ofSeconds(30));
+      flow.run("send", it -> CompletableFuture.completedStage(app.sent.add(it.data()))).asPivot();
+      app.sim.node(node).call("start", it -> Transactions.get(it).sagas(flow).start("3", 3));
+
+      app.sim.runFor(ofSeconds(25));
+      assertThat(app.sent).isEmpty();
+      app.restartAfter(ofMinutes(1), "");
+      var other = app.sim.node(node.equals("n1") ? "n2" : "n1");
+      other.call("define", it -> Transactions.get(it).sagas(flow));
+      app.sim.runFor(ofSeconds(15));
+      assertThat(app.sent).containsExactlyInAnyOrder(1, 2, 3);
+    }
+  }
+
+  @Test
+  void scheduleWithoutOverlapSkipsTicksUntilItsJobHasFinished() {
+    try (var app = new Mailer(1, 1, "")) {
+      int[] ticks = {0};
+      app.sim
+          .node("n1")
+          .call(
+              "schedule",
+              it ->
+                  mails(it)
+                      .scheduleWithoutOverlap(
+                          "digest",
+                          "*/10 * * * * *",
+                          ZoneOffset.UTC,
+                          tick -> ticks[0]++ == 0 ? -1 : 1));
+      app.sim.runFor(ofSeconds(45));
+      assertThat(app.list(false)).map(Job.Details::payload).containsExactly("-1");
+
+      app.sim.node("n1").call("work", it -> app.work(mails(it)));
+      app.sim.runFor(ofSeconds(30));
+      assertThat(app.list(true)).hasSize(1);
+      assertThat(app.sent).containsExactly(1, 1, 1);
+    }
+  }
+}
