@@ -24,6 +24,8 @@
     <leveldbjni.version>1.8</leveldbjni.version>
     <postgresql.version>42.7.7</postgresql.version>
     <dbos.version>1.1.0-m6</dbos.version>
+    <db-scheduler.version>16.7.1</db-scheduler.version>
+    <hikari.version>7.1.0</hikari.version>
     <jetcd.version>0.8.7</jetcd.version>
     <netty.version>4.2.15.Final</netty.version>
     <protobuf.version>3.25.8</protobuf.version>
@@ -76,6 +78,16 @@
       <groupId>dev.dbos</groupId>
       <artifactId>transact</artifactId>
       <version>${dbos.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.github.kagkarlsson</groupId>
+      <artifactId>db-scheduler</artifactId>
+      <version>${db-scheduler.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <version>${hikari.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jgroups</groupId>

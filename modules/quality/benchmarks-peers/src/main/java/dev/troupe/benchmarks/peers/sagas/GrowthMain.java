@@ -2,6 +2,7 @@ package dev.troupe.benchmarks.peers.sagas;
 
 import dev.troupe.benchmarks.load.ChildJvm;
 import dev.troupe.benchmarks.log.Loopback;
+import dev.troupe.benchmarks.peers.ApplicationJvm;
 import dev.troupe.benchmarks.results.Results;
 import dev.troupe.benchmarks.results.Samples;
 import dev.troupe.benchmarks.results.Usage;
@@ -39,7 +40,8 @@ public final class GrowthMain extends Results {
 
     Node(Path data, int port, String settings) throws IOException {
       this.data = data;
-      this.jvm = SagaNode.start(List.of("-Xmx256m"), 1, port, data, settings);
+      this.jvm =
+          new ApplicationJvm(SagaNode.class, List.of("-Xmx256m")).start(1, port, data, settings);
     }
 
     double finishSagas() throws IOException {

@@ -1,10 +1,9 @@
 package dev.troupe.benchmarks.peers.sagas;
 
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigUtil;
 import dev.troupe.benchmarks.load.ChildJvm;
 import dev.troupe.benchmarks.load.ClosedLoop;
 import dev.troupe.benchmarks.load.Measured;
+import dev.troupe.benchmarks.peers.ApplicationJvm;
 import dev.troupe.benchmarks.results.Usage;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.SagaDefinition;
@@ -13,8 +12,6 @@ import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Sagas;
 import dev.troupe.transactions.typedsaga.Signal;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,8 +19,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** One node of an application with {@code troupe.conf}, and its share of the clients. */
 public final class SagaNode {
@@ -36,27 +31,9 @@ public final class SagaNode {
 
   private SagaNode() {}
 
-  /** Starts a JVM with the node 127.0.0.{@code number}. */
-  static ChildJvm start(List<String> flags, int number, int port, Path data, String settings)
-      throws IOException {
-    return new ChildJvm(
-        flags,
-        SagaNode.class,
-        """
-        troupe { node-name = "127.0.0.%d", data-directory = %s }
-        pekko.remote.artery.canonical.port = %d
-        %s
-        """
-            .formatted(number, ConfigUtil.quoteString(data.toString()), port, settings));
-  }
-
   /** The argument is the application's settings. */
   public static void main(String[] arguments) {
-    var config =
-        ConfigFactory.parseString("include required(classpath(\"troupe.conf\"))\n" + arguments[0]);
-    var transactions =
-        Transactions.get(
-            ActorSystem.create(Behaviors.empty(), "sagas", ConfigFactory.load(config)));
+    var transactions = Transactions.get(ApplicationJvm.system(arguments[0]));
     var flow = new SagaFlow<>("order", 1, Integer.class);
     STEPS.forEach(
         step -> flow.run(step, it -> CompletableFuture.completedStage(step)).leavingNothing());

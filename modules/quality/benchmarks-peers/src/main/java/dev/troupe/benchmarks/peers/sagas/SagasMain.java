@@ -2,6 +2,7 @@ package dev.troupe.benchmarks.peers.sagas;
 
 import dev.troupe.benchmarks.load.ChildJvm;
 import dev.troupe.benchmarks.log.Loopback;
+import dev.troupe.benchmarks.peers.ApplicationJvm;
 import dev.troupe.benchmarks.peers.clusterjournal.Postgres;
 import dev.troupe.benchmarks.results.Results;
 import dev.troupe.benchmarks.results.Samples;
@@ -44,8 +45,9 @@ public final class SagasMain extends Results {
     int port = Loopback.freePorts(1).getFirst();
     try {
       for (int i = 1; i <= 3; i++) {
-        String voters = "troupe.voters = [\"127.0.0.1\", \"127.0.0.2\", \"127.0.0.3\"]";
-        nodes.add(SagaNode.start(List.of(), i, port, Path.of(arguments[1], "" + i), voters));
+        nodes.add(
+            new ApplicationJvm(SagaNode.class, List.of())
+                .start(i, port, Path.of(arguments[1], "" + i), ApplicationJvm.THREE_VOTERS));
       }
       long began = System.nanoTime();
       ChildJvm.askAll(nodes, i -> "once");
