@@ -167,11 +167,11 @@ record Incidents(Run run) {
 
   /** A queue's workers are not deployed, so it fills up. The operator then raises the limit. */
   private void fullQueue() {
-    int bytes = Settings.SMALL_POOL_BYTES / 32;
+    int bytes = Settings.LARGE_JOB_BYTES;
     long accepted =
         IntStream.range(0, 64).takeWhile(i -> run.jobs.accepts("exports", bytes)).count();
     run.jobs.require(
-        Promise.LIMIT_IS_KEPT, accepted <= 32, "%d large jobs were accepted", accepted);
+        Promise.LIMIT_IS_KEPT, accepted <= 20, "%d large jobs were accepted", accepted);
     run.jobs.require(
         Promise.GOOD_WORK_SUCCEEDS,
         run.jobs.accepts("imports", bytes),

@@ -33,6 +33,7 @@ final class Jobs extends Part<CoordinationService> {
   private final Map<Long, Long> tokens = new TreeMap<>();
   private final Set<Long> done = new TreeSet<>();
   private final Set<Long> foundIdleWorkers = new TreeSet<>();
+  private final Backlog backlog = new Backlog(this);
 
   Jobs(Run run) {
     super(run, "jobs");
@@ -77,6 +78,9 @@ final class Jobs extends Part<CoordinationService> {
           id);
     }
     requirePrompt(id, due.get(id));
+    if (Backlog.isIn(run)) {
+      Backlog.enqueue(node.coordination(), "after-" + id);
+    }
     if (foundIdleWorkers.remove(id) && run.isIn(Feature.CALM)) {
       Duration wait = run.sim.time().minus(due.get(id));
       require(
@@ -122,8 +126,7 @@ final class Jobs extends Part<CoordinationService> {
     }
     due.put(id, run.sim.time().plus(delay));
     O order = code.order(id, run.padding());
-    if (id % 4 == 0
-        && !run.has(Feature.AGING)) { // whose periods are shorter than a key's ten minutes
+    if (id % 4 == 0 && !run.has(Feature.AGING)) { // whose periods are shorter than a key's TTL
       var same = queue;
       var first = same.enqueue("order-" + id, order);
       enqueues.track(node, id, first);
@@ -146,6 +149,9 @@ final class Jobs extends Part<CoordinationService> {
         .flatMap(queue -> list(queue).stream())
         .forEach(job -> effects.add(idOf(job)));
     enqueues.compareWith(effects);
+    if (Backlog.isIn(run)) {
+      backlog.audit();
+    }
     if (run.isIn(Feature.CALM)) {
       checkPriorities();
     }

@@ -46,7 +46,7 @@ class MarketRegressionTest {
   }
 
   private static void raiseLimit(Run run) {
-    int bytes = Settings.SMALL_POOL_BYTES / 32;
+    int bytes = Settings.LARGE_JOB_BYTES;
     run.traffic.pause();
     assertThat(IntStream.range(0, 64).allMatch(i -> run.jobs.accepts("exports", bytes))).isFalse();
     for (String voter : Run.VOTERS.reversed()) {

@@ -6,6 +6,9 @@ import java.util.List;
 final class Settings {
   static final int SMALL_POOL_BYTES = 1 << 20;
 
+  /** A job of this size is too large for a row, so 20 of them fill the small pool. */
+  static final int LARGE_JOB_BYTES = SMALL_POOL_BYTES / 20;
+
   private Settings() {}
 
   static String of(Run run) {
@@ -22,6 +25,9 @@ final class Settings {
     }
     if (run.has(Feature.FULL_QUEUE)) {
       settings.append("troupe.coordination.max-bytes = %d\n".formatted(SMALL_POOL_BYTES));
+    }
+    if (Backlog.isIn(run)) {
+      settings.append("troupe.coordination.max-bytes = %d\n".formatted(Backlog.POOL_BYTES));
     }
     if (run.has(Feature.LOW_LIMITS) || run.has(Feature.AGING)) {
       settings.append(
