@@ -76,7 +76,7 @@ public final class PersistentMaps extends SimpleModule {
 
     @SuppressWarnings("unchecked") // keys of a sorted map are comparable
     private static <K extends Comparable<? super K>, V> PSortedMap<K, V> copy(SortedMap<?, ?> map) {
-      return TreePMap.from((SortedMap<K, V>) map);
+      return TreePMap.fromSortedMap((SortedMap<K, V>) map);
     }
   }
 }
