@@ -32,7 +32,7 @@ public record Codec<T>(
     Optional<T> initial,
     Consumer<String> warn) {
 
-  private static final String METADATA = "@troupe";
+  static final String METADATA = "@troupe";
 
   /** What happens to a value that would not read back as it is. */
   public enum Use {
