@@ -12,6 +12,7 @@ import dev.troupe.consensus.state.Ask;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.codec.Codec;
 import dev.troupe.core.codec.Decoded;
+import dev.troupe.core.codec.IncrementalCodec.Revision;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.runner.Steps;
@@ -48,7 +49,14 @@ final class RecordBatch<S extends Record> {
     }
   }
 
-  record Cached<S>(Bytes document, Decoded<S> state) {}
+  /**
+   * @param mayBeModified whether the state must be checked against the document before its next use
+   */
+  record Cached<S>(Bytes document, Revision<S> state, boolean mayBeModified) {
+    Cached<S> exposed() {
+      return new Cached<>(document, state, true);
+    }
+  }
 
   /** This voter must not run the request, but another may. */
   private static final class NotHereException extends RuntimeException {
@@ -78,16 +86,19 @@ final class RecordBatch<S extends Record> {
   private final List<String> discovered;
   private final Map<String, Bytes> keys = new TreeMap<>();
   private Steps steps;
-  private Decoded<S> stored;
+  private Revision<S> stored;
   private S state;
   private boolean hasChanged;
+
+  /** Whether a command has had the stored value. It may have modified that, even if it threw. */
+  private boolean isExposed;
 
   /** The envelope of the current item, which decides the format of its reply. */
   private Object call;
 
   /**
    * @param discovered the voters that seem to be running
-   * @param cache the result of an earlier batch, which saves decoding the same document again
+   * @param cache the result of an earlier batch, which saves decoding what has not changed since
    */
   RecordBatch(
       RecordCodec<S> codec,
@@ -113,22 +124,22 @@ final class RecordBatch<S extends Record> {
     steps = ofCall;
     // Encoding the state is the expensive part, so do it for each command only to find a culprit.
     while (!Callbacks.call(() -> runAll(false), failure -> false)) {
-      cache = Optional.empty();
+      cache = cache.map(Cached::exposed);
       if (items.size() <= MAX_SUSPECTS) {
         runAll(true);
         break;
       }
       items = items.subList(0, items.size() / 2); // The others stay queued.
     }
-    var next = hasChanged ? Optional.of(Bytes.of(stored.json())) : document;
+    var next = hasChanged ? Optional.of(Bytes.of(stored.decoded().json())) : document;
     if (writes() && view.state().needsWhole()) {
       edit = next.map(it -> Edit.between(Bytes.NONE, it));
     } else if (!next.equals(document)) {
       edit = next.map(it -> Edit.between(document.orElseThrow(), it));
     }
-    // A command may have modified the state before it threw.
-    boolean isClean = stored != null && (hasChanged || !writes());
-    cache = next.filter(it -> isClean).map(it -> new Cached<>(it, stored));
+    // A voter that gets no requests keeps only the document.
+    boolean isUseful = stored != null && !items.isEmpty();
+    cache = next.filter(it -> isUseful).map(it -> new Cached<>(it, stored, isExposed));
     return this;
   }
 
@@ -161,12 +172,13 @@ final class RecordBatch<S extends Record> {
 
   private void load(Bytes json) {
     try {
-      stored =
+      var revision =
           cache
-              .filter(it -> it.document.equals(json))
+              .filter(it -> !it.mayBeModified && it.document.equals(json))
               .map(Cached::state)
-              .orElseGet(() -> codec.types.state.decode(json.text()).writable());
-      state = stored.value();
+              .orElseGet(() -> codec.types.revisions.decode(json.text(), cache.map(Cached::state)));
+      state = revision.decoded().writable().value();
+      stored = revision;
     } catch (Codec.IncompatibleException e) {
       unreadable = Optional.of(e.getMessage());
     }
@@ -204,8 +216,9 @@ final class RecordBatch<S extends Record> {
           unreadable.orElse("the replica has diverged, and is being rebuilt"));
     } else if (writes()) {
       int version = codec.types.state.version();
-      requireReadable(
-          build -> stored.version() <= build.maxVersion() && build.maxVersion() < version);
+      int current = stored.decoded().version();
+      requireReadable(build -> current <= build.maxVersion() && build.maxVersion() < version);
+      isExposed = true;
     }
     steps.begin(name, REQUEST_TIMEOUT);
     running = item;
@@ -285,10 +298,11 @@ final class RecordBatch<S extends Record> {
   }
 
   private S store(S next) {
-    var encoded = stored.replaceWith(next);
-    requireReadable(build -> introducesConstant(encoded, build));
+    var encoded = codec.types.revisions.replace(stored, next);
+    requireReadable(build -> introducesConstant(encoded.decoded(), build));
     stored = encoded;
-    return encoded.value();
+    isExposed = false;
+    return encoded.decoded().value();
   }
 
   /**
@@ -308,7 +322,9 @@ final class RecordBatch<S extends Record> {
   private boolean introducesConstant(Decoded<S> next, Build to) {
     return !to.constants().equals(codec.types.constants)
         && codec.types.constants.stream()
-            .anyMatch(it -> !to.constants().contains(it) && count(it, next) > count(it, stored));
+            .anyMatch(
+                it ->
+                    !to.constants().contains(it) && count(it, next) > count(it, stored.decoded()));
   }
 
   private static long count(String text, Decoded<?> in) {

@@ -235,7 +235,7 @@ final class RecordExecutor<S extends Record> {
 
   private void tick() {
     announce();
-    queries.cache = Optional.empty(); // in case a query has modified the state
+    queries.cache = queries.cache.map(Cached::exposed); // A query may have modified the state.
     long now = node.monotonic().nanos();
     for (Lane lane : List.of(commands, queries)) {
       lane.isPaused = false;

@@ -5,6 +5,7 @@ import dev.troupe.consensus.extension.RecordMachine.Request;
 import dev.troupe.consensus.state.PersistentMaps;
 import dev.troupe.core.codec.Codec;
 import dev.troupe.core.codec.Codecs;
+import dev.troupe.core.codec.IncrementalCodec;
 import dev.troupe.core.codec.Shape;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ final class RecordTypes<S extends Record> {
   record RequestType(Codec<Object> request, Codec<Object> reply) {}
 
   final Codec<S> state;
+  final IncrementalCodec<S> revisions;
   final List<String> commands = new ArrayList<>();
   final List<String> constants;
   private final Map<String, RequestType> requests = new TreeMap<>();
@@ -38,6 +40,7 @@ final class RecordTypes<S extends Record> {
             Codec.Use.EXACT,
             Optional.of(initial));
     state.encode(initial);
+    revisions = new IncrementalCodec<>(state);
     constants = List.copyOf(new Shape(state).constants());
     for (Class<?> type : types) {
       JavaType request = mapper.constructType(type);
