@@ -8,6 +8,7 @@ import dev.troupe.consensus.outcome.OutcomeLog.Answered;
 import dev.troupe.consensus.outcome.OutcomeLog.Build;
 import dev.troupe.consensus.outcome.OutcomeLog.Edit;
 import dev.troupe.consensus.replicatedlog.SizeLimits;
+import dev.troupe.consensus.rows.Evidence;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.codec.Codec;
@@ -42,10 +43,13 @@ final class RecordBatch<S extends Record> {
   /**
    * @param deadline on the monotonic clock
    * @param verdict the reply, if the request must not run
+   * @param rowKey that of its idempotency key, if it has one
    */
-  record Item(RecordRequest request, long deadline, Optional<Answer> verdict) {
+  record Item(
+      RecordRequest request, long deadline, Optional<Answer> verdict, Optional<String> rowKey) {
     Item failed(Kind kind, String reason) {
-      return new Item(request, deadline, Optional.of(Answer.failure(kind, reason)));
+      return new Item(
+          request, deadline, Optional.of(Answer.failure(kind, reason)), Optional.empty());
     }
   }
 
@@ -84,6 +88,7 @@ final class RecordBatch<S extends Record> {
   private final RecordCodec<S> codec;
   private final Optional<Bytes> document;
   private final List<String> discovered;
+  private final Evidence evidence;
   private final Map<String, Bytes> keys = new TreeMap<>();
   private Steps steps;
   private Revision<S> stored;
@@ -97,6 +102,7 @@ final class RecordBatch<S extends Record> {
   private Object call;
 
   /**
+   * @param evidence has the rows of the items' idempotency keys
    * @param discovered the voters that seem to be running
    * @param cache the result of an earlier batch, which saves decoding what has not changed since
    */
@@ -105,12 +111,14 @@ final class RecordBatch<S extends Record> {
       View<S> view,
       Optional<Bytes> document,
       List<Item> items,
+      Evidence evidence,
       List<String> discovered,
       Optional<Cached<S>> cache) {
     this.codec = codec;
     this.view = view;
     this.document = document;
     this.items = items;
+    this.evidence = evidence;
     this.discovered = discovered;
     this.cache = cache;
   }
@@ -189,17 +197,18 @@ final class RecordBatch<S extends Record> {
     if (item.verdict.isPresent()) {
       return failure(item, item.verdict.get());
     }
-    Optional<String> key =
-        call instanceof Submit it ? it.key().map(own -> it.name() + "/" + own) : Optional.empty();
-    var byKey = view.state().replies().byKey();
-    var first = key.flatMap(byKey::find).or(() -> key.map(keys::get));
+    Optional<String> key = call instanceof Submit it ? it.qualifiedKey() : Optional.empty();
+    var keyed = view.state().replies().keyed();
+    var byKey = keyed.heap();
+    var first =
+        key.flatMap(it -> keyed.find(it, evidence, view.time())).or(() -> key.map(keys::get));
     if (first.isPresent()) {
       return repeated(item, (Submit) call, first.get());
     } else if (key.isPresent() && byKey.bytes() >= view.sizes().sessionBytes()) {
       return failure(
           item,
           Kind.UNAVAILABLE,
-          "the idempotency keys have reached %d bytes: shorten %s"
+          "the idempotency keys have reached %d bytes of heap: check the cluster journal, or shorten %s"
               .formatted(byKey.bytes(), RecordExecutor.KEY_WINDOW));
     }
     var request = (RecordMachine.Request<S, ?>) decode();

@@ -18,6 +18,11 @@ final class RecordCalls {
     public int requiredFeatureLevel() {
       return FeatureLevel.LEVEL_3;
     }
+
+    /** Each class of command has its own keys. */
+    Optional<String> qualifiedKey() {
+      return key.map(it -> name + "/" + it);
+    }
   }
 
   /** Identifies a command, with the version of its class. */

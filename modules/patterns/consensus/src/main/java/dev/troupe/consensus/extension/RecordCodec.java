@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.consensus.extension.RecordMachine.Request;
 import dev.troupe.consensus.outcome.OutcomeLog;
 import dev.troupe.consensus.replicatedlog.StateMachine;
+import dev.troupe.consensus.rows.RowLog;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.CborRecords;
 import dev.troupe.consensus.state.Host;
@@ -28,7 +29,8 @@ final class RecordCodec<S extends Record> implements StateGroup.OwnMachine<Recor
       CborRecords.mapper().disable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES).build();
   private static final ObjectMapper SNAPSHOTS = Mappers.lossless(CBOR);
   static final CborRecords ENVELOPES =
-      new CborRecords(RecordCodec.class, Ask.class, RecordCalls.class, OutcomeLog.class);
+      new CborRecords(
+          RecordCodec.class, Ask.class, RecordCalls.class, OutcomeLog.class, RowLog.class);
 
   record Call(String name, Bytes body) {}
 

@@ -5,6 +5,7 @@ import dev.troupe.consensus.extension.RecordBatch.Item;
 import dev.troupe.consensus.extension.RecordCalls.Kind;
 import dev.troupe.consensus.extension.RecordReplica.View;
 import dev.troupe.consensus.outcome.OutcomeLog;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.Forwarder;
 import dev.troupe.consensus.replicatedlog.FrameLimit;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
@@ -13,6 +14,9 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.StateMachine;
+import dev.troupe.consensus.rows.Evidence;
+import dev.troupe.consensus.rows.GroupRows;
+import dev.troupe.consensus.rows.RowStore;
 import dev.troupe.consensus.state.Host;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.actor.Actors;
@@ -61,7 +65,7 @@ final class RecordExecutor<S extends Record> {
   private static final int MAX_BATCH_SIZE = 256;
   private static final int PART_OVERHEAD = 100;
 
-  sealed interface Message permits RecordRequest, Signal, Finished, Failed, Replied {}
+  sealed interface Message permits RecordRequest, Signal, Finished, Failed, Replied, KeysRead {}
 
   private enum Signal implements Message {
     CHANGED,
@@ -72,6 +76,8 @@ final class RecordExecutor<S extends Record> {
   private record Finished(RecordBatch<?> batch) implements Message {}
 
   private record Failed(RecordBatch<?> batch, Throwable cause) implements Message {}
+
+  private record KeysRead(Optional<Evidence> evidence) implements Message {}
 
   private record Replied(Reply reply) implements Message {}
 
@@ -98,6 +104,8 @@ final class RecordExecutor<S extends Record> {
   private final RandomGenerator random;
   private final FrameLimit frame;
   private final Duration keyWindow;
+  private final Duration keyTtl;
+  private final KeyReader keys;
   private final Runner runner;
   private final Lane commands = new Lane();
   private final Lane queries = new Lane();
@@ -116,11 +124,12 @@ final class RecordExecutor<S extends Record> {
   static <S extends Record> StateMachine withReplica(
       Host<RecordState<S>> host, RecordCodec<S> codec, BooleanSupplier allowsBootstrap) {
     var changes = new AtomicReference<View<S>>();
+    var rows = new RowStore(host);
     Behavior<Message> behavior =
         Actors.withTimers(
             (context, timers) ->
                 Behaviors.receiveMessage(
-                    new RecordExecutor<>(context, timers, host, codec, changes)::receive));
+                    new RecordExecutor<>(context, timers, host, codec, rows, changes)::receive));
     var executor = Actors.spawnWatched(host.context(), behavior, "executor", OwnThreads.DISPATCHER);
     Consumer<View<S>> observer =
         next -> {
@@ -128,7 +137,8 @@ final class RecordExecutor<S extends Record> {
             executor.tell(Signal.CHANGED);
           }
         };
-    return new RecordReplica<>(host, codec.types.state, allowsBootstrap, observer, executor::tell);
+    return new RecordReplica<>(
+        host, codec.types.state, rows, allowsBootstrap, observer, executor::tell);
   }
 
   private RecordExecutor(
@@ -136,6 +146,7 @@ final class RecordExecutor<S extends Record> {
       TimerScheduler<Message> timers,
       Host<?> host,
       RecordCodec<S> codec,
+      RowStore rows,
       AtomicReference<View<S>> changes) {
     var key = new ProtocolKey<>("executor-" + host.group().name(), Message.class);
     var config = context.getSystem().settings().config();
@@ -152,6 +163,8 @@ final class RecordExecutor<S extends Record> {
     this.random = node.random(key.name());
     this.frame = FrameLimit.of(config);
     this.keyWindow = new Keys(config).duration(KEY_WINDOW, TICK);
+    this.keyTtl = new Keys(config).idempotencyTtl(KEY_WINDOW, TICK);
+    this.keys = new KeyReader(rows);
     this.runner = new Runner(context.getSystem(), "state-machine", group, CallLimit.NONE);
     this.seed = new RecordSeed<>(codec, group, node.trace());
     node.discovery().announce(key, context.getSelf());
@@ -165,6 +178,7 @@ final class RecordExecutor<S extends Record> {
       case Signal.CHANGED -> follow(changes.getAndSet(null));
       case Signal.TICK -> tick();
       case Signal.RESEND -> sendPart();
+      case KeysRead(var evidence) -> keys.ended(evidence);
       case Finished(var batch) -> finish(laneOf(batch));
       case Failed(var batch, var cause) -> failed(laneOf(batch), cause);
       case Replied(Reply reply)
@@ -189,7 +203,8 @@ final class RecordExecutor<S extends Record> {
       request.replyTo().tell(new ReplicatedLog.Overloaded(request.id(), queue.size(), 0));
     } else if (view == null || !request.writes() || !replyIfKnown(request)) {
       long deadline = node.monotonic().nanos() + limits.patience().toNanos();
-      queue.putIfAbsent(request, new Item(request, deadline, Optional.empty()));
+      queue.putIfAbsent(
+          request, new Item(request, deadline, Optional.empty(), KeyReader.rowKeyOf(request)));
     }
   }
 
@@ -288,6 +303,9 @@ final class RecordExecutor<S extends Record> {
   private void startBatches(boolean isTick) {
     var state = view.state();
     var document = state.document().or(seed::document);
+    keys.read(commands.queue.values(), rows(), isTick)
+        .ifPresent(
+            it -> context.pipeToSelf(it, (read, e) -> new KeysRead(Optional.ofNullable(read))));
     // Under load, the whole document goes with the next commands.
     boolean repairs =
         state.needsWhole() && document.isPresent() && (isTick || state.revision() == 0);
@@ -302,6 +320,10 @@ final class RecordExecutor<S extends Record> {
     }
   }
 
+  private GroupRows rows() {
+    return view.state().replies().keyed().rows();
+  }
+
   private void start(Lane lane, Optional<Bytes> document, boolean evenIfEmpty) {
     if (lane.batch != null || lane.isPaused) {
       return;
@@ -309,7 +331,7 @@ final class RecordExecutor<S extends Record> {
     var distinct =
         new LinkedHashSet<List<Long>>(); // A retry may be queued beside its first attempt.
     var items =
-        lane.queue.values().stream()
+        keys.runnable(lane.queue.values().stream(), rows())
             .filter(it -> it.request().revision() <= view.state().revision())
             .filter(
                 it ->
@@ -320,7 +342,13 @@ final class RecordExecutor<S extends Record> {
     if (!items.isEmpty() || evenIfEmpty) {
       var batch =
           new RecordBatch<>(
-              codec, view, document, items, discovered().map(NodeId::name).toList(), lane.cache);
+              codec,
+              view,
+              document,
+              items,
+              keys.evidence(),
+              discovered().map(NodeId::name).toList(),
+              lane.cache);
 
       lane.cache = Optional.empty();
       lane.batch = batch;
@@ -361,9 +389,14 @@ final class RecordExecutor<S extends Record> {
           });
     } else if (batch.view.state().revision() == revision
         && (batch.edit.isPresent() || !batch.replies.isEmpty())) {
+      // Below that level, keys can leave the heap only by expiring.
+      boolean isTrimmed = view.featureLevel() >= FeatureLevel.LEVEL_4;
       var commit =
           new OutcomeLog.Commit(
-              batch.edit, List.copyOf(batch.replies.values()), keyWindow.toMillis());
+              batch.edit,
+              List.copyOf(batch.replies.values()),
+              (isTrimmed ? keyTtl : keyWindow).toMillis(),
+              isTrimmed ? keyWindow.toMillis() : 0);
       upload.addAll(
           commit.parts(
               random.nextLong(), revision, Math.max(1, limits.commandBytes() - PART_OVERHEAD)));

@@ -83,7 +83,7 @@ public final class RecordMachine<S extends Record> {
    * reply. After {@link OutcomeUnknownException}, call it again with the same key, on any node. If
    * the first command had other values, it fails with {@link RejectedException}.
    *
-   * @param key 1 to 200 characters. It is kept for {@code troupe.replicated-log.idempotency-window}
+   * @param key 1 to 200 characters. It is kept for {@code troupe.idempotency-ttl}
    */
   public <R> CompletionStage<R> submit(String key, Command<S, R> command) {
     if (key == null || key.isEmpty() || key.length() > MAX_KEY_LENGTH) {

@@ -1,5 +1,6 @@
 package dev.troupe.consensus.extension;
 
+import dev.troupe.consensus.outcome.KeyedReplies;
 import dev.troupe.consensus.outcome.OutcomeLog;
 import dev.troupe.consensus.outcome.OutcomeState;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
@@ -8,6 +9,8 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
 import dev.troupe.consensus.replicatedlog.SizeLimits;
+import dev.troupe.consensus.rows.RowLog;
+import dev.troupe.consensus.rows.RowStore;
 import dev.troupe.consensus.state.CborRecords;
 import dev.troupe.consensus.state.Host;
 import dev.troupe.consensus.state.TypedMachine;
@@ -21,6 +24,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -43,9 +47,16 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
    * What the executor sees of its replica.
    *
    * @param seed the state to start the document with, until there is one
+   * @param time the group time
    */
   record View<S>(
-      OutcomeState state, Optional<S> seed, List<NodeId> voters, SizeLimits sizes, long index) {}
+      OutcomeState state,
+      Optional<S> seed,
+      List<NodeId> voters,
+      SizeLimits sizes,
+      long index,
+      long time,
+      int featureLevel) {}
 
   private final String group;
   private final Codec<S> states;
@@ -54,10 +65,14 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
   private final Consumer<View<S>> observer;
   private final Consumer<RecordRequest> executor;
 
+  private final RowStore rows;
+  private final boolean mayUseRows;
   private OutcomeState outcomes = OutcomeState.EMPTY;
   private List<NodeId> voters = List.of();
   private SizeLimits sizes = SizeLimits.DEFAULT;
   private boolean usesOutcomes;
+  private int featureLevel;
+  private boolean isLeader;
   private long index;
   private long time;
   private long replayBytes;
@@ -70,12 +85,15 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
   RecordReplica(
       Host<RecordState<S>> host,
       Codec<S> states,
+      RowStore rows,
       BooleanSupplier allowsBootstrap,
       Consumer<View<S>> observer,
       Consumer<RecordRequest> executor) {
     super(host.group(), host.node().trace());
     this.group = host.group().name();
     this.states = states;
+    this.rows = rows;
+    this.mayUseRows = MovableGroups.get(host.context().getSystem()).mayUseRows(host);
     this.trace = host.node().trace();
     this.allowsBootstrap = allowsBootstrap;
     this.observer = observer;
@@ -91,8 +109,24 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
   public void membersAre(Members members) {
     voters = List.copyOf(members.voters());
     sizes = members.rules().map(it -> SizeLimits.of(it.limits())).orElse(sizes);
-    usesOutcomes = members.featureLevel() >= FeatureLevel.LEVEL_3;
+    featureLevel = members.featureLevel();
+    usesOutcomes = featureLevel >= FeatureLevel.LEVEL_3;
     publish();
+  }
+
+  @Override
+  public void leads(boolean leads) {
+    isLeader = leads;
+    publishRows();
+  }
+
+  private void publishRows() {
+    var keyed = outcomes.replies().keyed();
+    long budget = KeyedReplies.budget(sizes.sessionBytes());
+    boolean needsRows = mayUseRows && keyed.heap().bytes() > budget;
+    rows.follow(
+        Optional.of(new RowStore.Replica(keyed.rows(), needsRows, budget, time))
+            .filter(any -> isLeader && featureLevel >= FeatureLevel.LEVEL_4));
   }
 
   /**
@@ -118,7 +152,8 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
     if (usesOutcomes) {
       var seed =
           Optional.of(appliedState().value()).filter(it -> hasSeed && outcomes.revision() == 0);
-      observer.accept(new View<>(outcomes, seed, voters, sizes, index));
+      observer.accept(new View<>(outcomes, seed, voters, sizes, index, time, featureLevel));
+      publishRows();
     }
   }
 
@@ -130,7 +165,7 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
   @Override
   public void timeIs(long now) {
     time = now;
-    if (nextDue() <= now) {
+    if (nextDue() <= now || outcomes.replies().rows().isPresent()) {
       become(outcomes.at(now));
     }
   }
@@ -145,7 +180,9 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
     if (level < FeatureLevel.LEVEL_3) {
       return super.fault(command, level);
     }
-    return envelope(command).isPresent()
+    return envelope(command)
+            .filter(it -> level >= FeatureLevel.LEVEL_4 || !(it instanceof RowLog.Command))
+            .isPresent()
         ? Optional.empty()
         : Optional.of("not a command of this group");
   }
@@ -155,13 +192,16 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
         () -> Optional.of(RecordCodec.ENVELOPES.message(bytes)), e -> Optional.empty());
   }
 
+  private static boolean isEntry(Object envelope) {
+    return envelope instanceof OutcomeLog.Entry || envelope instanceof RowLog.Command;
+  }
+
   @Override
   public boolean takesOver(ReplicatedLog.Request request, int level) {
     long session = request instanceof Propose it ? it.session() : RecordRequest.QUERY;
     Bytes bytes = request instanceof Propose it ? it.command() : ((Read) request).query();
     if (level < FeatureLevel.LEVEL_3 && hasSeed
-        || session == Propose.NO_SESSION
-            && envelope(bytes.array()).orElseThrow() instanceof OutcomeLog.Entry) {
+        || session == Propose.NO_SESSION && isEntry(envelope(bytes.array()).orElseThrow())) {
       return false;
     } else if (usesOutcomes) {
       executor.accept(
@@ -183,12 +223,35 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
       return hasSeed ? readFormer(() -> super.apply(at, command)).orElse(unknown) : unknown;
     }
     index = at;
-    var entry = (OutcomeLog.Entry) RecordCodec.ENVELOPES.message(command);
-    var next = outcomes.apply(entry, time, sizes.sessionBytes());
+    Object entry = RecordCodec.ENVELOPES.message(command);
+    var next =
+        entry instanceof RowLog.Command it
+            ? after(it)
+            : outcomes.apply((OutcomeLog.Entry) entry, time, sizes.sessionBytes());
+    if (next.replies().rows().isEmpty() && hasEvictedKeys(next)) {
+      trace.emit("idempotency-keys-evicted", "machine", group);
+    }
     replayBytes +=
         (next.revision() - outcomes.revision()) * next.document().map(Bytes::length).orElse(0);
     become(next);
     return Bytes.NONE.array();
+  }
+
+  private OutcomeState after(RowLog.Command command) {
+    var step = outcomes.replies().keyed().rows().apply(command);
+    for (var event : step.events()) {
+      var details = new ArrayList<>(event.details());
+      details.addAll(List.of("machine", group));
+      trace.emit(event.what(), details.toArray());
+    }
+    return outcomes.with(step.state());
+  }
+
+  /** The keys that have expired are gone before an entry is applied. */
+  private boolean hasEvictedKeys(OutcomeState next) {
+    var order = outcomes.replies().byKey().order();
+    return !order.isEmpty()
+        && next.replies().byKey().find(order.firstEntry().getValue().key()).isEmpty();
   }
 
   @Override

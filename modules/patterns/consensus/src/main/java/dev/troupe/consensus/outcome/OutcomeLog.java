@@ -1,5 +1,6 @@
 package dev.troupe.consensus.outcome;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.consensus.state.CborRecords;
 import dev.troupe.core.Bytes;
 import java.util.ArrayList;
@@ -50,8 +51,13 @@ public final class OutcomeLog {
    * The outcome of a batch of commands.
    *
    * @param keyMillis how long idempotency keys are kept
+   * @param minKeyMillis from feature level 4, how long they are kept even in a full heap
    */
-  public record Commit(Optional<Edit> edit, List<Answered> replies, long keyMillis) {
+  public record Commit(
+      Optional<Edit> edit,
+      List<Answered> replies,
+      long keyMillis,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long minKeyMillis) {
 
     /** Splits this commit into entries of about this size. */
     public List<Part> parts(long upload, long revision, int maxBytes) {

@@ -5,6 +5,7 @@ import dev.troupe.consensus.outcome.OutcomeLog.Commit;
 import dev.troupe.consensus.outcome.OutcomeLog.Diverged;
 import dev.troupe.consensus.outcome.OutcomeLog.Edit;
 import dev.troupe.consensus.outcome.OutcomeLog.Part;
+import dev.troupe.consensus.rows.GroupRows;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeId;
 import java.io.ByteArrayOutputStream;
@@ -55,6 +56,10 @@ public record OutcomeState(
     };
   }
 
+  public OutcomeState with(GroupRows rows) {
+    return with(replies.with(new KeyedReplies(replies.byKey(), rows)), builds, uploads);
+  }
+
   /** Returns this state without the replies that have expired. */
   public OutcomeState at(long time) {
     return with(replies.evict(time, Long.MAX_VALUE), builds, uploads);
@@ -86,7 +91,9 @@ public record OutcomeState(
                 .or(() -> document),
             commit.edit().map(Edit::checksum).orElse(checksum),
             needsWhole && commit.edit().filter(Edit::isWhole).isEmpty(),
-            replies.evict(time, maxBytes).plus(commit, time), // never evicts the new replies
+            replies
+                .evict(time, maxBytes)
+                .plus(commit, time, maxBytes), // never evicts the new replies
             builds,
             TreePMap.empty())
         .verified();
@@ -104,7 +111,7 @@ public record OutcomeState(
    * @param firstRevision one that neither group has had, so that no pending commit applies
    */
   public OutcomeState afterRestore(long firstRevision) {
-    var byKey = new Replies(ReplyCache.EMPTY, TreePMap.empty(), replies.byKey());
+    var byKey = Replies.EMPTY.with(replies.keyed());
     return new OutcomeState(
         revision == 0 ? 0 : firstRevision,
         document,

@@ -1,7 +1,9 @@
 package dev.troupe.consensus.outcome;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.consensus.outcome.OutcomeLog.Answered;
 import dev.troupe.consensus.outcome.OutcomeLog.Commit;
+import dev.troupe.consensus.rows.GroupRows;
 import dev.troupe.core.Bytes;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -13,10 +15,16 @@ import org.pcollections.TreePMap;
  * those by the application's idempotency key. Immutable, and stored.
  *
  * @param evicted for the newest sessions, the highest sequence number whose reply was evicted
+ * @param rows has the older replies by key; empty until the group uses rows
  */
 @API(status = API.Status.INTERNAL)
-public record Replies(ReplyCache recent, PSortedMap<Long, Long> evicted, ReplyCache byKey) {
-  static final Replies EMPTY = new Replies(ReplyCache.EMPTY, TreePMap.empty(), ReplyCache.EMPTY);
+public record Replies(
+    ReplyCache recent,
+    PSortedMap<Long, Long> evicted,
+    ReplyCache byKey,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<GroupRows> rows) {
+  static final Replies EMPTY =
+      new Replies(ReplyCache.EMPTY, TreePMap.empty(), ReplyCache.EMPTY, Optional.empty());
 
   // Members apply the log by these values, so changing one needs a new feature level.
   private static final long RECENT_MILLIS = 30_000;
@@ -52,21 +60,32 @@ public record Replies(ReplyCache recent, PSortedMap<Long, Long> evicted, ReplyCa
     while (keys.nextDue() <= time) {
       keys = keys.minusOldest();
     }
-    return new Replies(sessions, marks, keys);
+    return new Replies(sessions, marks, keys, rows);
   }
 
-  Replies plus(Commit commit, long time) {
+  Replies plus(Commit commit, long time, long maxBytes) {
     long start = Math.ceilDiv(time, EXPIRY_STEP_MILLIS) * EXPIRY_STEP_MILLIS;
     var sessions = recent;
     var keys = byKey;
+    long keepUntil = commit.minKeyMillis() == 0 ? 0 : start + commit.minKeyMillis();
     for (Answered it : commit.replies()) {
       sessions =
           sessions.plus(it.session() + "/" + it.sequence(), it.reply(), start + RECENT_MILLIS);
       keys =
           it.key().isPresent()
-              ? keys.plus(it.key().get(), it.reply(), start + commit.keyMillis())
+              ? keys.plus(it.key().get(), it.reply(), start + commit.keyMillis(), keepUntil)
               : keys;
     }
-    return new Replies(sessions, evicted, keys);
+    var added = new Replies(sessions, evicted, keys, rows);
+    return added.with(added.keyed().trimmed(time, maxBytes));
+  }
+
+  public KeyedReplies keyed() {
+    return new KeyedReplies(byKey, rows.orElse(GroupRows.NONE));
+  }
+
+  Replies with(KeyedReplies keyed) {
+    return new Replies(
+        recent, evicted, keyed.heap(), Optional.of(keyed.rows()).filter(GroupRows::usesRows));
   }
 }

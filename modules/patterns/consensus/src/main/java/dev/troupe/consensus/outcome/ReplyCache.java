@@ -1,5 +1,6 @@
 package dev.troupe.consensus.outcome;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.core.Bytes;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -19,19 +20,26 @@ public record ReplyCache(
 
   /**
    * @param time when it expires, as the group time in milliseconds
+   * @param keepUntil from when it may be evicted for lack of space; 0 for never
    */
-  public record Arrival(String key, long time) {}
+  public record Arrival(
+      String key, long time, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long keepUntil) {}
 
   public Optional<Bytes> find(String key) {
     return Optional.ofNullable(replies.get(key));
   }
 
   ReplyCache plus(String key, Bytes reply, long time) {
+    return plus(key, reply, time, 0);
+  }
+
+  ReplyCache plus(String key, Bytes reply, long time, long keepUntil) {
     return replies.containsKey(key)
         ? this
         : new ReplyCache(
             replies.plus(key, reply),
-            order.plus(order.isEmpty() ? 0 : order.lastKey() + 1, new Arrival(key, time)),
+            order.plus(
+                order.isEmpty() ? 0 : order.lastKey() + 1, new Arrival(key, time, keepUntil)),
             bytes + ENTRY_BYTES + key.length() + reply.length());
   }
 
@@ -44,10 +52,14 @@ public record ReplyCache(
   }
 
   ReplyCache minusOldest() {
-    String key = oldest().key;
+    return minus(order.firstKey());
+  }
+
+  ReplyCache minus(long position) {
+    String key = order.get(position).key;
     return new ReplyCache(
         replies.minus(key),
-        order.minusFirstEntry(),
+        order.minus(position),
         bytes - ENTRY_BYTES - key.length() - replies.get(key).length());
   }
 }

@@ -19,7 +19,8 @@ class OutcomeStateTest {
 
   private void commit(long revision, long time, Edit edit, Answered... replies) {
     for (var part :
-        new Commit(Optional.ofNullable(edit), List.of(replies), 100_000).parts(7, revision, 16)) {
+        new Commit(Optional.ofNullable(edit), List.of(replies), 100_000, 0)
+            .parts(7, revision, 16)) {
       state = state.apply(part, time, 1_000).apply(part, time, 1_000); // each with a duplicate
     }
   }
