@@ -12,6 +12,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.TransferLeadership;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.Replicator;
 import dev.troupe.consensus.replicatedlog.Replicator.Plugins;
+import dev.troupe.consensus.replicatedlog.SharedHeartbeats;
 import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Outcome;
@@ -120,7 +121,14 @@ public final class RaftGroup {
     var hosting = hosting(system, node, name);
     Supplier<StateMachine> machine = () -> new NoCommands(hosting.allowsBootstrap());
     var member =
-        Replicator.create(node, name, machine, settings, hosting.plugins(), hosting.incarnation());
+        Replicator.create(
+            node,
+            name,
+            machine,
+            settings,
+            hosting.plugins(),
+            hosting.incarnation(),
+            hosting.heartbeats());
     return Troupe.get(system)
         .spawnEssential(
             member, RaftStream.actorName(system, "group-" + name), OwnThreads.DISPATCHER);
@@ -133,12 +141,14 @@ public final class RaftGroup {
     var movable = MovableGroups.get(system);
     if (Troupe.get(system).isStartingRole()) { // The logs of roles are in the default journal.
       return StateGroup.Hosting.standard(name);
-    } else if (!movable.includes(node, name)) {
-      return new StateGroup.Hosting(PLUGINS, () -> true, movable.hostUnoperated(name));
+    }
+    var heartbeats = Optional.of(SharedHeartbeats.get(system));
+    if (!movable.includes(node, name)) {
+      return new StateGroup.Hosting(PLUGINS, () -> true, movable.hostUnoperated(name), heartbeats);
     }
     var incarnation = movable.host(node, name);
     return new StateGroup.Hosting(
-        PLUGINS, () -> movable.isNew(incarnation.resultNow()), incarnation);
+        PLUGINS, () -> movable.isNew(incarnation.resultNow()), incarnation, heartbeats);
   }
 
   /** Sends a request. After a timeout, finding the cause takes up to half a second more. */

@@ -25,7 +25,8 @@ public record Incarnation(String group, int number) {
 
   /** Returns the group's name in an {@link #id}. */
   public static String groupOf(String id) {
-    return id.replaceFirst("\\..*", "");
+    int dot = id.indexOf('.');
+    return dot < 0 ? id : id.substring(0, dot);
   }
 
   /** Returns the id under which a node stores its log. */

@@ -6,7 +6,7 @@ import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apiguardian.api.API;
 
-/** The messages that a replicator receives from itself, its log store and death watch. */
+/** The messages that a replicator receives from itself and from other actors of its node. */
 @API(status = API.Status.INTERNAL)
 public sealed interface Internal extends ReplicatedLog.Command {
 
@@ -48,6 +48,12 @@ public sealed interface Internal extends ReplicatedLog.Command {
 
   /** A deadline may have passed. */
   record Wakeup() implements Internal {}
+
+  /** Makes a leader send its heartbeats now. See {@link SharedHeartbeats}. */
+  record Beat() implements Internal {}
+
+  /** A command whose resulting heartbeats, or responses to them, are offered to a round. */
+  record InRound(ReplicatedLog.Command command, HeartbeatRound round) implements Internal {}
 
   /**
    * Marks the end of a batch: all messages that were in the mailbox before it have been handled.

@@ -21,6 +21,7 @@ import dev.troupe.consensus.replicatedlog.raft.ReplicatedLogState;
 import dev.troupe.consensus.replicatedlog.storage.LogStore;
 import dev.troupe.consensus.replicatedlog.storage.LogStore.Store;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,6 +62,15 @@ public final class Replicator {
   private final GroupMonitor monitor;
   private final List<ActorRef<Leadership>> subscribers = new ArrayList<>();
   private Leadership leadership;
+
+  // Shared heartbeats
+
+  private final Optional<ActorRef<SharedHeartbeats.Message>> heartbeats;
+  private final Duration heartbeatInterval;
+  private boolean leads;
+
+  /** Present only while the command of an {@link Internal.InRound} is handled. */
+  private Optional<HeartbeatRound> round = Optional.empty();
 
   // The next batch for the store
 
@@ -109,10 +119,15 @@ public final class Replicator {
       Supplier<StateMachine> machine,
       ReplicatedLogSettings settings,
       Plugins plugins) {
-    return create(node, group, machine, settings, plugins, Incarnation.first(group));
+    return create(
+        node, group, machine, settings, plugins, Incarnation.first(group), Optional.empty());
   }
 
-  /** Creates a member that opens its log once it is known which incarnation the name stands for. */
+  /**
+   * Creates a member that opens its log once it is known which incarnation the name stands for.
+   *
+   * @param heartbeats empty if a leader sends its heartbeats by itself
+   */
   @API(status = API.Status.INTERNAL)
   public static Behavior<Command> create(
       NodeContext node,
@@ -120,13 +135,15 @@ public final class Replicator {
       Supplier<StateMachine> machine,
       ReplicatedLogSettings settings,
       Plugins plugins,
-      CompletableFuture<Incarnation> incarnation) {
+      CompletableFuture<Incarnation> incarnation,
+      Optional<ActorRef<SharedHeartbeats.Message>> heartbeats) {
     var trace = node.trace();
     var observer =
         settings.protocolTrace()
             ? new ProtocolTrace(line -> trace.emit("protocol-step", "line", line, "group", group))
             : Observer.NONE;
-    return new Startup(node, group, machine, settings, incarnation, observer).behavior(plugins);
+    return new Startup(node, group, machine, settings, incarnation, heartbeats, observer)
+        .behavior(plugins);
   }
 
   @API(status = API.Status.INTERNAL)
@@ -136,7 +153,8 @@ public final class Replicator {
       Supplier<StateMachine> machine,
       ReplicatedLogSettings settings,
       Observer observer) {
-    return new Startup(node, group, machine, settings, Incarnation.first(group), observer)
+    return new Startup(
+            node, group, machine, settings, Incarnation.first(group), Optional.empty(), observer)
         .behavior(Plugins.OF_THE_SYSTEM);
   }
 
@@ -147,6 +165,7 @@ public final class Replicator {
       Supplier<StateMachine> machine,
       ReplicatedLogSettings settings,
       CompletableFuture<Incarnation> incarnation,
+      Optional<ActorRef<SharedHeartbeats.Message>> heartbeats,
       Observer observer) {
 
     Behavior<Command> behavior(Plugins plugins) {
@@ -229,6 +248,8 @@ public final class Replicator {
     this.timers = timers;
     this.store = store;
     this.peers = node.discovery().peers(ReplicatedLog.key(startup.group));
+    this.heartbeats = startup.heartbeats;
+    this.heartbeatInterval = startup.settings.timing().heartbeat();
     this.observer = startup.observer;
     this.frame = FrameLimit.of(context.getSystem().settings().config());
     this.protocol = protocol;
@@ -270,6 +291,14 @@ public final class Replicator {
         wakeupAt = Long.MAX_VALUE;
         protocol.wakeup(now);
       }
+      case Internal.Beat beat -> protocol.beat(now);
+      case Internal.InRound(Command inner, HeartbeatRound current) -> {
+        round = Optional.of(current);
+        var next = receive(inner);
+        round = Optional.empty();
+        current.done(protocol.server().group);
+        return next;
+      }
       case Internal.Load(var range, var replyTo) -> store.tell(new LogStore.Read(range, replyTo));
       case Internal.Loaded page -> protocol.loaded(page, now);
       case SnapshotSaved(long index) -> protocol.snapshotSaved(index);
@@ -310,6 +339,7 @@ public final class Replicator {
   /** Whatever stopped this member, a subscriber must not go on believing that it leads. */
   private Behavior<Command> stopped() {
     monitor.stopped();
+    reportRole(false);
     var last = new Following(protocol.server().term(), Optional.empty());
     if (!last.equals(leadership)) {
       subscribers.forEach(subscriber -> subscriber.tell(last));
@@ -332,7 +362,7 @@ public final class Replicator {
         }
         case Effect.Load range -> store.tell(new LogStore.Read(range, context.getSelf()));
         case Effect.Send(var to, Letter letter) ->
-            peers.tell(to, protocol.server().provenance.stamp(letter));
+            send(to, protocol.server().provenance.stamp(letter));
         case Effect.Answer answer -> answer(answer);
         case Effect.Tell(var news) -> {
           leadership = news;
@@ -342,9 +372,26 @@ public final class Replicator {
         case Effect.Report(var what, var details) -> report(what, details);
       }
     }
+    reportRole(protocol.isLeader());
     store();
     flushLater();
     sleep();
+  }
+
+  private void send(NodeId to, Letter letter) {
+    if (round.isEmpty() || !round.get().offer(to, letter)) {
+      peers.tell(to, letter);
+    }
+  }
+
+  private void reportRole(boolean isLeader) {
+    if (leads != isLeader) {
+      leads = isLeader;
+      var change =
+          new SharedHeartbeats.RoleChanged(
+              protocol.server().group, context.getSelf(), heartbeatInterval, isLeader);
+      heartbeats.ifPresent(it -> it.tell(change));
+    }
   }
 
   /** Emits a trace event, with the group's name as its last detail. */

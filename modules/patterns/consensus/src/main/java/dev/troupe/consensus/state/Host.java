@@ -74,7 +74,13 @@ public record Host<S extends ReplicatedState<S>>(
     var limited = limits.isEmpty() ? settings : settings.withLimits(limits);
     return spawn(
         Replicator.create(
-            node, group.name(), () -> machine, limited, hosting.plugins(), hosting.incarnation()),
+            node,
+            group.name(),
+            () -> machine,
+            limited,
+            hosting.plugins(),
+            hosting.incarnation(),
+            hosting.heartbeats()),
         onRaftStream("member"));
   }
 

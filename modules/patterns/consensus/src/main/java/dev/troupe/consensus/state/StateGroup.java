@@ -3,6 +3,7 @@ package dev.troupe.consensus.state;
 import dev.troupe.consensus.replicatedlog.Incarnation;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.Replicator;
+import dev.troupe.consensus.replicatedlog.SharedHeartbeats;
 import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.state.Outcome.Unknown;
 import dev.troupe.core.actor.OwnThreads;
@@ -39,16 +40,19 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
    *
    * @param allowsBootstrap see {@link
    *     dev.troupe.consensus.replicatedlog.StateMachine#allowsBootstrap}
+   * @param heartbeats empty if a leader sends its heartbeats by itself
    */
   @API(status = API.Status.INTERNAL)
   public record Hosting(
       Replicator.Plugins plugins,
       BooleanSupplier allowsBootstrap,
-      CompletableFuture<Incarnation> incarnation) {
+      CompletableFuture<Incarnation> incarnation,
+      Optional<ActorRef<SharedHeartbeats.Message>> heartbeats) {
 
     /** Hosts a group that the cluster journal does not operate, on the system's default plugins. */
     public static Hosting standard(String group) {
-      return new Hosting(new Replicator.Plugins("", ""), () -> true, Incarnation.first(group));
+      return new Hosting(
+          new Replicator.Plugins("", ""), () -> true, Incarnation.first(group), Optional.empty());
     }
   }
 

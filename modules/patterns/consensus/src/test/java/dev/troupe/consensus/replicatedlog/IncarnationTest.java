@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.simulation.Simulation;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,8 @@ class IncarnationTest {
                         Words::new,
                         Settings.small(""),
                         Replicator.Plugins.OF_THE_SYSTEM,
-                        CompletableFuture.completedFuture(new Incarnation("test", number))));
+                        CompletableFuture.completedFuture(new Incarnation("test", number)),
+                        Optional.empty()));
     try (var sim = world.start()) {
       var group = new GroupProbe(sim);
       sim.runFor(Duration.ofSeconds(2));

@@ -160,6 +160,14 @@ final class Leading implements Role {
     return this;
   }
 
+  /** Sends heartbeats now. For the rest of this term, the caller decides when they are due. */
+  Role beat(long now) {
+    beatAt = now;
+    Role next = wakeup(now);
+    beatAt = Long.MAX_VALUE;
+    return next;
+  }
+
   private boolean mayChangeMembers() {
     return server.commit() >= first && handover.target().isEmpty() && !change.isInProgress();
   }

@@ -78,6 +78,17 @@ public final class ReplicatedLogState {
     become(role.wakeup(now), now);
   }
 
+  public boolean isLeader() {
+    return role instanceof Leading;
+  }
+
+  /** Sends a leader's heartbeats. It must then be called once per interval while it leads. */
+  public void beat(long now) {
+    if (role instanceof Leading leading) {
+      become(leading.beat(now), now);
+    }
+  }
+
   /** Ends a batch of messages: writes and sends what they have produced. */
   public void flush(long now) {
     become(role.flush(now), now);
