@@ -14,14 +14,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /** The group's codec, with what its clients and members need beyond that. */
 final class CoordinationForm implements StateGroup.OwnMachine<CoordinationState>, Batch.Form {
 
   @Override
-  public StateMachine machine(Host<CoordinationState> host, BooleanSupplier allowsBootstrap) {
-    return new CoordinationMachine(host, allowsBootstrap);
+  public StateMachine machine(Host<CoordinationState> host, StateGroup.Hosting hosting) {
+    return new CoordinationMachine(host, hosting);
   }
 
   @Override

@@ -11,7 +11,8 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
 import dev.troupe.consensus.rows.RowStore;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Host;
-import dev.troupe.consensus.state.TypedMachine;
+import dev.troupe.consensus.state.PublishingMachine;
+import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.coordination.LeaderCommands.Prepared;
 import dev.troupe.coordination.jobs.Claims;
 import dev.troupe.coordination.jobs.Item;
@@ -27,14 +28,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * A member's state machine. From feature level 4, it passes the commands that need the calendar or
  * rows to the {@link Preparer}, and answers the queries that need rows.
  */
-final class CoordinationMachine extends TypedMachine<CoordinationState> {
+final class CoordinationMachine extends PublishingMachine<CoordinationState> {
 
   /** Every {@link Prepared} begins with these bytes, which end with its name. */
   private static final byte[] PREPARED =
@@ -42,7 +42,6 @@ final class CoordinationMachine extends TypedMachine<CoordinationState> {
           CODEC.bytes(new Prepared(LeaderCommands.Context.NONE, Bytes.NONE)),
           3 + "leader-commands.prepared".length());
 
-  private final BooleanSupplier allowsBootstrap;
   private final MonotonicClock clock;
   private final ClusterCalendar calendar;
   private final RowStore rows;
@@ -57,10 +56,9 @@ final class CoordinationMachine extends TypedMachine<CoordinationState> {
   private long time;
   private long index;
 
-  CoordinationMachine(Host<CoordinationState> host, BooleanSupplier allowsBootstrap) {
-    super(host);
+  CoordinationMachine(Host<CoordinationState> host, StateGroup.Hosting hosting) {
+    super(host, hosting);
     var system = host.context().getSystem();
-    this.allowsBootstrap = allowsBootstrap;
     this.clock = host.node().monotonic();
     this.calendar = ClusterCalendar.of(system, host.node());
     this.rows = new RowStore(host);
@@ -68,11 +66,6 @@ final class CoordinationMachine extends TypedMachine<CoordinationState> {
     this.pages = new JobPages(rows, () -> latest.get().state().jobStore());
     this.preparer = Preparer.start(host, latest, rows, calendar);
     this.mayUseRows = MovableGroups.get(system).mayUseRows(host);
-  }
-
-  @Override
-  public boolean allowsBootstrap() {
-    return allowsBootstrap.getAsBoolean();
   }
 
   @Override

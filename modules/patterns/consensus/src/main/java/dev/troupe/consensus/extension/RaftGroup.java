@@ -54,6 +54,9 @@ public final class RaftGroup {
   /** A member's log must be on its own disk, whatever the system's default journal is. */
   static final Plugins PLUGINS = new Plugins("troupe.journal", "troupe.snapshot-store");
 
+  /** See {@link StateMachine#spareLag}. It equals the cluster journal's default. */
+  static final Duration SPARE_LAG = Duration.ofMillis(10);
+
   private static final String VOTERS = "troupe.replicated-log.voters";
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(500);
   private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(2);
@@ -144,11 +147,12 @@ public final class RaftGroup {
     }
     var heartbeats = Optional.of(SharedHeartbeats.get(system));
     if (!movable.includes(node, name)) {
-      return new StateGroup.Hosting(PLUGINS, () -> true, movable.hostUnoperated(name), heartbeats);
+      return new StateGroup.Hosting(
+          PLUGINS, () -> true, movable.hostUnoperated(name), heartbeats, SPARE_LAG);
     }
     var incarnation = movable.host(node, name);
     return new StateGroup.Hosting(
-        PLUGINS, () -> movable.isNew(incarnation.resultNow()), incarnation, heartbeats);
+        PLUGINS, () -> movable.isNew(incarnation.resultNow()), incarnation, heartbeats, SPARE_LAG);
   }
 
   /** Sends a request. After a timeout, finding the cause takes up to half a second more. */

@@ -17,7 +17,6 @@ import dev.troupe.core.codec.Mappers;
 import dev.troupe.core.extension.Callbacks;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /**
  * Serializes the messages of a state machine. The nested records, whose names are stored, carry the
@@ -50,8 +49,8 @@ final class RecordCodec<S extends Record> implements StateGroup.OwnMachine<Recor
   }
 
   @Override
-  public StateMachine machine(Host<RecordState<S>> host, BooleanSupplier allowsBootstrap) {
-    return RecordExecutor.withReplica(host, this, allowsBootstrap);
+  public StateMachine machine(Host<RecordState<S>> host, StateGroup.Hosting hosting) {
+    return RecordExecutor.withReplica(host, this, hosting.allowsBootstrap());
   }
 
   @Override

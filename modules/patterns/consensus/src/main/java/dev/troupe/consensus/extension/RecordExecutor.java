@@ -5,6 +5,7 @@ import dev.troupe.consensus.extension.RecordBatch.Item;
 import dev.troupe.consensus.extension.RecordCalls.Kind;
 import dev.troupe.consensus.extension.RecordReplica.View;
 import dev.troupe.consensus.outcome.OutcomeLog;
+import dev.troupe.consensus.replicatedlog.AwaitedTopics;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.Forwarder;
 import dev.troupe.consensus.replicatedlog.FrameLimit;
@@ -110,6 +111,7 @@ final class RecordExecutor<S extends Record> {
   private final Lane commands = new Lane();
   private final Lane queries = new Lane();
   private final RecordSeed<S> seed;
+  private final AwaitedTopics awaited;
 
   /** Null until the group has the feature level. */
   private View<S> view;
@@ -167,6 +169,7 @@ final class RecordExecutor<S extends Record> {
     this.keys = new KeyReader(rows);
     this.runner = new Runner(context.getSystem(), "state-machine", group, CallLimit.NONE);
     this.seed = new RecordSeed<>(codec, group, node.trace());
+    this.awaited = new AwaitedTopics(node, group);
     node.discovery().announce(key, context.getSelf());
     host.settings().founders().all().forEach(executors::find); // starts the lookups
     forwarders.find(node.id());
@@ -198,6 +201,9 @@ final class RecordExecutor<S extends Record> {
   }
 
   private void enqueue(RecordRequest request) {
+    if (!request.tried().isEmpty()) { // Another voter has passed it on, so this may be a follower.
+      awaited.add(AwaitedTopics.ALL);
+    }
     var queue = (request.writes() ? commands : queries).queue;
     if (queue.size() >= limits.entries()) {
       request.replyTo().tell(new ReplicatedLog.Overloaded(request.id(), queue.size(), 0));
@@ -249,6 +255,7 @@ final class RecordExecutor<S extends Record> {
   }
 
   private void tick() {
+    awaited.refresh(List.of());
     announce();
     queries.cache = queries.cache.map(Cached::exposed); // A query may have modified the state.
     long now = node.monotonic().nanos();

@@ -24,6 +24,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -103,6 +104,16 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
   @Override
   public boolean allowsBootstrap() {
     return allowsBootstrap.getAsBoolean();
+  }
+
+  @Override
+  public Duration spareLag() {
+    return RaftGroup.SPARE_LAG;
+  }
+
+  @Override
+  public boolean announcesCommitsOnDemand() {
+    return true;
   }
 
   @Override

@@ -49,6 +49,9 @@ public sealed interface Internal extends ReplicatedLog.Command {
   /** A deadline may have passed. */
   record Wakeup() implements Internal {}
 
+  /** Replaces this node's {@link AwaitedTopics}. */
+  record AwaitTopics(List<String> topics) implements Internal {}
+
   /** Makes a leader send its heartbeats now. See {@link SharedHeartbeats}. */
   record Beat() implements Internal {}
 

@@ -86,6 +86,7 @@ public record Letter(
     @JsonSubTypes.Type(value = CheckDisk.class, name = "check-disk"),
     @JsonSubTypes.Type(value = AskLimits.class, name = "ask-limits"),
     @JsonSubTypes.Type(value = Limits.class, name = "limits"),
+    @JsonSubTypes.Type(value = Awaiting.class, name = "awaiting"),
     @JsonSubTypes.Type(value = TimeoutNow.class, name = "timeout-now"),
     @JsonSubTypes.Type(value = AskReadIndex.class, name = "ask-read-index"),
     @JsonSubTypes.Type(value = ReadIndex.class, name = "read-index")
@@ -210,6 +211,11 @@ public record Letter(
 
   /** The limits in the sender's settings. */
   public record Limits(SortedMap<String, Long> limits) implements Message {}
+
+  /**
+   * Replaces the sender's {@link AwaitedTopics}. Sent only to leaders that support feature level 4.
+   */
+  public record Awaiting(List<String> topics) implements Message {}
 
   /** Tells the recipient to start an election at once (thesis §3.10). */
   public record TimeoutNow() implements Message {}

@@ -291,6 +291,7 @@ public final class Replicator {
         wakeupAt = Long.MAX_VALUE;
         protocol.wakeup(now);
       }
+      case Internal.AwaitTopics(var topics) -> protocol.awaitTopics(topics);
       case Internal.Beat beat -> protocol.beat(now);
       case Internal.InRound(Command inner, HeartbeatRound current) -> {
         round = Optional.of(current);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.apiguardian.api.API;
@@ -180,6 +181,22 @@ public interface StateMachine {
    */
   default Duration spareLag() {
     return Duration.ZERO;
+  }
+
+  /**
+   * Returns whether the leader announces a commit at once only to the followers that await it: see
+   * {@link AwaitedTopics}. The others learn of it with their next entries or heartbeat. Otherwise
+   * the leader announces each commit to all followers, if the state machine {@link #needsTime}.
+   */
+  @API(status = API.Status.INTERNAL)
+  default boolean announcesCommitsOnDemand() {
+    return false;
+  }
+
+  /** Returns the topics that were touched since the last call. It is called after each commit. */
+  @API(status = API.Status.INTERNAL)
+  default List<String> takeTouchedTopics() {
+    return List.of();
   }
 
   /**

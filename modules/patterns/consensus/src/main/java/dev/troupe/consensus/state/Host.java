@@ -13,8 +13,6 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -69,7 +67,7 @@ public record Host<S extends ReplicatedState<S>>(
   }
 
   private ActorRef<Command> member(Hosting hosting) {
-    var machine = machine(hosting.allowsBootstrap());
+    var machine = machine(hosting);
     var limits = group.empty().foundingLimits();
     var limited = limits.isEmpty() ? settings : settings.withLimits(limits);
     return spawn(
@@ -84,22 +82,16 @@ public record Host<S extends ReplicatedState<S>>(
         onRaftStream("member"));
   }
 
-  private StateMachine machine(BooleanSupplier allowsBootstrap) {
+  private StateMachine machine(Hosting hosting) {
     if (group.form() instanceof StateGroup.OwnMachine<S> own) {
-      return own.machine(this, allowsBootstrap);
+      return own.machine(this, hosting);
     }
-    return new TypedMachine<S>(this) {
-      @Override
-      public boolean allowsBootstrap() {
-        return allowsBootstrap.getAsBoolean();
-      }
-    };
+    return new PublishingMachine<>(this, hosting);
   }
 
-  /** Starts the actor that holds waiting queries, and returns what passes it the new states. */
-  Consumer<TypedMachine.Changed<S>> startKeeper() {
-    var keeper = spawn(StateKeeper.create(node, group), "waiting");
-    return it -> keeper.tell(new StateKeeper.News<>(it));
+  /** Starts the actor that holds waiting queries. */
+  ActorRef<StateKeeper.Message> startKeeper(Hosting hosting) {
+    return spawn(StateKeeper.create(node, group, hosting.letsFollowersLag()), "waiting");
   }
 
   /** If a child stops, the client stops and passes the cause on, so Pekko need not log it too. */

@@ -41,18 +41,29 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
    * @param allowsBootstrap see {@link
    *     dev.troupe.consensus.replicatedlog.StateMachine#allowsBootstrap}
    * @param heartbeats empty if a leader sends its heartbeats by itself
+   * @param spareLag see {@link StateMachine#spareLag}
    */
   @API(status = API.Status.INTERNAL)
   public record Hosting(
       Replicator.Plugins plugins,
       BooleanSupplier allowsBootstrap,
       CompletableFuture<Incarnation> incarnation,
-      Optional<ActorRef<SharedHeartbeats.Message>> heartbeats) {
+      Optional<ActorRef<SharedHeartbeats.Message>> heartbeats,
+      Duration spareLag) {
 
     /** Hosts a group that the cluster journal does not operate, on the system's default plugins. */
     public static Hosting standard(String group) {
       return new Hosting(
-          new Replicator.Plugins("", ""), () -> true, Incarnation.first(group), Optional.empty());
+          new Replicator.Plugins("", ""),
+          () -> true,
+          Incarnation.first(group),
+          Optional.empty(),
+          Duration.ZERO);
+    }
+
+    /** Whether followers get entries and commits at once only if they need them. */
+    boolean letsFollowersLag() {
+      return spareLag.isPositive();
     }
   }
 
@@ -60,7 +71,7 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
   @API(status = API.Status.INTERNAL)
   public interface OwnMachine<S extends ReplicatedState<S>> extends StateForm<S> {
     /** Creates the state machine of this node's member, and starts the actors that it needs. */
-    StateMachine machine(Host<S> host, BooleanSupplier allowsBootstrap);
+    StateMachine machine(Host<S> host, Hosting hosting);
   }
 
   /** Returns the key under which a node discovers its own client of the group. */

@@ -1,5 +1,6 @@
 package dev.troupe.consensus.state;
 
+import dev.troupe.consensus.replicatedlog.AwaitedTopics;
 import dev.troupe.consensus.replicatedlog.FrameLimit;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.SizeLimits;
@@ -78,6 +79,7 @@ public final class StateKeeper<S extends ReplicatedState<S>> {
   private final NodeContext node;
   private final StateForm<S> form;
   private final FrameLimit frame;
+  private final Optional<AwaitedTopics> awaited;
   private S state;
   private SizeLimits sizes = SizeLimits.DEFAULT;
   private final TreeMap<String, Set<Waiting>> waiting = new TreeMap<>();
@@ -91,18 +93,25 @@ public final class StateKeeper<S extends ReplicatedState<S>> {
     return new ProtocolKey<>("waiting-" + ReplicatedLog.key(group).name(), Message.class);
   }
 
+  /**
+   * @param reportsTopics whether the leader announces commits only to followers that await them
+   */
   static <S extends ReplicatedState<S>> Behavior<Message> create(
-      NodeContext node, StateGroup<S> group) {
+      NodeContext node, StateGroup<S> group, boolean reportsTopics) {
     return Actors.withTimers(
         (context, timers) -> {
           node.discovery().announce(key(group.name()), context.getSelf());
           timers.startTimerWithFixedDelay(new Sweep(), SWEEP);
-          return Behaviors.receiveMessage(new StateKeeper<>(context, node, group)::receive);
+          return Behaviors.receiveMessage(
+              new StateKeeper<>(context, node, group, reportsTopics)::receive);
         });
   }
 
-  private StateKeeper(ActorContext<Message> context, NodeContext node, StateGroup<S> group) {
+  private StateKeeper(
+      ActorContext<Message> context, NodeContext node, StateGroup<S> group, boolean reportsTopics) {
     this.node = node;
+    this.awaited =
+        reportsTopics ? Optional.of(new AwaitedTopics(node, group.name())) : Optional.empty();
     this.form = group.form();
     this.frame = FrameLimit.of(context.getSystem().settings().config());
     this.state = group.empty();
@@ -125,6 +134,8 @@ public final class StateKeeper<S extends ReplicatedState<S>> {
       asked.replyTo().tell(new Refused(asked.id(), "not a waiting query: " + e.getMessage()));
       return;
     }
+    // Even if there is a result: it may be stale, and the client may then ask again.
+    awaited.ifPresent(it -> it.add(question.topic()));
     long hold = Math.clamp(asked.millis(), 0, HOLD.toMillis());
     var one =
         new Waiting(
@@ -194,6 +205,7 @@ public final class StateKeeper<S extends ReplicatedState<S>> {
   }
 
   private void sweep() {
+    awaited.ifPresent(it -> it.refresh(waiting.keySet()));
     long now = node.monotonic().nanos();
     while (!held.isEmpty() && held.element().until() <= now) {
       Waiting old = held.remove();

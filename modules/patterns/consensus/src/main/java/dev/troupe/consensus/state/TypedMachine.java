@@ -1,5 +1,6 @@
 package dev.troupe.consensus.state;
 
+import dev.troupe.consensus.replicatedlog.AwaitedTopics;
 import dev.troupe.consensus.replicatedlog.Deferral;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.SizeLimits;
@@ -33,7 +34,7 @@ public class TypedMachine<S extends ReplicatedState<S>> implements StateMachine 
    * @param touched the touched topics; {@link #ALL} stands for every topic
    */
   record Changed<S>(S state, List<String> touched, SizeLimits sizes) {
-    static final String ALL = "";
+    static final String ALL = AwaitedTopics.ALL;
   }
 
   private final StateGroup<S> group;
@@ -66,12 +67,6 @@ public class TypedMachine<S extends ReplicatedState<S>> implements StateMachine 
     this.trace = trace;
     this.observer = observer;
     this.state = group.empty().withImage(group.empty().image());
-  }
-
-  /** Creates a member's state machine, and starts the actor that holds its waiting queries. */
-  @API(status = API.Status.INTERNAL)
-  protected TypedMachine(Host<S> host) {
-    this(host.group(), host.node().trace(), host.startKeeper());
   }
 
   @API(status = API.Status.INTERNAL)

@@ -1,6 +1,7 @@
 package dev.troupe.consensus.replicatedlog.raft;
 
 import dev.troupe.consensus.replicatedlog.Entry;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.Letter;
 import dev.troupe.consensus.replicatedlog.Letter.Append;
 import dev.troupe.consensus.replicatedlog.Letter.AppendAnswer;
@@ -29,6 +30,7 @@ final class Following implements Role {
   private Optional<Snapshot> awaited = Optional.empty();
 
   private long electionAt;
+  private boolean leaderTakesTopics;
 
   /** The last index known to match the leader's log. It may be less than this log's last index. */
   private long verified;
@@ -99,6 +101,7 @@ final class Following implements Role {
         if (!letter.context().needed().isEmpty()) {
           server.needed(letter.context().needed());
         }
+        leaderSupports(letter.level());
       }
       case Chunk chunk when hear(from, now) -> {
         server.provenance.adopt(letter.context().history());
@@ -119,6 +122,21 @@ final class Following implements Role {
       }
     }
     return this;
+  }
+
+  private void leaderSupports(int level) {
+    if (!leaderTakesTopics && level >= FeatureLevel.LEVEL_4) {
+      leaderTakesTopics = true;
+      if (!server.awaitedTopics.isEmpty()) {
+        reportTopics();
+      }
+    }
+  }
+
+  void reportTopics() {
+    if (leaderTakesTopics) {
+      leader.ifPresent(to -> server.send(to, new Letter.Awaiting(server.awaitedTopics)));
+    }
   }
 
   /** Resets the election timeout if the sender is this term's leader, and returns whether it is. */

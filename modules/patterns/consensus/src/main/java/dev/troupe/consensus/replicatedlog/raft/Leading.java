@@ -44,6 +44,7 @@ final class Leading implements Role {
   private final LimitAdoption limits;
   private final LeadershipTransfer handover;
   private final Lease lease;
+  private final boolean announcesOnDemand;
 
   /** The index of this term's first entry. Its commit also commits all before it (§5.4.2, §8). */
   private final long first;
@@ -68,6 +69,7 @@ final class Leading implements Role {
     this.limits = new LimitAdoption(server, replication, change);
     this.handover = new LeadershipTransfer(server, replication);
     this.lease = new Lease(timing, replication, handover, this::mayChangeMembers, now);
+    this.announcesOnDemand = server.machine.user.announcesCommitsOnDemand();
     server.carried.leaderIs(server.self).ifPresent(server::answer);
     this.beatAt = now;
     server.startTime(now);
@@ -198,10 +200,13 @@ final class Leading implements Role {
   public Role flush(long now) {
     server.submitEntries();
     boolean quiet = server.log.lastIndex() == server.commit();
-    if (reads.needRoundAfter(roundBegan) || news && quiet) {
+    if (reads.needRoundAfter(roundBegan) || (news && quiet && !announcesOnDemand)) {
       beginRound(now);
     } else {
       replication.replicate(now, sureUntil(now));
+      if (news && quiet) {
+        replication.announceCommit(now, sureUntil(now));
+      }
     }
     news = false;
     return progressed(now); // a single voter commits without a response
@@ -231,6 +236,10 @@ final class Leading implements Role {
         if (follower.received(answer.index(), answer.received(), now)) {
           replication.sendChunk(follower, now);
         }
+      }
+      case Letter.Awaiting(var topics) -> {
+        follower.demand.await(topics, server.commit());
+        news |= follower.demand.isUnmet();
       }
       case Letter.Limits(var configured) -> limits.replied(from, configured);
       case AskReadIndex ask -> read(new Member(from, ask.id()), ask.lease(), now);
@@ -296,8 +305,9 @@ final class Leading implements Role {
       return;
     }
     boolean wasKnown = server.commit() >= first;
-    server.commitUpTo(agreed, this::applied);
-    news = server.machine.user.needsTime(); // clients of other members are waiting for expiries
+    List<String> touched = server.commitUpTo(agreed, this::applied);
+    // Clients of other members may be waiting, for example for expiries.
+    news = announcesOnDemand ? replication.committed(touched) : server.machine.user.needsTime();
     if (!wasKnown) {
       reads.commitIsKnown(replication.lastSentAt());
       change.resume();

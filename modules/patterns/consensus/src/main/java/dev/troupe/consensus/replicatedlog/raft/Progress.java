@@ -67,6 +67,8 @@ final class Progress {
   private long roundTrip;
   private int supportedLevel = FeatureLevel.INITIAL;
 
+  final CommitDemand demand = new CommitDemand();
+
   /**
    * @param identity the identity of the follower's journal
    */

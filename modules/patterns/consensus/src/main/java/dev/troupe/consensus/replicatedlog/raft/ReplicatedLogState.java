@@ -104,6 +104,14 @@ public final class ReplicatedLogState {
     become(role.stored(now), now);
   }
 
+  /** Sets the topics whose commits this member needs to learn of at once. */
+  public void awaitTopics(List<String> topics) {
+    server.awaitedTopics = topics;
+    if (role instanceof Following following) {
+      following.reportTopics();
+    }
+  }
+
   public void snapshotSaved(long index) {
     server.snapshotSaved(index);
   }

@@ -153,6 +153,7 @@ final class Replication {
   private boolean mayWait(Progress follower, long now) {
     return now < follower.entriesSentAt() + spareLag
         && follower.by() == By.REPLICATE
+        && !follower.demand.isUnmet()
         && server.log.lastIndex() - follower.next() < MAX_HELD_BACK
         && isSpare(follower);
   }
@@ -166,6 +167,25 @@ final class Replication {
       }
     }
     return server.committing().isMetBy(ahead);
+  }
+
+  /** Notes which followers await the latest commit, and returns whether any does. */
+  boolean committed(List<String> touched) {
+    boolean isAwaited = false;
+    for (Progress follower : followers.values()) {
+      follower.demand.committed(server.commit(), touched, follower.supportedLevel());
+      isAwaited |= follower.demand.isUnmet();
+    }
+    return isAwaited;
+  }
+
+  /** Sends the commit index to the followers that await it and have not got it with entries. */
+  void announceCommit(long now, long sure) {
+    for (Progress follower : followers.values()) {
+      if (follower.demand.isUnmet()) {
+        server.send(follower.node(), heartbeat(follower, now, sure));
+      }
+    }
   }
 
   /** Returns when the entries held back from spare followers must be sent. */
@@ -248,6 +268,7 @@ final class Replication {
 
   private Append append(
       Progress follower, Log source, long previous, List<Entry> entries, long now, long sure) {
+    follower.demand.announced(Math.min(server.commit(), previous + entries.size()));
     return new Append(
         previous,
         previous == 0 ? 0 : source.term(previous),

@@ -56,6 +56,9 @@ public final class Server {
   final Snapshots snapshots;
   private final Bootstrap bootstrap;
 
+  /** See {@code AwaitedTopics}. */
+  List<String> awaitedTopics = List.of();
+
   private Incarnation incarnation;
   private long term;
   private Optional<NodeId> votedFor;
@@ -390,8 +393,8 @@ public final class Server {
     report("truncated", "from", from, "generation", term);
   }
 
-  /** Advances the commit index, and applies the newly committed entries. */
-  void commitUpTo(long index, BiConsumer<Entry, Machine.Outcome> onApplied) {
+  /** Advances the commit index, applies the new entries, and returns the topics they touched. */
+  List<String> commitUpTo(long index, BiConsumer<Entry, Machine.Outcome> onApplied) {
     if (index > log.lastIndex()) {
       throw new IllegalStateException(
           "index %d cannot be committed, because the log ends at %d"
@@ -408,6 +411,7 @@ public final class Server {
       submitEntries(); // the entries that the snapshot covers must reach the disk first
       effects.addAll(snapshots.take());
     }
+    return machine.user.takeTouchedTopics();
   }
 
   // Snapshots

@@ -241,6 +241,7 @@ class LogStoreTest {
             new Letter.AppendAnswer(true, 1, 2, 3, 4, 5),
             new Letter.Chunk(1, 2, members, 3, 0, new Bytes(new byte[] {1, -1, 0}), 4),
             new Letter.ChunkAnswer(1, 2, 3),
+            new Letter.Awaiting(List.of("", "key/a")),
             new Letter.TimeoutNow(),
             new Letter.AskReadIndex(-5, true),
             new Letter.ReadIndex(-5, Letter.ReadIndex.NONE))
