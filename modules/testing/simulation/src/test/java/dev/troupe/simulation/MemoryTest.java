@@ -22,7 +22,7 @@ class MemoryTest {
                 node ->
                     Actors.withTimers(
                         (context, timers) -> {
-                          var message = new StringBuilder("due");
+                          var message = new AtomicBoolean();
                           messages.add(new WeakReference<>(message));
                           timers.startSingleTimer("timer", message, Duration.ofDays(30));
                           // The trace keeps its last steps, and with them their incarnations.

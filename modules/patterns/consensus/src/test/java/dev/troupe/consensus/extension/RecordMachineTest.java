@@ -32,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -363,8 +362,8 @@ class RecordMachineTest {
     }
 
     @Override
-    public StateMachine machine(Host<RecordState<Names>> host, BooleanSupplier isNew) {
-      return replicas.computeIfAbsent(host.node().id().name(), it -> codec.machine(host, isNew));
+    public StateMachine machine(Host<RecordState<Names>> host, StateGroup.Hosting hosting) {
+      return replicas.computeIfAbsent(host.node().id().name(), it -> codec.machine(host, hosting));
     }
   }
 

@@ -25,7 +25,7 @@ public record StoredJobs(
 
   public static final StoredJobs NONE = new StoredJobs(GroupRows.NONE, TreePMap.empty(), 0, 0);
 
-  private static final int QUEUE_BYTES = 600;
+  private static final long QUEUE_BYTES = 600;
 
   private static final Bytes INDEX_VALUE = new Bytes(new byte[1]);
 

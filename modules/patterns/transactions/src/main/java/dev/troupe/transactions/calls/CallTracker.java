@@ -192,7 +192,8 @@ final class CallTracker {
   /** Returns whether a later request of the step is about to be called, or adopted. */
   private boolean awaitsCompensation(Start succeeded) {
     RequestKey later = searchesByStep.get(succeeded.step());
-    return requests.get(later) instanceof Searching
+    return later != null
+        && requests.get(later) instanceof Searching
         && later.sequence() > succeeded.request().sequence();
   }
 
