@@ -128,7 +128,7 @@ class RowsModelTest {
       var fail = new Job.Fail(job.job(), job.token(), "no", random.nextInt(3) * 1_000L);
       return random.nextBoolean()
           ? new Job.Complete(job.job(), job.token())
-          : new Claims.Return(fail, Claims.Cause.values()[random.nextInt(5)]);
+          : new Claims.Return(fail, List.of(Claims.Cause.values()).get(random.nextInt(5)));
     }
     var take = new Job.Take(QUEUES.get(random.nextInt(2)), lease, 3_600_000);
     var lanes = random.nextBoolean() ? List.of(Lane.values()) : List.of(Lane.NEW, Lane.FAILED);

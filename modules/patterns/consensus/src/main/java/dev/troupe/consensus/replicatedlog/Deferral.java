@@ -18,6 +18,7 @@ public enum Deferral {
   }
 
   /** Returns whether this is the very array of {@link #reply}. */
+  @SuppressWarnings("ReferenceEquality") // Any content could be an ordinary reply.
   public static boolean is(byte[] reply) {
     return reply == BYTES;
   }

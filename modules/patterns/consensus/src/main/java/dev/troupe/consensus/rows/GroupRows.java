@@ -44,17 +44,21 @@ public record GroupRows(
   static final long EPOCH_MILLIS = Duration.ofMinutes(10).toMillis();
 
   // Members apply the log by these values, so changing one needs a new feature level.
-  private static final int CHANGE_BYTES = 200;
+  private static final long CHANGE_BYTES = 200;
   private static final int FULL_AT_BUDGETS = 8;
   private static final int MAX_WRITES = 100;
 
   /**
+   * The latest change of a key.
+   *
    * @param value empty for a deletion
    * @param epoch with which the row expires; 0 for never
    */
   public record Change(Bytes value, long epoch, long number) {}
 
   /**
+   * How far the writer has come.
+   *
    * @param budget in bytes of heap
    * @param writes those whose changes are still here, oldest first
    */

@@ -43,7 +43,7 @@ public record StoredQueue(long number, Usage usage, PSortedMap<String, String> s
   }
 
   String readyIndex(Lane lane) {
-    return index("r" + lane.ordinal());
+    return index("r" + lane.name().charAt(0));
   }
 
   String dueIndex() {
