@@ -34,6 +34,10 @@ public record IdempotencyKeys(PSortedMap<String, Entry> entries, Timetable expir
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> content,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) long recordedAt) {
 
+    boolean mayBeForgottenAt(long time) {
+      return recordedAt > 0 && time - recordedAt >= TTL_MILLIS;
+    }
+
     boolean isFor(Requests.Once request) {
       return fingerprint == hash(request.command())
           || content.isPresent() && content.equals(request.content());
@@ -66,11 +70,6 @@ public record IdempotencyKeys(PSortedMap<String, Entry> entries, Timetable expir
       }
     }
     return Optional.empty();
-  }
-
-  boolean mayForgetOldest(long time) {
-    long recordedAt = oldest(any -> true).map(it -> it.entry.recordedAt).orElse(0L);
-    return recordedAt > 0 && time - recordedAt >= TTL_MILLIS;
   }
 
   IdempotencyKeys minus(Dated it) {

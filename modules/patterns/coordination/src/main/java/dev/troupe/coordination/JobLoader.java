@@ -56,6 +56,7 @@ final class JobLoader {
 
   private long nextDue = Long.MAX_VALUE;
   private long checkedAt = Long.MIN_VALUE;
+  private String lastStarted = "";
 
   /** Whether a load has ended and left jobs that are overdue, or others waited for its place. */
   private volatile boolean hasMore;
@@ -99,18 +100,21 @@ final class JobLoader {
     checked = queues;
     checkedAt = now;
     nextDue = queues.values().stream().mapToLong(JobStore::nextDue).min().orElseThrow();
-    for (String queue : queues.keySet()) {
-      jobs.dueLoad(queue, date)
-          .ifPresent(
-              it -> {
-                if (loading.size() < MAX_DUE_LOADS) {
-                  start(it);
-                } else {
-                  hasSkipped = true;
-                }
-              });
+    // The queues take turns, so that none waits for the backlog of others.
+    for (var part :
+        List.of(queues.tailMap(lastStarted, false), queues.headMap(lastStarted, true))) {
+      part.keySet().forEach(queue -> jobs.dueLoad(queue, date).ifPresent(this::startDue));
     }
     return now + CHECK_INTERVAL_NANOS;
+  }
+
+  private void startDue(Position position) {
+    if (loading.size() >= MAX_DUE_LOADS) {
+      hasSkipped = true;
+    } else if (!loading.contains(position.index())) {
+      lastStarted = position.queue();
+      start(position);
+    }
   }
 
   @SuppressWarnings("ReferenceEquality") // The map is immutable, and comparing it would take long.

@@ -10,8 +10,8 @@ import dev.troupe.core.Bytes;
 import java.util.Optional;
 
 /**
- * The idempotency keys in the heap and in rows. Immutable. The heap keeps the newest. A group
- * without rows forgets the oldest early if its pool is full, but only after ten minutes.
+ * The idempotency keys in the heap and in rows. Immutable. The heap keeps the newest. If its pool
+ * is full, it forgets the oldest key that cannot move to a row, but only after ten minutes.
  */
 record KeyStore(IdempotencyKeys heap, GroupRows rows, Quota quota) {
 
@@ -64,7 +64,7 @@ record KeyStore(IdempotencyKeys heap, GroupRows rows, Quota quota) {
   Step<KeyStore> plus(Requests.Once request, Bytes reply, long time, long keyMillis) {
     var next = new KeyStore(heap.plus(request, reply, time, keyMillis), rows, quota).movedToRows();
     int added = next.heap.entries().size();
-    while (!rows.usesRows() && violation(next).isPresent() && next.heap.mayForgetOldest(time)) {
+    while (violation(next).isPresent() && next.mayForgetOldest(time)) {
       next =
           new KeyStore(next.heap.minus(next.heap.oldest(any -> true).orElseThrow()), rows, quota);
     }
@@ -76,6 +76,17 @@ record KeyStore(IdempotencyKeys heap, GroupRows rows, Quota quota) {
     return next.heap.entries().size() < added ? step.telling("idempotency-keys-evicted") : step;
   }
 
+  private boolean mayForgetOldest(long time) {
+    return heap.oldest(any -> true)
+        .map(IdempotencyKeys.Dated::entry)
+        .filter(it -> !(rows.usesRows() && fitsRow(it)) && it.mayBeForgottenAt(time))
+        .isPresent();
+  }
+
+  private static boolean fitsRow(Entry entry) {
+    return entry.reply().length() + ROW_BYTES <= GroupRows.MAX_VALUE_BYTES;
+  }
+
   private Optional<String> violation(KeyStore next) {
     return quota.violation(heap.usage(), next.heap.usage());
   }
@@ -83,8 +94,7 @@ record KeyStore(IdempotencyKeys heap, GroupRows rows, Quota quota) {
   private KeyStore movedToRows() {
     KeyStore next = this;
     for (int moves = 0; moves < MAX_MOVES && next.isLarge() && next.rows.hasSpace(); moves++) {
-      Optional<IdempotencyKeys.Dated> oldest =
-          next.heap.oldest(it -> it.reply().length() + ROW_BYTES <= GroupRows.MAX_VALUE_BYTES);
+      Optional<IdempotencyKeys.Dated> oldest = next.heap.oldest(KeyStore::fitsRow);
       if (oldest.isEmpty()) {
         break;
       }

@@ -17,6 +17,7 @@ final class Needs {
   final List<JobCommands.Source> claims = new ArrayList<>();
   private final List<String> rowKeys = new ArrayList<>();
   boolean needsDate;
+  boolean addsDueTime;
   private boolean addsJobs;
 
   Needs(Change<?> command) {
@@ -40,6 +41,7 @@ final class Needs {
       case Job.Enqueue it -> {
         addsJobs = true;
         needsDate |= it.delay() > 0;
+        addsDueTime |= it.delay() > 0;
       }
       case Claims.EnqueueAt it -> {
         addsJobs = true;

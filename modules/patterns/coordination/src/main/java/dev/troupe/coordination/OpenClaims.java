@@ -17,13 +17,16 @@ final class OpenClaims {
   /** A claim that was never appended, as under overload, stops counting after this time. */
   private static final long TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
 
-  private record Open(Propose request, ClaimMany claim, long until) {}
+  /** Longer than a client retries. */
+  private static final long MEMORY_NANOS = Duration.ofSeconds(30).toNanos();
+
+  private record Open(Propose request, ClaimMany claim, long since) {}
 
   private final Deque<Open> open = new ArrayDeque<>();
 
   /** Returns whether the claim may get a job, and then counts it. */
   boolean admits(Propose request, ClaimMany claim, JobStore jobs, long now) {
-    while (!open.isEmpty() && open.getFirst().until <= now) {
+    while (!open.isEmpty() && now - open.getFirst().since >= MEMORY_NANOS) {
       open.removeFirst();
     }
     String queue = claim.claim().take().queue();
@@ -31,12 +34,12 @@ final class OpenClaims {
     for (Open it : open) {
       if (it.request.session() == request.session() && it.request.id() == request.id()) {
         return true; // A retry must get the jobs of its first attempt.
-      } else if (it.claim.claim().take().queue().equals(queue)) {
+      } else if (now - it.since < TIMEOUT_NANOS && it.claim.claim().take().queue().equals(queue)) {
         left -= it.claim.max();
       }
     }
     if (left > 0) {
-      open.add(new Open(request, claim, now + TIMEOUT_NANOS));
+      open.add(new Open(request, claim, now));
     }
     return left > 0;
   }

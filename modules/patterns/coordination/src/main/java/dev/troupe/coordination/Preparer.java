@@ -2,6 +2,7 @@ package dev.troupe.coordination;
 
 import static dev.troupe.coordination.CoordinationState.CODEC;
 
+import dev.troupe.consensus.replicatedlog.Deferral;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.rows.Evidence;
@@ -37,8 +38,13 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  */
 final class Preparer {
 
-  /** A command is then proposed with what there is. */
-  private static final long MAX_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
+  /**
+   * A command is then proposed with what there is. It must not wait long, because its client's
+   * other changes soon wait behind it.
+   */
+  private static final long MAX_WAIT_NANOS = Duration.ofMillis(200).toNanos();
+
+  private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final Duration CALENDAR_STARTS = Duration.ofSeconds(5);
@@ -58,7 +64,7 @@ final class Preparer {
     DUE
   }
 
-  private record RowsRead(List<Held> commands, Optional<RowStore.Found> found) implements Message {}
+  private record RowsRead(Optional<RowStore.Found> found) implements Message {}
 
   private record Held(Propose request, Needs needs, long deadline) {}
 
@@ -73,8 +79,15 @@ final class Preparer {
   private final ActorRef<ReplicatedLog.Reply> replies;
   private final long keyMillis;
   private List<Held> held = new ArrayList<>();
-  private boolean isReading;
-  private long nextReadAt = Long.MIN_VALUE;
+
+  /** The commands that the current read is for. */
+  private List<Held> reading = new ArrayList<>();
+
+  private Optional<Long> readBegan = Optional.empty();
+
+  /** After a command has waited in vain, others do not wait for a while. */
+  private long impatientUntil = Long.MIN_VALUE;
+
   private long nextDateAt = Long.MIN_VALUE;
   private long dueCheckAt = Long.MAX_VALUE;
 
@@ -120,14 +133,10 @@ final class Preparer {
       case Prepare(var request, var needs) ->
           held.add(new Held(request, needs, now + MAX_WAIT_NANOS));
       case Load(var source) -> loader.loadReady(source);
-      case RowsRead(var commands, var found) -> {
-        isReading = false;
-        if (found.isPresent()) {
-          commands.forEach(it -> propose(it, found));
-        } else {
-          held.addAll(0, commands);
-          nextReadAt = now + POLL_INTERVAL.toNanos();
-        }
+      case RowsRead(var found) -> {
+        reading.forEach(it -> propose(it, found));
+        reading = new ArrayList<>();
+        readBegan = Optional.empty();
       }
       case Signal.DUE -> dueCheckAt = Long.MAX_VALUE;
       case Signal.CHANGED, Signal.POLL -> {
@@ -135,7 +144,7 @@ final class Preparer {
       }
     }
     View view = latest.take();
-    if (!held.isEmpty()) {
+    if (!held.isEmpty() || !reading.isEmpty()) {
       release(view.state(), now);
     }
     if (view.isLeader()) {
@@ -147,19 +156,26 @@ final class Preparer {
 
   /** Proposes the commands that need wait no longer. Those that need rows share one read. */
   private void release(CoordinationState state, long now) {
+    boolean isReadLate = readBegan.filter(it -> now - it >= MAX_WAIT_NANOS).isPresent();
+    if (isReadLate) {
+      reading.forEach(it -> propose(it, Optional.empty()));
+      reading.clear();
+    }
     var waiting = new ArrayList<Held>();
-    var reading = new ArrayList<Held>();
     var keys = new ArrayList<String>();
-    boolean awaitsCalendar = !calendar.isAgreed() && calendar.age().compareTo(CALENDAR_STARTS) < 0;
     for (Held it : held) {
-      if (now >= it.deadline) {
-        propose(it, Optional.empty());
-      } else if (it.needs.mustWait(state) || (it.needs.needsDate && awaitsCalendar)) {
+      boolean mustWait = it.needs.mustWait(state);
+      if (mustWait && now >= it.deadline) {
+        impatientUntil = now + SECOND_NANOS;
+      }
+      if (it.needs.addsDueTime && isDateInDoubt()) {
+        refuse(it.request);
+      } else if (mustWait && now >= impatientUntil) {
         it.needs.claims.forEach(loader::loadReady);
         waiting.add(it);
-      } else if (!it.needs.readsRows(state)) {
+      } else if (!it.needs.readsRows(state) || isReadLate) {
         propose(it, Optional.empty());
-      } else if (isReading || now < nextReadAt || keys.size() >= MAX_KEYS_PER_READ) {
+      } else if (readBegan.isPresent() || keys.size() >= MAX_KEYS_PER_READ) {
         waiting.add(it);
       } else {
         reading.add(it);
@@ -167,15 +183,25 @@ final class Preparer {
       }
     }
     held = waiting;
-    if (!reading.isEmpty()) {
-      isReading = true;
+    if (!keys.isEmpty()) {
+      readBegan = Optional.of(now);
       context.pipeToSelf(
           rows.read(state.stored().rows(), keys),
-          (found, failure) -> new RowsRead(reading, Optional.ofNullable(found)));
+          (found, failure) -> new RowsRead(Optional.ofNullable(found)));
     }
-    if (!held.isEmpty() && !timers.isTimerActive(Signal.POLL)) {
+    if (!(held.isEmpty() && reading.isEmpty()) && !timers.isTimerActive(Signal.POLL)) {
       timers.startSingleTimer(Signal.POLL, POLL_INTERVAL);
     }
+  }
+
+  /** A delay that began at the state's old date would end early once that is corrected. */
+  private boolean isDateInDoubt() {
+    return !calendar.isAgreed()
+        && (calendar.isContradicted() || calendar.age().compareTo(CALENDAR_STARTS) < 0);
+  }
+
+  private static void refuse(Propose request) {
+    request.replyTo().tell(new ReplicatedLog.Refused(request.id(), Deferral.REASON));
   }
 
   private void propose(Held command, Optional<RowStore.Found> found) {
@@ -188,8 +214,7 @@ final class Preparer {
         .find(node.id())
         .ifPresentOrElse(
             it -> it.tell(new Propose(request.session(), request.id(), bytes, request.replyTo())),
-            () ->
-                request.replyTo().tell(new ReplicatedLog.Refused(request.id(), "it is starting")));
+            () -> refuse(request));
   }
 
   /** The group time, by which the state counts between two dates, stands still without a leader. */
@@ -201,7 +226,7 @@ final class Preparer {
             ? Math.abs(date - view.dateAt(now)) > MAX_DATE_ERROR_MILLIS
             : jobs.size() > 0;
     if (isWrong && calendar.isAgreed() && now >= nextDateAt) {
-      nextDateAt = now + MAX_WAIT_NANOS;
+      nextDateAt = now + SECOND_NANOS;
       var command = new Bytes(CODEC.bytes(new LeaderCommands.SetDate(date)));
       members.tell(node.id(), new Propose(Propose.NO_SESSION, 0, command, replies));
     }

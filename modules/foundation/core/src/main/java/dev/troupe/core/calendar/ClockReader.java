@@ -38,7 +38,7 @@ final class ClockReader {
   record Time(long round, NodeId from, long wall, Optional<Long> calendar)
       implements Message, Wire {}
 
-  private enum Signal implements Message {
+  enum Signal implements Message {
     BEGIN,
     END
   }
@@ -87,6 +87,7 @@ final class ClockReader {
 
   private void begin() {
     var found = calendar.others.stream().flatMap(it -> peers.find(it).stream()).toList();
+    readings.clear();
     round = calendar.millis();
     awaited = found.size();
     found.forEach(it -> it.tell(new GetTime(round, self)));
@@ -111,9 +112,13 @@ final class ClockReader {
 
   private void end() {
     long own = calendar.wallOrigin();
+    if (calendar.isPremature()) {
+      calendar.agreement = new Agreement(own, false, Optional.empty());
+    }
+    boolean isSingle = calendar.others.isEmpty();
+    calendar.wasSingle = isSingle;
     var next =
-        calendar.agreement.after(
-            own, List.copyOf(readings.values()), calendar.others.isEmpty(), calendar.millis());
+        calendar.agreement.after(own, List.copyOf(readings.values()), isSingle, calendar.millis());
     calendar.agreement = next;
     calendar.isContradicted |= !next.isAgreed() && !readings.isEmpty();
     if (!next.isAgreed() && !readings.isEmpty()) {
@@ -121,7 +126,6 @@ final class ClockReader {
     } else if (Math.abs(own - next.origin()) > Agreement.TOLERANCE_MILLIS) {
       calendar.node.trace().emit("wall-clock-differs", "seconds", (own - next.origin()) / 1_000);
     }
-    readings.clear();
     awaited = 0;
     boolean isStarting = calendar.age().compareTo(ClusterCalendar.REPLY_TIMEOUT) < 0;
     timers.startSingleTimer(

@@ -7,11 +7,14 @@ import dev.troupe.core.node.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
@@ -22,16 +25,23 @@ public final class ClusterCalendar {
   /** A node that gets no reply for this long uses its own clock. Earlier releases never reply. */
   static final Duration REPLY_TIMEOUT = Duration.ofMinutes(1);
 
+  private static final List<String> NODE_LISTS =
+      List.of("troupe.voters", "troupe.replicated-log.voters", "troupe.cluster-journal.nodes");
+
   private static final PerSystem<AtomicReference<ClusterCalendar>> INSTANCE =
       new PerSystem<>(system -> new AtomicReference<>());
 
   final NodeContext node;
   final Set<NodeId> others = new ConcurrentSkipListSet<>();
   private final long startedAt;
+  private final CompletableFuture<ActorRef<ClockReader.Message>> reader = new CompletableFuture<>();
 
   // Only the ClockReader changes these.
   volatile Agreement agreement;
   volatile boolean isContradicted;
+
+  /** Whether the agreement was made when no other voter was known. */
+  volatile boolean wasSingle;
 
   private ClusterCalendar(NodeContext node) {
     this.node = node;
@@ -44,9 +54,14 @@ public final class ClusterCalendar {
     var instance = INSTANCE.in(system);
     var created = new ClusterCalendar(node);
     if (instance.compareAndSet(null, created)) {
-      var voters = system.settings().config().getStringList("troupe.voters");
-      created.include(voters.stream().map(NodeId::new).toList());
-      OwnThreads.start(system, "troupe-calendar", ClockReader.create(created));
+      var config = system.settings().config();
+      for (String list : NODE_LISTS) {
+        if (config.hasPath(list)) {
+          created.include(config.getStringList(list).stream().map(NodeId::new).toList());
+        }
+      }
+      created.reader.complete(
+          OwnThreads.start(system, "troupe-calendar", ClockReader.create(created)));
     }
     return Objects.requireNonNull(instance.get());
   }
@@ -54,6 +69,9 @@ public final class ClusterCalendar {
   /** Also reads the clocks of these nodes, such as voters that the settings do not list. */
   public void include(Collection<NodeId> voters) {
     voters.stream().filter(it -> !it.equals(node.id())).forEach(others::add);
+    if (isPremature()) {
+      reader.thenAccept(it -> it.tell(ClockReader.Signal.BEGIN));
+    }
   }
 
   /** Returns the time. Until it {@link #isAgreed}, that is the time of this node's wall clock. */
@@ -61,9 +79,18 @@ public final class ClusterCalendar {
     return Instant.ofEpochMilli(agreement.origin() + millis());
   }
 
-  /** Returns whether another clock has confirmed the time, or there is none. That stays so. */
+  /** Returns whether another clock has confirmed the time, or there is none. */
   public boolean isAgreed() {
-    return agreement.isAgreed();
+    return agreement.isAgreed() && !isPremature();
+  }
+
+  boolean isPremature() {
+    return wasSingle && !others.isEmpty();
+  }
+
+  /** Returns whether another clock has disagreed before the time was agreed. */
+  public boolean isContradicted() {
+    return isContradicted;
   }
 
   /** Returns whether the time is agreed, or no other node has replied for a minute. */

@@ -3,7 +3,6 @@ package dev.troupe.consensus.extension;
 import dev.troupe.consensus.extension.RecordBatch.Item;
 import dev.troupe.consensus.outcome.KeyedReplies;
 import dev.troupe.consensus.rows.Evidence;
-import dev.troupe.consensus.rows.GroupRows;
 import dev.troupe.consensus.rows.RowStore;
 import dev.troupe.core.extension.Callbacks;
 import java.util.Collection;
@@ -46,30 +45,37 @@ final class KeyReader {
   }
 
   /** Returns the items that can run. They keep their order, unless the journal does not reply. */
-  Stream<Item> runnable(Stream<Item> queue, GroupRows rows) {
+  Stream<Item> runnable(Stream<Item> queue, KeyedReplies replies) {
     return hasFailed || ticksOfRead > 1
-        ? queue.filter(it -> isKnown(it, rows))
-        : queue.takeWhile(it -> isKnown(it, rows));
+        ? queue.filter(it -> isKnown(it, replies))
+        : queue.takeWhile(it -> isKnown(it, replies));
   }
 
-  private boolean isKnown(Item item, GroupRows rows) {
-    return item.rowKey().stream().allMatch(it -> rows.find(it, evidence).isPresent());
+  private boolean isKnown(Item item, KeyedReplies replies) {
+    return rowKeys(item, replies).allMatch(it -> replies.rows().find(it, evidence).isPresent());
+  }
+
+  /** A large reply takes a second read, since its first row says how many there are. */
+  private Stream<String> rowKeys(Item item, KeyedReplies replies) {
+    return item.rowKey().stream().flatMap(it -> replies.rowKeys(it, evidence).stream());
   }
 
   /** Starts a read if an item needs one. Pass its outcome to {@link #ended}. */
-  Optional<CompletionStage<Evidence>> read(Collection<Item> queue, GroupRows rows, boolean isTick) {
+  Optional<CompletionStage<Evidence>> read(
+      Collection<Item> queue, KeyedReplies replies, boolean isTick) {
     ticksOfRead += isReading && isTick ? 1 : 0;
-    if (isReading || (hasFailed && !isTick) || !rows.hasDroppedChanges()) {
+    if (isReading || (hasFailed && !isTick) || !replies.rows().hasDroppedChanges()) {
       return Optional.empty();
     }
     List<Item> keyed =
         queue.stream().filter(it -> it.rowKey().isPresent()).limit(MAX_KEYS).toList();
-    if (keyed.stream().allMatch(it -> isKnown(it, rows))) {
+    if (keyed.stream().allMatch(it -> isKnown(it, replies))) {
       return Optional.empty();
     }
     isReading = true;
-    List<String> keys = keyed.stream().flatMap(it -> it.rowKey().stream()).toList();
-    return Optional.of(store.read(rows, keys).thenApply(it -> it.about(keys, Integer.MAX_VALUE)));
+    List<String> keys = keyed.stream().flatMap(it -> rowKeys(it, replies)).toList();
+    return Optional.of(
+        store.read(replies.rows(), keys).thenApply(it -> it.about(keys, Integer.MAX_VALUE)));
   }
 
   void ended(Optional<Evidence> result) {

@@ -4,6 +4,7 @@ import dev.troupe.consensus.extension.RecordBatch.Cached;
 import dev.troupe.consensus.extension.RecordBatch.Item;
 import dev.troupe.consensus.extension.RecordCalls.Kind;
 import dev.troupe.consensus.extension.RecordReplica.View;
+import dev.troupe.consensus.outcome.KeyedReplies;
 import dev.troupe.consensus.outcome.OutcomeLog;
 import dev.troupe.consensus.replicatedlog.AwaitedTopics;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
@@ -16,7 +17,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.rows.Evidence;
-import dev.troupe.consensus.rows.GroupRows;
 import dev.troupe.consensus.rows.RowStore;
 import dev.troupe.consensus.state.Host;
 import dev.troupe.core.Bytes;
@@ -310,7 +310,7 @@ final class RecordExecutor<S extends Record> {
   private void startBatches(boolean isTick) {
     var state = view.state();
     var document = state.document().or(seed::document);
-    keys.read(commands.queue.values(), rows(), isTick)
+    keys.read(commands.queue.values(), keyed(), isTick)
         .ifPresent(
             it -> context.pipeToSelf(it, (read, e) -> new KeysRead(Optional.ofNullable(read))));
     // Under load, the whole document goes with the next commands.
@@ -327,8 +327,8 @@ final class RecordExecutor<S extends Record> {
     }
   }
 
-  private GroupRows rows() {
-    return view.state().replies().keyed().rows();
+  private KeyedReplies keyed() {
+    return view.state().replies().keyed();
   }
 
   private void start(Lane lane, Optional<Bytes> document, boolean evenIfEmpty) {
@@ -338,7 +338,7 @@ final class RecordExecutor<S extends Record> {
     var distinct =
         new LinkedHashSet<List<Long>>(); // A retry may be queued beside its first attempt.
     var items =
-        keys.runnable(lane.queue.values().stream(), rows())
+        keys.runnable(lane.queue.values().stream(), keyed())
             .filter(it -> it.request().revision() <= view.state().revision())
             .filter(
                 it ->

@@ -52,14 +52,10 @@ public record ReplyCache(
   }
 
   ReplyCache minusOldest() {
-    return minus(order.firstKey());
-  }
-
-  ReplyCache minus(long position) {
-    String key = order.get(position).key;
+    String key = oldest().key;
     return new ReplyCache(
         replies.minus(key),
-        order.minus(position),
+        order.minusFirstEntry(),
         bytes - ENTRY_BYTES - key.length() - replies.get(key).length());
   }
 }

@@ -10,6 +10,9 @@ import org.apiguardian.api.API;
 public enum Deferral {
   INSTANCE;
 
+  public static final String REASON =
+      "the group is waiting for the cluster journal, or for the voters' clocks to agree";
+
   private static final byte[] BYTES = new byte[0];
 
   /** Returns what {@link StateMachine#apply} returns for it. */

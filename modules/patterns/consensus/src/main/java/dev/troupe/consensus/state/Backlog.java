@@ -15,6 +15,10 @@ final class Backlog<T> {
 
   private final TreeMap<Long, Waiting<T>> renewals = new TreeMap<>();
   private final TreeMap<Long, Waiting<T>> others = new TreeMap<>();
+
+  /** Those that the group could not decide yet. They rejoin the others a few at a time. */
+  private final TreeMap<Long, Waiting<T>> deferred = new TreeMap<>();
+
   private final int[] sizes = new int[QueueClass.values().length];
   private boolean lastWasRenewal;
 
@@ -33,12 +37,31 @@ final class Backlog<T> {
     return true;
   }
 
+  /** Like {@link #offer}, for a change that is no renewal, and waits for {@link #resume}. */
+  boolean defer(long id, QueueClass queueClass, T change) {
+    boolean isAdded = offer(id, queueClass, change);
+    if (isAdded) {
+      deferred.put(id, others.remove(id));
+    }
+    return isAdded;
+  }
+
+  /** Lets the oldest deferred changes be sent, and returns whether any remain. */
+  boolean resume(int count) {
+    for (int i = 0; i < count && !deferred.isEmpty(); i++) {
+      var oldest = deferred.pollFirstEntry();
+      others.put(oldest.getKey(), oldest.getValue());
+    }
+    return !deferred.isEmpty();
+  }
+
+  /** Returns whether no change is ready to be sent. */
   boolean isEmpty() {
     return renewals.isEmpty() && others.isEmpty();
   }
 
   boolean contains(long id) {
-    return renewals.containsKey(id) || others.containsKey(id);
+    return renewals.containsKey(id) || others.containsKey(id) || deferred.containsKey(id);
   }
 
   /** Chooses the change to send next. Renewals and the others take turns, so neither starves. */
@@ -60,7 +83,8 @@ final class Backlog<T> {
 
   /** Removes a change that this backlog contains. */
   T remove(long id) {
-    Waiting<T> waiting = (renewals.containsKey(id) ? renewals : others).remove(id);
+    var queue = renewals.containsKey(id) ? renewals : others.containsKey(id) ? others : deferred;
+    Waiting<T> waiting = queue.remove(id);
     sizes[waiting.queueClass().ordinal()]--;
     return waiting.change();
   }

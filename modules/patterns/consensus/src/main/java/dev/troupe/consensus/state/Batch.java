@@ -11,7 +11,7 @@ public final class Batch {
 
   private Batch() {}
 
-  /** The format of a state that applies {@link Changes}. */
+  /** The format of a state that applies {@link Changes}, and may defer a change. */
   public interface Form {
 
     /** Returns whether this change may share a log entry with others. */

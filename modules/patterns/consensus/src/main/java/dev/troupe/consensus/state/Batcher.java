@@ -17,6 +17,9 @@ final class Batcher {
   /** A change waits at most this long for others. */
   static final Duration MAX_DELAY = Duration.ofMillis(10);
 
+  /** Ends a batch, so that its changes are sent again alone. */
+  static final Outcome<Object> NONE_APPLIED = new Answered<>(new Batch.Replies(List.of()));
+
   static final int MAX_CHANGES = 256;
 
   /** Limits what a renewal waits behind, and how many outcomes a lost leader leaves unknown. */
@@ -50,6 +53,7 @@ final class Batcher {
     return form instanceof Batch.Form batching
         && batching.batches((Ask.Change<?>) pending.call.ask())
         && !pending.wasBatched
+        && !pending.wasDeferred
         && !pending.isWithdrawn.getAsBoolean()
         && host.node().monotonic().nanos() >= pausedUntil;
   }

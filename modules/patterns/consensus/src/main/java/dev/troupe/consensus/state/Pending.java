@@ -11,6 +11,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** A request of a {@link StateClient} that has no outcome yet. */
 final class Pending {
 
+  private static final String NOT_SENT =
+      "the change timed out behind earlier ones, because the group is overloaded or has no leader";
+
   private final Host<?> host;
   final StateClient.Call<?> call;
   final Bytes bytes;
@@ -23,6 +26,7 @@ final class Pending {
 
   boolean wasSubmitted;
   boolean wasBatched;
+  boolean wasDeferred;
 
   final BooleanSupplier isWithdrawn;
 
@@ -74,6 +78,11 @@ final class Pending {
     return reply instanceof Ask.Refusal(var why)
         ? new Outcome.Refused<>(why)
         : new Outcome.Answered<>(reply);
+  }
+
+  /** Times out a change that no attempt has applied. */
+  void finishUnsent() {
+    finish(new NotDone<>(wasDeferred ? lastFailure : NOT_SENT));
   }
 
   /** Measures the request, and replies. If the group has no quorum, the reason names the voters. */

@@ -16,7 +16,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.SessionOpened;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
 import dev.troupe.consensus.state.Ask.Awaited;
 import dev.troupe.consensus.state.Ask.Change;
-import dev.troupe.consensus.state.Outcome.Answered;
 import dev.troupe.consensus.state.Outcome.NotDone;
 import dev.troupe.consensus.state.Outcome.Refused;
 import dev.troupe.consensus.state.Outcome.Unknown;
@@ -50,13 +49,14 @@ import org.apiguardian.api.API;
  */
 public final class StateClient extends AbstractBehavior<StateClient.Message> {
 
-  private static final String NOT_SENT =
-      "the change timed out behind earlier ones, because the group is overloaded or has no leader";
-
+  private static final String FULL =
+      Backlog.CAPACITY + " changes are already pending on this node: retry later";
   private static final Duration PAUSE = Duration.ofMillis(50);
 
   /** With this many changes in flight, further ones wait to be sent as a {@link Batch}. */
   private static final int BUSY = 2;
+
+  private static final int RESUMED_PER_PAUSE = 32;
 
   /** The messages of this actor. */
   public sealed interface Message {}
@@ -109,6 +109,8 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   private record Retry(long id) implements Message {}
 
   private record Flush() implements Message {}
+
+  private record Resume() implements Message {}
 
   private record WaiterStopped(ActorRef<StateKeeper.Message> waiter) implements Message {}
 
@@ -199,8 +201,13 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       case WaiterReplied(StateKeeper.Refused(long id, String why)) -> end(id, new Refused<>(why));
       case Retry(long id) -> again(id);
       case Flush flush -> send();
-      case TimedOut(long id) when backlog.contains(id) ->
-          backlog.remove(id).finish(new NotDone<>(NOT_SENT));
+      case Resume resume -> {
+        if (backlog.resume(RESUMED_PER_PAUSE)) {
+          timers.startSingleTimer(resume, PAUSE);
+        }
+        send();
+      }
+      case TimedOut(long id) when backlog.contains(id) -> backlog.remove(id).finishUnsent();
       case TimedOut(long id) -> late(id);
       case WaiterStopped(var waiter) -> repeatQueriesOf(waiter);
       case ContactLost lost -> List.copyOf(questions.keySet()).forEach(this::again);
@@ -256,8 +263,39 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
         timers.startSingleTimer(new Flush(), Batcher.MAX_DELAY);
       }
     } else {
-      String reason = Backlog.CAPACITY + " changes are already pending on this node: retry later";
-      pending.finish(new NotDone<>(reason));
+      pending.finish(new NotDone<>(FULL));
+    }
+  }
+
+  /**
+   * Takes a change out of the window, which would otherwise fill up behind it. One that an earlier
+   * attempt may have applied needs its sequence number, so it keeps its place while that is free.
+   */
+  private void defer(long id, Pending pending, String reason) {
+    pending.lastFailure = reason;
+    if (pending.mayBeApplied) {
+      if (hasFreeSlot()) {
+        later(id, PAUSE);
+      } else {
+        late(id);
+      }
+    } else if (pending.isBatch()) {
+      end(id, Batcher.NONE_APPLIED);
+    } else {
+      changes.remove(id);
+      timers.cancel(new TimedOut(id));
+      pending.wasDeferred = true;
+      lastOther += 2;
+      if (backlog.defer(lastOther, ((Change<?>) pending.call.ask()).queueClass(), pending)) {
+        timers.startSingleTimer(
+            new TimedOut(lastOther), Duration.ofNanos(Math.max(0, pending.left())));
+      } else {
+        pending.finish(new NotDone<>(FULL));
+      }
+      if (!timers.isTimerActive(new Resume())) {
+        timers.startSingleTimer(new Resume(), PAUSE);
+      }
+      send();
     }
   }
 
@@ -283,7 +321,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
             batcher.merge(next, it -> backlog.oldestIf(it).map(this::dequeue)),
             Duration.ofNanos(left));
       } else {
-        next.finish(new NotDone<>(NOT_SENT));
+        next.finishUnsent();
       }
     }
     if (session == 0 && !unsent.isEmpty() && opening == 0) {
@@ -310,7 +348,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     } else if (pending == null) {
       return; // it has timed out or been answered
     } else if (pending.isBatch() && !pending.mayBeApplied && pending.isWithdrawn.getAsBoolean()) {
-      end(id, new Answered<>(new Batch.Replies(List.of())));
+      end(id, Batcher.NONE_APPLIED);
     } else if (!pending.isBatch() && pending.isWithdrawn.getAsBoolean()) {
       timers.startSingleTimer(new TimedOut(id), Duration.ZERO);
     } else if (pending.call.ask() instanceof Change<?>) {
@@ -411,6 +449,8 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
               pending != null && pending.isInDoubt()
                   ? new Unknown<>(refused.why())
                   : new Refused<>(refused.why()));
+      case ReplicatedLog.Refused refused when changes.containsKey(id) && mayDefer(pending) ->
+          defer(id, pending, refused.why());
       case NotLeader none when pending != null && !pending.mayBeApplied && pending.isLastTry() ->
           end(id, new NotDone<>(GroupErrors.reason(reply)));
       default -> {
@@ -423,6 +463,11 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
         later(id, PAUSE);
       }
     }
+  }
+
+  private boolean mayDefer(Pending change) {
+    return form instanceof Batch.Form
+        && ((Change<?>) change.call.ask()).queueClass() != QueueClass.RENEWAL;
   }
 
   private void answered(long id, Bytes result) {

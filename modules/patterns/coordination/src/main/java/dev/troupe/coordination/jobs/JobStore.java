@@ -106,7 +106,9 @@ public record JobStore(Jobs heap, StoredJobs stored, long maxBytes) {
 
   /** Returns how many jobs of this size one part may have in the heap. */
   private long share(long jobBytes) {
-    return Math.max(1, (maxBytes / 2 - heap.bytes()) / 2 / jobBytes);
+    long ample = (maxBytes / 2 - heap.bytes()) / 2;
+    long scarce = (maxBytes / 8 * 7 - heap.bytes()) / 16; // as beside jobs that fit no row
+    return Math.max(1, Math.max(ample, scarce) / jobBytes);
   }
 
   /** Returns this store with the job in the heap, if it exists. Empty if its row is unknown. */

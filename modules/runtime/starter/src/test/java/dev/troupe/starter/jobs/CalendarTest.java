@@ -7,8 +7,11 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.coordination.jobs.Job;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import java.time.ZoneOffset;
@@ -56,6 +59,40 @@ class CalendarTest {
       other.call("define", it -> Transactions.get(it).sagas(flow));
       app.sim.runFor(ofSeconds(15));
       assertThat(app.sent).containsExactlyInAnyOrder(1, 2, 3);
+    }
+  }
+
+  @Test
+  void votersThatOnlyTheGroupListsOutvoteAWrongClock() {
+    String voters = "troupe.voters = [], troupe.replicated-log.voters = [n1, n2, n3]";
+    try (var app = new Mailer(1, 3, WORKERS + voters)) {
+      app.enqueue(1, 2, ofDays(30));
+      app.sim.node("n1").clocks().jump(ofDays(365));
+
+      app.restartAfter(ofSeconds(1), "");
+
+      assertThat(app.list(false)).map(Job.Details::state).containsExactly("delayed");
+    }
+  }
+
+  @Test
+  void noDelayBeginsWhileTheClocksDisagree() {
+    try (var app = new Mailer(1, 3, WORKERS)) {
+      app.enqueue(1, 2, ofMinutes(2));
+      app.sim.nodes().forEach(SimulatedNode::crash);
+      app.sim.runFor(ofHours(1)).node("n2").clocks().jump(ofSeconds(30));
+      app.sim.node("n1").restart();
+      app.sim.node("n2").restart();
+      app.sim.runFor(ofSeconds(45));
+
+      assertThatThrownBy(() -> app.enqueue(2, 3, ofMinutes(30)))
+          .hasCauseInstanceOf(UnavailableException.class)
+          .hasMessageContaining("clocks to agree");
+      app.sim.node("n3").restart();
+      app.awaitSent(1);
+      app.enqueue(2, 3, ofMinutes(30));
+      app.sim.runFor(ofSeconds(5));
+      assertThat(app.sent).containsExactly(1);
     }
   }
 

@@ -30,7 +30,7 @@ class KeyLifetimeTest {
 
   record Wallet(long cents) {}
 
-  /** A few hundred large receipts fill the heap's share of the keys. */
+  /** A few dozen large receipts fill the heap's share of the keys. */
   record Credit(int receiptLength) implements RecordMachine.Command<Wallet, String> {
     @Override
     public RecordMachine.Result<Wallet, String> applyTo(Wallet wallet) {
@@ -98,7 +98,7 @@ class KeyLifetimeTest {
         0,
         count,
         (system, it) ->
-            wallet(system).submit("k" + it, new Credit(30_000)).thenApply(String::strip));
+            wallet(system).submit("k" + it, new Credit(60_000)).thenApply(String::strip));
   }
 
   private static List<String> persistenceIds(Mailer app) {
@@ -110,18 +110,18 @@ class KeyLifetimeTest {
                 .runWith(Sink.<String>seq(), system));
   }
 
-  /** The replies take 9 MB, of which the heap keeps about 6. */
+  /** The replies take two rows each and 9 MB in all, of which the heap keeps about 6. */
   @Test
   void keysOfSubmitMoveToRowsAndExpireThere() {
     try (var app = new Mailer(1, 1, "troupe.idempotency-ttl = 3m")) {
-      List<String> receipts = credit(app, 300);
+      List<String> receipts = credit(app, 150);
       app.sim.runFor(ofSeconds(3));
       assertThat(persistenceIds(app)).anyMatch(it -> it.startsWith("troupe-group|wallet/"));
       app.restartAfter(ofSeconds(1), "");
 
-      assertThat(credit(app, 100)).isEqualTo(receipts.subList(0, 100));
+      assertThat(credit(app, 60)).isEqualTo(receipts.subList(0, 60));
       app.sim.runFor(ofMinutes(4));
-      assertThat(credit(app, 1)).containsExactly("301");
+      assertThat(credit(app, 1)).containsExactly("151");
     }
   }
 

@@ -14,10 +14,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.clusterjournal.JournalAdmin;
 import dev.troupe.coordination.Requests;
+import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.coordination.extension.JobQueue;
 import dev.troupe.coordination.jobs.Claims;
 import dev.troupe.coordination.jobs.Job;
 import dev.troupe.coordination.lease.Lease;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.nio.file.Path;
@@ -25,7 +28,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.pattern.Patterns;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -149,6 +154,49 @@ class StoredJobsTest {
       app.restartAfter(ofMinutes(6), "");
       app.sim.runFor(ofSeconds(5));
       assertThat(app.sent).hasSize(accepted).doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
+  void enqueuesThatWaitForAFullJournalDelayNoOtherChange() {
+    try (var app = new Mailer(1, 1, SMALL_HEAP + WORKERS)) {
+      app.enqueue(10_000, 10_600, ofSeconds(20));
+      var node = app.sim.node("n1");
+      var normal = node.disk().settings();
+      node.disk().settings(normal.withCapacity(node.disk().usedBytes() + (100 << 20)));
+      app.sim.runFor(ofSeconds(12));
+
+      for (int round = 0; round < 20; round++) {
+        var keys = range(100 * round, 100 * round + 100);
+        node.call("enqueue", it -> keys.forEach(key -> mails(it).enqueue("x" + key, key)));
+        var before = app.sim.runFor(ofSeconds(1)).time();
+        app.await(it -> CoordinationService.get(it).keys(String.class).put("key", "value"));
+        assertThat(app.sim.time().minus(before)).isLessThan(ofMillis(500));
+      }
+      assertThatThrownBy(() -> app.enqueue(5_000, 5_001, ZERO))
+          .hasCauseInstanceOf(UnavailableException.class);
+
+      node.disk().settings(normal);
+      app.sim.runFor(ofSeconds(30));
+      assertThat(app.sent).containsAll(range(10_000, 10_600)).doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
+  void dueJobsOfOneQueueDoNotWaitForThoseOfOthers() {
+    try (var app = new Mailer(1, 1, SMALL_HEAP)) {
+      var due = app.sim.node("n1").wall().now().plusSeconds(60);
+      BiFunction<ActorSystem<?>, String, JobQueue<Integer>> queue =
+          (system, name) -> CoordinationService.get(system).jobQueue(name, Integer.class);
+      app.each(
+          0,
+          3_000,
+          (system, it) -> queue.apply(system, "q" + it % 10).withDueTime(due).enqueue(it));
+      app.await(it -> queue.apply(it, "urgent").withDueTime(due).enqueue(1));
+      app.sim.node("n1").call("work", it -> app.work(queue.apply(it, "urgent")));
+
+      app.awaitSent(1);
+      assertThat(app.sim.node("n1").wall().now()).isBetween(due, due.plusMillis(300));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.consensus.replicatedlog.raft;
 
+import dev.troupe.consensus.replicatedlog.Deferral;
 import dev.troupe.consensus.replicatedlog.Entry;
 import dev.troupe.consensus.replicatedlog.Entry.Command;
 import dev.troupe.consensus.replicatedlog.Entry.NewSession;
@@ -122,8 +123,7 @@ final class Proposals {
           new SessionExpired(
               request.id(), request instanceof Propose propose ? propose.session() : 0);
       case Taken(long index) -> conflict(request, index);
-      case Machine.Deferred deferred ->
-          new Refused(request.id(), "the group is waiting for the cluster journal or the calendar");
+      case Machine.Deferred deferred -> new Refused(request.id(), Deferral.REASON);
       case Noted noted ->
           throw new IllegalStateException("a client request cannot have the outcome " + noted);
     };
