@@ -61,7 +61,7 @@ final class CoordinationMachine extends PublishingMachine<CoordinationState> {
     var system = host.context().getSystem();
     this.clock = host.node().monotonic();
     this.calendar = ClusterCalendar.of(system, host.node());
-    calendar.include(host.settings().founders().voters());
+    calendar.setVoters(Coordination.GROUP, host.settings().founders().voters());
     this.rows = new RowStore(host);
     this.latest = new AppliedState(host.group().empty());
     this.pages = new JobPages(rows, () -> latest.get().state().jobStore());
@@ -71,7 +71,7 @@ final class CoordinationMachine extends PublishingMachine<CoordinationState> {
 
   @Override
   public void membersAre(Members members) {
-    calendar.include(members.voters());
+    calendar.setVoters(Coordination.GROUP, members.voters());
     publish();
   }
 

@@ -1,5 +1,7 @@
 package dev.troupe.coordination;
 
+import dev.troupe.consensus.rows.Evidence;
+import dev.troupe.consensus.rows.RowStore;
 import dev.troupe.consensus.state.Ask.Change;
 import dev.troupe.consensus.state.Batch;
 import dev.troupe.coordination.jobs.Claims;
@@ -74,6 +76,12 @@ final class Needs {
   boolean readsRows(CoordinationState state) {
     return state.stored().rows().hasDroppedChanges()
         && !(idempotencyKeys.isEmpty() && jobs.isEmpty());
+  }
+
+  /** Returns whether this read has all its rows, and is recent enough. */
+  boolean isMetBy(RowStore.Found found, CoordinationState state) {
+    Evidence evidence = found.about(rowKeys());
+    return rowKeys().stream().allMatch(it -> state.stored().rows().find(it, evidence).isPresent());
   }
 
   /** Computed on first use, since a group without rows needs no hashes. */

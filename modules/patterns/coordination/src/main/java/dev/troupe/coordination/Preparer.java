@@ -20,7 +20,9 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.settings.Keys;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -49,7 +51,8 @@ final class Preparer {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final Duration CALENDAR_STARTS = Duration.ofSeconds(5);
   private static final long MAX_DATE_ERROR_MILLIS = 1_000;
-  private static final int MAX_KEYS_PER_READ = 1_000;
+  private static final int MAX_KEYS_PER_READ = 256;
+  private static final int MAX_LATE_READS = 8;
 
   sealed interface Message {}
 
@@ -82,6 +85,9 @@ final class Preparer {
 
   /** The commands that the current read is for. */
   private List<Held> reading = new ArrayList<>();
+
+  /** What was read too late, for the retries of those commands. The newest is first. */
+  private final Deque<RowStore.Found> lateReads = new ArrayDeque<>();
 
   private Optional<Long> readBegan = Optional.empty();
 
@@ -134,6 +140,12 @@ final class Preparer {
           held.add(new Held(request, needs, now + MAX_WAIT_NANOS));
       case Load(var source) -> loader.loadReady(source);
       case RowsRead(var found) -> {
+        if (reading.isEmpty()) {
+          found.ifPresent(lateReads::addFirst);
+        }
+        if (lateReads.size() > MAX_LATE_READS) {
+          lateReads.removeLast();
+        }
         reading.forEach(it -> propose(it, found));
         reading = new ArrayList<>();
         readBegan = Optional.empty();
@@ -168,13 +180,15 @@ final class Preparer {
       if (mustWait && now >= it.deadline) {
         impatientUntil = now + SECOND_NANOS;
       }
+      Optional<RowStore.Found> known =
+          lateReads.stream().filter(found -> it.needs.isMetBy(found, state)).findFirst();
       if (it.needs.addsDueTime && isDateInDoubt()) {
         refuse(it.request);
       } else if (mustWait && now >= impatientUntil) {
         it.needs.claims.forEach(loader::loadReady);
         waiting.add(it);
-      } else if (!it.needs.readsRows(state) || isReadLate) {
-        propose(it, Optional.empty());
+      } else if (!it.needs.readsRows(state) || known.isPresent() || isReadLate) {
+        propose(it, known);
       } else if (readBegan.isPresent() || keys.size() >= MAX_KEYS_PER_READ) {
         waiting.add(it);
       } else {
@@ -206,7 +220,7 @@ final class Preparer {
 
   private void propose(Held command, Optional<RowStore.Found> found) {
     Propose request = command.request;
-    long date = command.needs.needsDate && calendar.isAgreed() ? calendar.now().toEpochMilli() : 0;
+    long date = command.needs.needsDate && calendar.isUsable() ? calendar.now().toEpochMilli() : 0;
     Evidence evidence = found.map(it -> it.about(command.needs.rowKeys())).orElse(Evidence.NONE);
     var prepared = new Prepared(new Context(date, keyMillis, evidence), request.command());
     var bytes = new Bytes(CODEC.bytes(prepared));
@@ -225,7 +239,7 @@ final class Preparer {
         jobs.dueTimes().isPresent()
             ? Math.abs(date - view.dateAt(now)) > MAX_DATE_ERROR_MILLIS
             : jobs.size() > 0;
-    if (isWrong && calendar.isAgreed() && now >= nextDateAt) {
+    if (isWrong && calendar.isUsable() && now >= nextDateAt) {
       nextDateAt = now + SECOND_NANOS;
       var command = new Bytes(CODEC.bytes(new LeaderCommands.SetDate(date)));
       members.tell(node.id(), new Propose(Propose.NO_SESSION, 0, command, replies));

@@ -8,11 +8,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -32,7 +33,8 @@ public final class ClusterCalendar {
       new PerSystem<>(system -> new AtomicReference<>());
 
   final NodeContext node;
-  final Set<NodeId> others = new ConcurrentSkipListSet<>();
+  volatile List<NodeId> others = List.of();
+  private final Map<String, List<NodeId>> voters = new TreeMap<>();
   private final long startedAt;
   private final CompletableFuture<ActorRef<ClockReader.Message>> reader = new CompletableFuture<>();
 
@@ -57,7 +59,7 @@ public final class ClusterCalendar {
       var config = system.settings().config();
       for (String list : NODE_LISTS) {
         if (config.hasPath(list)) {
-          created.include(config.getStringList(list).stream().map(NodeId::new).toList());
+          created.setVoters(list, config.getStringList(list).stream().map(NodeId::new).toList());
         }
       }
       created.reader.complete(
@@ -66,10 +68,18 @@ public final class ClusterCalendar {
     return Objects.requireNonNull(instance.get());
   }
 
-  /** Also reads the clocks of these nodes, such as voters that the settings do not list. */
-  public void include(Collection<NodeId> voters) {
-    voters.stream().filter(it -> !it.equals(node.id())).forEach(others::add);
-    if (isPremature()) {
+  /**
+   * Replaces the voters that a group or a setting names. The clocks of all those are read.
+   *
+   * @param source the name of the group or the setting
+   */
+  public synchronized void setVoters(String source, Collection<NodeId> nodes) {
+    voters.put(source, List.copyOf(nodes));
+    var all = new TreeSet<NodeId>();
+    voters.values().forEach(all::addAll);
+    all.remove(node.id());
+    if (!others.equals(List.copyOf(all))) {
+      others = List.copyOf(all);
       reader.thenAccept(it -> it.tell(ClockReader.Signal.BEGIN));
     }
   }

@@ -127,10 +127,12 @@ public final class SharedHeartbeats {
   private void track(RoleChanged change) {
     var tick = new Tick(change.interval());
     var groups = leaders.computeIfAbsent(change.interval(), interval -> new TreeMap<>());
+    var beat = new Step(change.group(), change.member(), new Internal.Beat());
     if (change.leads()) {
-      groups.put(change.group(), new Step(change.group(), change.member(), new Internal.Beat()));
+      groups.put(change.group(), beat);
     } else {
-      groups.remove(change.group());
+      // Its successor may have announced itself already.
+      groups.remove(change.group(), beat);
     }
     if (groups.isEmpty()) {
       timers.cancel(tick);

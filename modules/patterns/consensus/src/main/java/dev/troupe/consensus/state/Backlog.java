@@ -16,7 +16,10 @@ final class Backlog<T> {
   private final TreeMap<Long, Waiting<T>> renewals = new TreeMap<>();
   private final TreeMap<Long, Waiting<T>> others = new TreeMap<>();
 
-  /** Those that the group could not decide yet. They rejoin the others a few at a time. */
+  /**
+   * Those that the group could not decide yet. They have a capacity of their own, and rejoin the
+   * others a few at a time.
+   */
   private final TreeMap<Long, Waiting<T>> deferred = new TreeMap<>();
 
   private final int[] sizes = new int[QueueClass.values().length];
@@ -28,7 +31,7 @@ final class Backlog<T> {
    * @param id higher than all earlier ids
    */
   boolean offer(long id, QueueClass queueClass, T change) {
-    if (sizes[queueClass.ordinal()] == CAPACITY) {
+    if (sizes[queueClass.ordinal()] >= CAPACITY) {
       return false;
     }
     sizes[queueClass.ordinal()]++;
@@ -39,11 +42,11 @@ final class Backlog<T> {
 
   /** Like {@link #offer}, for a change that is no renewal, and waits for {@link #resume}. */
   boolean defer(long id, QueueClass queueClass, T change) {
-    boolean isAdded = offer(id, queueClass, change);
-    if (isAdded) {
-      deferred.put(id, others.remove(id));
+    boolean hasSpace = deferred.size() < CAPACITY;
+    if (hasSpace) {
+      deferred.put(id, new Waiting<>(queueClass, change));
     }
-    return isAdded;
+    return hasSpace;
   }
 
   /** Lets the oldest deferred changes be sent, and returns whether any remain. */
@@ -51,6 +54,7 @@ final class Backlog<T> {
     for (int i = 0; i < count && !deferred.isEmpty(); i++) {
       var oldest = deferred.pollFirstEntry();
       others.put(oldest.getKey(), oldest.getValue());
+      sizes[oldest.getValue().queueClass().ordinal()]++;
     }
     return !deferred.isEmpty();
   }
@@ -83,8 +87,10 @@ final class Backlog<T> {
 
   /** Removes a change that this backlog contains. */
   T remove(long id) {
-    var queue = renewals.containsKey(id) ? renewals : others.containsKey(id) ? others : deferred;
-    Waiting<T> waiting = queue.remove(id);
+    if (deferred.containsKey(id)) {
+      return deferred.remove(id).change();
+    }
+    Waiting<T> waiting = (renewals.containsKey(id) ? renewals : others).remove(id);
     sizes[waiting.queueClass().ordinal()]--;
     return waiting.change();
   }

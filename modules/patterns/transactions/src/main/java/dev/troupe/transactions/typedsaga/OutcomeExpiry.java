@@ -11,10 +11,12 @@ import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.StartTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
@@ -56,6 +58,7 @@ record OutcomeExpiry(
   private static final Duration PASSIVATED_CHECK_INTERVAL = Duration.ofDays(1);
   private static final Duration CLOCK_MARGIN = Duration.ofHours(12);
   private static final Duration ACTIVATED_CHECK_DELAY = Duration.ofSeconds(5);
+  private static final long RENEWAL_MILLIS = 1_000;
   private static final int MAX_RESIDENT_FOR_CHECKS = 50_000;
 
   /** Notes a request, after which the saga has outcomes in the heap. */
@@ -71,11 +74,26 @@ record OutcomeExpiry(
     return keyExpiry(state, saga).filter(it -> !it.isAfter(now())).isPresent();
   }
 
+  /**
+   * Returns the events for a new outcome. One for a key that was first used earlier, with another
+   * action, lets the key last for a whole TTL again.
+   */
+  List<Wire> withRenewal(Optional<ParticipantState.Decided> outcome) {
+    long now = now().toEpochMilli();
+    var renewal =
+        outcome
+            .filter(it -> Failures.definitionOf(it.saga()).isEmpty())
+            .filter(it -> it.started() != StartTime.UNKNOWN && now - it.started() > RENEWAL_MILLIS)
+            .map(it -> ParticipantState.renewal(it.saga(), now));
+    return Stream.<Wire>concat(outcome.stream(), renewal.stream()).toList();
+  }
+
   /** Earlier releases did not record a key's first use, and kept it for one window. */
   private Optional<Instant> keyExpiry(PartitionState state, String saga) {
     long started = state.resident.startOf(saga);
     return Failures.definitionOf(saga).isEmpty() && started != StartTime.UNKNOWN
-        ? Optional.of(Instant.ofEpochMilli(started).plus(keyTtl))
+        ? Optional.of(
+            Instant.ofEpochMilli(Math.max(started, state.resident.renewalOf(saga))).plus(keyTtl))
         : Optional.empty();
   }
 

@@ -258,7 +258,8 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
         ? Effect().none()
         : Effect()
             .persist(
-                state.resident.decided(request, entry, detail, Optional.empty()).orElseThrow());
+                expiry.withRenewal(
+                    state.resident.decided(request, entry, detail, Optional.empty())));
   }
 
   private Effect<Wire, PartitionState> inherit(
@@ -364,8 +365,6 @@ final class ParticipantActor extends PersistentActor<Object, Wire, PartitionStat
     var event = state.resident.decide(request, action);
     var reply = state.resident.reply(request, event); // now, because the batch may evict the saga
     expiry.used(state, request.saga());
-    return Effect()
-        .persist(List.<Wire>copyOf(event.stream().toList()))
-        .thenReply(request.replyTo(), now -> reply);
+    return Effect().persist(expiry.withRenewal(event)).thenReply(request.replyTo(), now -> reply);
   }
 }

@@ -33,6 +33,7 @@ record ParticipantState(
   static final int MAX_STATE_BYTES = 64 * 1024;
 
   private static final String STARTED = "started";
+  private static final String RENEWED = "renewed";
 
   /** The application's function, from the request's data and the stored states. */
   record Action(boolean compensates, BiFunction<Facts, Function<String, String>, Change> change) {}
@@ -123,8 +124,22 @@ record ParticipantState(
 
   /** Returns when the saga of these outcomes started, or {@link StartTime#UNKNOWN}. */
   long startOf(String saga) {
-    String recorded = outcomes.getOrDefault(saga, new TreeMap<>()).get(STARTED);
+    return timeOf(saga, STARTED);
+  }
+
+  long renewalOf(String saga) {
+    return timeOf(saga, RENEWED);
+  }
+
+  private long timeOf(String saga, String entry) {
+    String recorded = outcomes.getOrDefault(saga, new TreeMap<>()).get(entry);
     return recorded == null ? StartTime.UNKNOWN : Long.parseLong(recorded);
+  }
+
+  /** Returns the event that records a later use of the key of an action outside a saga. */
+  static Decided renewal(String saga, long millis) {
+    return new Decided(
+        saga, false, RENEWED, Long.toString(millis), Optional.empty(), StartTime.UNKNOWN);
   }
 
   boolean wasPerformed(Perform request) {

@@ -9,12 +9,14 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.clusterjournal.JournalAdmin;
 import dev.troupe.coordination.jobs.Job;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,6 +74,26 @@ class CalendarTest {
       app.restartAfter(ofSeconds(1), "");
 
       assertThat(app.list(false)).map(Job.Details::state).containsExactly("delayed");
+    }
+  }
+
+  @Test
+  void formerVotersAreNotAwaited() {
+    try (var app = new Mailer(1, 3, WORKERS)) {
+      app.enqueue(1, 2, ofMinutes(30));
+      app.await(it -> JournalAdmin.get(it).resize(List.of("n1"), 1, ofMinutes(2)));
+      app.sim.node("n2").stop();
+      app.sim.node("n3").stop();
+      var last = app.sim.runFor(ofSeconds(10)).node("n1");
+      last.crash();
+      last.configure(
+          "troupe { voters = [n1], cluster-journal { nodes = [n1], replication-factor = 1 } }");
+
+      app.sim.runFor(ofHours(1));
+      last.restart();
+
+      app.sim.runFor(ofSeconds(15));
+      assertThat(app.sent).containsExactly(1);
     }
   }
 

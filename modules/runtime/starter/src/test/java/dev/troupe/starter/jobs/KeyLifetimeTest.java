@@ -50,6 +50,7 @@ class KeyLifetimeTest {
         .participant("stock", Integer.class, Integer.class)
         .statePer(any -> "all", 0)
         .action("take", (taken, any) -> taken + 1)
+        .action("count", (taken, any) -> taken + 100)
         .start();
   }
 
@@ -122,6 +123,18 @@ class KeyLifetimeTest {
       assertThat(credit(app, 60)).isEqualTo(receipts.subList(0, 60));
       app.sim.runFor(ofMinutes(4));
       assertThat(credit(app, 1)).containsExactly("151");
+    }
+  }
+
+  @Test
+  void laterActionUnderOneKeyGetsAWholeTtl() {
+    try (var app = new Mailer(1, 1, "troupe.idempotency-ttl = 2h")) {
+      app.await(it -> stock(it).perform("order", "take", 1));
+      for (int minutes : List.of(119, 110)) {
+        app.restartAfter(ofMinutes(minutes), "");
+        app.await(it -> stock(it).perform("order", "count", 1));
+      }
+      assertThat(app.<Integer>await(it -> stock(it).state("all"))).isEqualTo(101);
     }
   }
 

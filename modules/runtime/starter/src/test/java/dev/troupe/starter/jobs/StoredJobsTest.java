@@ -22,7 +22,9 @@ import dev.troupe.coordination.lease.Lease;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.simulation.SimulatedNode;
+import dev.troupe.simulation.disk.DiskSettings;
 import dev.troupe.simulation.junit.SimulationTest;
+import dev.troupe.simulation.network.Latency;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -197,6 +199,20 @@ class StoredJobsTest {
 
       app.awaitSent(1);
       assertThat(app.sim.node("n1").wall().now()).isBetween(due, due.plusMillis(300));
+    }
+  }
+
+  @Test
+  void keysAreFoundOnASlowDisk() {
+    try (var app = new Mailer(1, 1, SMALL_HEAP)) {
+      var ids = app.enqueue(0, 1_000, ofHours(1));
+      app.await(it -> JournalAdmin.get(it).compact());
+      var disk = app.sim.node("n1").disk();
+      DiskSettings fast = disk.settings();
+      var slowRead = Latency.fixed(ofMillis(10));
+      disk.settings(new DiskSettings(fast.write(), fast.force(), slowRead, fast.capacityBytes()));
+
+      assertThat(app.enqueue(0, 200, ofHours(1))).isEqualTo(ids.subList(0, 200));
     }
   }
 
