@@ -15,6 +15,7 @@ import dev.troupe.consensus.replicatedlog.Replicator.Plugins;
 import dev.troupe.consensus.replicatedlog.SharedHeartbeats;
 import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.state.Ask;
+import dev.troupe.consensus.state.OpenCalls;
 import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.StateClient;
 import dev.troupe.consensus.state.StateGroup;
@@ -158,7 +159,8 @@ public final class RaftGroup {
   /** Sends a request. After a timeout, finding the cause takes up to half a second more. */
   public <R> CompletionStage<R> ask(
       ActorRef<StateClient.Message> client, Ask<R> request, Duration timeout) {
-    return StateGroup.ask(system, client, request, timeout)
+    return OpenCalls.of(system)
+        .ask(client, request, timeout, system.executionContext())
         .thenCompose(
             outcome ->
                 switch (outcome) {

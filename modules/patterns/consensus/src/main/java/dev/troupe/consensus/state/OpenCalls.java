@@ -1,0 +1,79 @@
+package dev.troupe.consensus.state;
+
+import dev.troupe.core.actor.OwnThreads;
+import dev.troupe.core.actor.PerSystem;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apiguardian.api.API;
+
+/**
+ * Sends requests to this node's clients without an actor for each. A request gets an outcome even
+ * if its client or the actor system stops. Thread-safe.
+ */
+@API(status = API.Status.INTERNAL)
+public final class OpenCalls {
+
+  /** How long after a request's timeout its client is taken to have stopped. */
+  static final Duration MARGIN = Duration.ofSeconds(5);
+
+  static final String NO_ANSWER = "this node did not answer in time";
+
+  private static final PerSystem<OpenCalls> INSTANCE = new PerSystem<>(OpenCalls::new);
+
+  private final ActorSystem<?> system;
+  private final AtomicLong numbers = new AtomicLong();
+
+  /** What ends each open call. */
+  private final Map<Long, Runnable> open = new ConcurrentSkipListMap<>();
+
+  private OpenCalls(ActorSystem<?> system) {
+    this.system = system;
+    system
+        .getWhenTerminated()
+        .whenComplete((done, failure) -> open.values().forEach(Runnable::run));
+  }
+
+  public static OpenCalls of(ActorSystem<?> system) {
+    return INSTANCE.in(system);
+  }
+
+  /** Returns a stage that never fails, and that completes on the executor. */
+  public <R> CompletionStage<Outcome<R>> ask(
+      ActorRef<StateClient.Message> client, Ask<R> request, Duration timeout, Executor executor) {
+    var outcome = new CompletableFuture<Outcome<R>>();
+    long number = numbers.incrementAndGet();
+    Runnable giveUp =
+        () -> {
+          open.remove(number);
+          outcome.complete(new Outcome.Unknown<>(NO_ANSWER));
+        };
+    open.put(number, giveUp);
+    Cancellable timer;
+    try {
+      timer = OwnThreads.schedule(system, timeout.plus(MARGIN), () -> executor.execute(giveUp));
+    } catch (IllegalStateException terminated) {
+      giveUp.run();
+      return outcome;
+    }
+    client.tell(
+        new StateClient.Call<>(
+            request,
+            timeout,
+            reply ->
+                executor.execute(
+                    () -> {
+                      timer.cancel();
+                      open.remove(number);
+                      outcome.complete(reply);
+                    })));
+    return outcome;
+  }
+}
