@@ -4,6 +4,7 @@ import static dev.troupe.coordination.CoordinationState.CODEC;
 
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
+import dev.troupe.consensus.rows.GroupRows;
 import dev.troupe.consensus.rows.RowStore;
 import dev.troupe.consensus.rows.Scan;
 import dev.troupe.coordination.AppliedState.View;
@@ -158,7 +159,7 @@ final class JobLoader {
                   jobs.toLoad(position, scan).orElseThrow().keys().stream()
                       .map(it -> StoredQueue.jobKey(StoredQueue.jobOf(it)))
                       .toList();
-              return rows.read(jobs.stored().rows(), keys)
+              return rows.readFirst(jobs.stored().rows(), keys, GroupRows.MAX_VALUE_BYTES)
                   .thenCompose(
                       found -> propose(position, scan, new Context(0, 0, found.about(keys))));
             });

@@ -26,6 +26,9 @@ public final class RowStore {
 
   private static final int HASH_BYTES = 18;
 
+  /** The number of keys in the first step of a read, and the factor by which steps may grow. */
+  private static final int FIRST_STEP = 4;
+
   /** A scan starts at a prefix of its first key, which up to this many earlier keys share. */
   private static final int SCAN_MARGIN = 17;
 
@@ -89,6 +92,31 @@ public final class RowStore {
             found -> {
               found.forEach(it -> values.put(it.key(), new Bytes(it.value())));
               return new Found(version(rows), values);
+            });
+  }
+
+  /**
+   * Like {@link #read}, but stops once it has this many bytes. Each step reads as many keys as the
+   * sizes so far suggest, since the journal cannot tell sizes in advance.
+   */
+  public CompletionStage<Found> readFirst(GroupRows rows, List<String> keys, int maxBytes) {
+    return readMore(rows, keys, FIRST_STEP, maxBytes, new Found(version(rows), new TreeMap<>()));
+  }
+
+  private CompletionStage<Found> readMore(
+      GroupRows rows, List<String> keys, long step, long space, Found all) {
+    int count = (int) Math.min(step, keys.size());
+    return read(rows, keys.subList(0, count))
+        .thenCompose(
+            found -> {
+              all.values().putAll(found.values());
+              long bytes = found.values().values().stream().mapToLong(Bytes::length).sum();
+              if (count == keys.size() || bytes >= space) {
+                return completedStage(all);
+              }
+              long fitting = Math.ceilDiv((space - bytes) * count, Math.max(1, bytes));
+              long next = Math.min(fitting, (long) FIRST_STEP * count);
+              return readMore(rows, keys.subList(count, keys.size()), next, space - bytes, all);
             });
   }
 

@@ -22,6 +22,7 @@ import org.apiguardian.api.API;
 public record JobPages(RowStore rows, Supplier<JobStore> latest) {
 
   private static final int MAX_ROWS = 500;
+  private static final int MAX_BYTES = 64 << 10;
 
   /** Returns the job with this id. */
   public CompletionStage<Optional<Item>> find(long job) {
@@ -92,7 +93,7 @@ public record JobPages(RowStore rows, Supplier<JobStore> latest) {
   }
 
   private CompletionStage<Evidence> read(List<String> keys) {
-    return rows.read(latest.get().stored().rows(), keys)
+    return rows.readFirst(latest.get().stored().rows(), keys, MAX_BYTES)
         .thenApply(found -> found.about(keys, Integer.MAX_VALUE));
   }
 

@@ -30,9 +30,6 @@ public record JobStore(Jobs heap, StoredJobs stored, long maxBytes) {
 
   private static final int MAX_LOADS = 256;
 
-  /** The heap use of an ordinary job, for a lane that has none there. */
-  private static final int ORDINARY_BYTES = 512;
-
   /**
    * Where a load continues.
    *
@@ -157,7 +154,8 @@ public record JobStore(Jobs heap, StoredJobs stored, long maxBytes) {
     if (rest == null) {
       return List.of();
     }
-    int limit = Math.clamp(share(ORDINARY_BYTES) / 2, 1, MAX_LOADS);
+    long meanBytes = rest.usage().bytes() / Math.max(1, rest.usage().jobs());
+    int limit = Math.clamp(share(Math.max(Jobs.JOB_BYTES, meanBytes)) / 2, 1, MAX_LOADS);
     return lanes.stream()
         .filter(lane -> leading(queue, lane).orElse(limit) < limit)
         .map(rest::readyIndex)

@@ -140,9 +140,9 @@ public final class SagaParticipant<T, S> {
   /**
    * Performs an action outside a saga, for example to restock an item.
    *
-   * @param key an idempotency key, which is remembered for {@code troupe.idempotency-ttl} from its
-   *     first use with its latest action. Until then, a call with this key and action gets the
-   *     first outcome, or is rejected if it has other data
+   * @param key an idempotency key. For at least {@code troupe.idempotency-ttl} from its first use
+   *     with this action, a call with both gets the first outcome, or is rejected if it has other
+   *     data
    * @return fails with {@link RejectedException} if the action is refused, and with {@link
    *     OutcomeUnknownException} after a minute
    */

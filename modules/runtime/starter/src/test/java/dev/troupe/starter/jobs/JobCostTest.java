@@ -7,7 +7,14 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.clusterjournal.JournalAdmin;
+import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.coordination.extension.JobQueue;
+import dev.troupe.simulation.disk.DiskSettings;
+import dev.troupe.simulation.network.Latency;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +55,32 @@ class JobCostTest {
 
       assertThat(alone).isLessThan(0.3);
       assertThat(entriesPerJob(app, 1_000)).isLessThan(0.3);
+    }
+  }
+
+  @Test
+  void largeJobsAreNotReadManyTimes() {
+    try (var app = new Mailer(1, 1, "troupe.coordination.max-bytes = 1000000")) {
+      Function<ActorSystem<?>, JobQueue<String>> exports =
+          it -> CoordinationService.get(it).jobQueue("exports", String.class);
+      for (int round = 0; round < 10; round++) {
+        app.each(0, 20, (system, it) -> exports.apply(system).enqueue("x".repeat(10_000)));
+        app.sim.runFor(ofMillis(100));
+      }
+      app.await(it -> JournalAdmin.get(it).compact());
+      var disk = app.sim.node("n1").disk();
+      DiskSettings fast = disk.settings();
+      var oneRead = Latency.fixed(ofMillis(1));
+      disk.settings(new DiskSettings(fast.write(), fast.force(), oneRead, fast.capacityBytes()));
+      var began = app.sim.time();
+
+      app.sim
+          .node("n1")
+          .call("work", it -> exports.apply(it).withConcurrency(8).handle(job -> app.sent.add(0)));
+      app.awaitSent(200);
+
+      // In simulated time, each read takes a millisecond.
+      assertThat(app.sim.time().minus(began).toMillis()).isLessThan(5 * 200);
     }
   }
 
