@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -36,7 +35,7 @@ public final class ClusterCalendar {
   volatile List<NodeId> others = List.of();
   private final Map<String, List<NodeId>> voters = new TreeMap<>();
   private final long startedAt;
-  private final CompletableFuture<ActorRef<ClockReader.Message>> reader = new CompletableFuture<>();
+  private volatile Optional<ActorRef<ClockReader.Message>> reader = Optional.empty();
 
   // Only the ClockReader changes these.
   volatile Agreement agreement;
@@ -62,8 +61,8 @@ public final class ClusterCalendar {
           created.setVoters(list, config.getStringList(list).stream().map(NodeId::new).toList());
         }
       }
-      created.reader.complete(
-          OwnThreads.start(system, "troupe-calendar", ClockReader.create(created)));
+      created.reader =
+          Optional.of(OwnThreads.start(system, "troupe-calendar", ClockReader.create(created)));
     }
     return Objects.requireNonNull(instance.get());
   }
@@ -80,7 +79,7 @@ public final class ClusterCalendar {
     all.remove(node.id());
     if (!others.equals(List.copyOf(all))) {
       others = List.copyOf(all);
-      reader.thenAccept(it -> it.tell(ClockReader.Signal.BEGIN));
+      reader.ifPresent(it -> it.tell(ClockReader.Signal.BEGIN));
     }
   }
 

@@ -203,7 +203,7 @@ class SagasTest {
 
   @Test
   void parkedSagaIsCompensatedLongAfterOtherOutcomesWereEvicted() {
-    try (var sim = start(1, "")) {
+    try (var sim = start(1, "sessions.window = 15m")) {
       Function<ActorSystem<?>, CompletionStage<?>> fee =
           it -> bank(it).perform("fee", "debit", new Payment("ada", 100));
       refundsFail = true;
@@ -286,7 +286,7 @@ class SagasTest {
 
   @Test
   void restartDoesNotRestoreAnEvictedRefusalOverALaterSuccess() {
-    try (var sim = start(1, "")) {
+    try (var sim = start(1, "sessions.window = 15m")) {
       assertThat(call(sim, it -> bank(it).perform("fee", "debit", new Payment("ada", 0))))
           .isInstanceOf(RejectedException.class);
       sim.runFor(Duration.ofHours(1));
