@@ -55,7 +55,7 @@ record KeyStore(IdempotencyKeys heap, GroupRows rows, Quota quota) {
         .orElse(new Unused());
   }
 
-  /** Returns whether the heap has so many keys that the oldest belong in rows. */
+  /** Returns whether the oldest keys should move from the heap to rows. */
   boolean isLarge() {
     return heap.bytes() > quota.poolBytes() / 16 || heap.entries().size() > quota.maxEntries() / 4;
   }

@@ -91,7 +91,7 @@ final class Preparer {
 
   private Optional<Long> readBegan = Optional.empty();
 
-  /** After a command has waited in vain, others do not wait for a while. */
+  /** After one command's wait has timed out, others do not wait for a while. */
   private long impatientUntil = Long.MIN_VALUE;
 
   private long nextDateAt = Long.MIN_VALUE;
@@ -231,7 +231,7 @@ final class Preparer {
             () -> refuse(request));
   }
 
-  /** The group time, by which the state counts between two dates, stands still without a leader. */
+  /** The group time, by which the state counts between two dates, stops without a leader. */
   private void correctDate(View view, long now) {
     var jobs = view.state().jobs();
     long date = calendar.now().toEpochMilli();

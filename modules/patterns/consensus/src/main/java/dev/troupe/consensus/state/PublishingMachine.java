@@ -17,7 +17,7 @@ public class PublishingMachine<S extends ReplicatedState<S>> extends TypedMachin
   private final Hosting hosting;
   private final List<String> touched;
 
-  /** Starts the keeper as a child of the host. */
+  /** Starts the {@link StateKeeper} as a child of the host. */
   protected PublishingMachine(Host<S> host, Hosting hosting) {
     this(host.group(), host.node().trace(), hosting, host.startKeeper(hosting), new ArrayList<>());
   }

@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
@@ -146,13 +147,7 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
    */
   public static <R> CompletionStage<Outcome<R>> ask(
       ActorSystem<?> system, ActorRef<StateClient.Message> client, Ask<R> ask, Duration timeout) {
-    CompletionStage<Outcome<R>> outcome =
-        Asks.get(system)
-            .ask(
-                client,
-                replyTo -> new StateClient.Asked<>(ask, timeout, replyTo),
-                timeout.plus(OpenCalls.MARGIN));
-    return outcome.exceptionally(silence -> new Unknown<>(OpenCalls.NO_ANSWER));
+    return ask(system, client, ask, timeout, Props.empty());
   }
 
   /**
@@ -161,6 +156,22 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
   @API(status = API.Status.INTERNAL)
   public static <R> CompletionStage<Outcome<R>> askOnOwnThreads(
       ActorSystem<?> system, ActorRef<StateClient.Message> client, Ask<R> ask, Duration timeout) {
-    return OpenCalls.of(system).ask(client, ask, timeout, OwnThreads.executor(system));
+    return ask(system, client, ask, timeout, OwnThreads.DISPATCHER);
+  }
+
+  private static <R> CompletionStage<Outcome<R>> ask(
+      ActorSystem<?> system,
+      ActorRef<StateClient.Message> client,
+      Ask<R> ask,
+      Duration timeout,
+      Props dispatcher) {
+    CompletionStage<Outcome<R>> outcome =
+        Asks.get(system)
+            .ask(
+                client,
+                replyTo -> new StateClient.Asked<>(ask, timeout, replyTo),
+                timeout.plus(OpenCalls.MARGIN),
+                dispatcher);
+    return outcome.exceptionally(silence -> new Unknown<>(OpenCalls.NO_ANSWER));
   }
 }

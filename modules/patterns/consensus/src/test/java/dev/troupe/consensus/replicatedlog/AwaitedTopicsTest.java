@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class AwaitedTopicsTest {
 
-  /** Returns what the member is told. */
+  /** Returns the messages to the member. */
   private static List<List<String>> reportsOf(Consumer<AwaitedTopics> calls) {
     var reports = new ArrayList<List<String>>();
     Behavior<Command> member =

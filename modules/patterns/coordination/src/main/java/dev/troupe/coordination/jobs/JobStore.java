@@ -51,7 +51,7 @@ public record JobStore(Jobs heap, StoredJobs stored, long maxBytes) {
             here.deadLetters() + rest.usage().deadLetters());
   }
 
-  /** Returns whether the heap has so many jobs that some will soon have to move. */
+  /** Returns whether some jobs may soon have to leave the heap. */
   public boolean isLarge() {
     return heap.bytes() > maxBytes / 8;
   }

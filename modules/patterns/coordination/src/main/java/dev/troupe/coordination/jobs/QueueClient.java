@@ -1,14 +1,15 @@
 package dev.troupe.coordination.jobs;
 
 import dev.troupe.consensus.state.Ask;
+import dev.troupe.consensus.state.OpenCalls;
 import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.Outcome.Refused;
-import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.jobs.Claims.Cause;
 import dev.troupe.coordination.jobs.Claims.Lane;
 import dev.troupe.coordination.lease.HeldLease;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.OwnThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -90,7 +91,8 @@ record QueueClient(Coordination coordination, String queue, WorkerSettings setti
 
   /** A claim would expire while its request or reply waited behind the application. */
   private <R> CompletionStage<Outcome<R>> send(Ask<R> request, Duration timeout) {
-    return StateGroup.askOnOwnThreads(
-        coordination.system(), coordination.group(), request, Actors.capped(timeout));
+    var system = coordination.system();
+    return OpenCalls.of(system)
+        .ask(coordination.group(), request, Actors.capped(timeout), OwnThreads.executor(system));
   }
 }
