@@ -56,7 +56,7 @@ final class JobLoader {
   private Map<String, StoredQueue> checked = new TreeMap<>();
 
   private long nextDue = Long.MAX_VALUE;
-  private long checkedAt = Long.MIN_VALUE;
+  private long nextCheckAt = Long.MIN_VALUE;
   private String lastStarted = "";
 
   /** Whether a load has ended and left jobs that are overdue, or others waited for its place. */
@@ -91,22 +91,25 @@ final class JobLoader {
       return Long.MAX_VALUE;
     } else if (isUnchanged(queues) && nextDue > date) {
       return now + TimeUnit.MILLISECONDS.toNanos(Math.min(nextDue - date, MAX_SLEEP_MILLIS));
-    } else if (!hasMore && now < checkedAt + CHECK_INTERVAL_NANOS) {
-      return checkedAt + CHECK_INTERVAL_NANOS;
+    } else if (!hasMore && now < nextCheckAt) {
+      return nextCheckAt;
     } else if (jobs.stored().rows().lagsBehind()) { // The jobs could not return to rows.
       return now + CHECK_INTERVAL_NANOS;
     }
     hasMore = false;
     hasSkipped = false;
     checked = queues;
-    checkedAt = now;
     nextDue = queues.values().stream().mapToLong(JobStore::nextDue).min().orElseThrow();
     // The queues take turns, so that none waits for the backlog of others.
     for (var part :
         List.of(queues.tailMap(lastStarted, false), queues.headMap(lastStarted, true))) {
       part.keySet().forEach(queue -> jobs.dueLoad(queue, date).ifPresent(this::startDue));
     }
-    return now + CHECK_INTERVAL_NANOS;
+    // Jobs that come early may return to rows, so look again when they are due.
+    long untilDue = TimeUnit.MILLISECONDS.toNanos(nextDue - view.dateAt(now));
+    nextCheckAt =
+        now + (untilDue > 0 ? Math.min(untilDue, CHECK_INTERVAL_NANOS) : CHECK_INTERVAL_NANOS);
+    return nextCheckAt;
   }
 
   private void startDue(Position position) {

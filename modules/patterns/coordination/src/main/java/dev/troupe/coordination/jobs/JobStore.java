@@ -148,14 +148,19 @@ public record JobStore(Jobs heap, StoredJobs stored, long maxBytes) {
         : lanes.stream().mapToInt(lane -> heap.lane(queue, lane).size()).sum();
   }
 
+  /** Returns a number of the queue's jobs that is this fraction of a share. */
+  private int loadSize(StoredQueue queue, int fraction) {
+    long meanBytes = queue.usage().bytes() / Math.max(1, queue.usage().jobs());
+    return Math.clamp(share(Math.max(Jobs.JOB_BYTES, meanBytes)) / fraction, 1, MAX_LOADS);
+  }
+
   /** Returns what to load so that the claims of these lanes need not wait. */
   public List<Position> readyLoads(String queue, List<Lane> lanes) {
     StoredQueue rest = stored.queues().get(queue);
     if (rest == null) {
       return List.of();
     }
-    long meanBytes = rest.usage().bytes() / Math.max(1, rest.usage().jobs());
-    int limit = Math.clamp(share(Math.max(Jobs.JOB_BYTES, meanBytes)) / 2, 1, MAX_LOADS);
+    int limit = loadSize(rest, 2);
     return lanes.stream()
         .filter(lane -> leading(queue, lane).orElse(limit) < limit)
         .map(rest::readyIndex)
@@ -180,7 +185,8 @@ public record JobStore(Jobs heap, StoredJobs stored, long maxBytes) {
     boolean isEmpty = queue.usage().jobs() == 0;
     String index = isEmpty ? queue.starts().firstKey() : queue.dueIndex();
     long until = isEmpty ? Long.MAX_VALUE : date;
-    return Optional.of(new Position(name, index, queue.starts().get(index), MAX_LOADS, until));
+    int limit = loadSize(queue, 4); // Several queues may load at once.
+    return Optional.of(new Position(name, index, queue.starts().get(index), limit, until));
   }
 
   /** Returns the keys that a load takes, and where the rest begins. Empty if the scan is old. */
