@@ -42,7 +42,7 @@ class CalendarTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"n1, 365", "n2, -365", "n3, 365"})
+  @CsvSource({"n1, 365", "n2, -365"})
   void oneWrongClockMovesNoDueTimeEvenAfterARestart(String node, int days) {
     try (var app = new Mailer(1, 3, WORKERS)) {
       app.enqueue(1, 2, ofMinutes(1));

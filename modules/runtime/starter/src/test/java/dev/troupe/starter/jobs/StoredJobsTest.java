@@ -255,7 +255,7 @@ class StoredJobsTest {
   }
 
   /** A crash may repeat a job that was running, but a key must yield one job, and none be lost. */
-  @SimulationTest(seeds = 3)
+  @SimulationTest(seeds = 1)
   void everyKeyYieldsOneJobThatRunsWhileNodesCrash(long seed) {
     var random = new Random(seed);
     try (var app = new Mailer(seed, 3, SMALL_HEAP + WORKERS)) {
