@@ -66,6 +66,9 @@ final class RecordExecutor<S extends Record> {
   private static final int MAX_BATCH_SIZE = 256;
   private static final int PART_OVERHEAD = 100;
 
+  /** The parsed state takes several times the heap of its JSON, so an idle lane releases it. */
+  private static final int MAX_IDLE_TICKS = 30;
+
   sealed interface Message permits RecordRequest, Signal, Finished, Failed, Replied, KeysRead {}
 
   private enum Signal implements Message {
@@ -87,6 +90,7 @@ final class RecordExecutor<S extends Record> {
     final Map<RecordRequest, Item> queue = new LinkedHashMap<>();
     Optional<Cached<S>> cache = Optional.empty();
     RecordBatch<S> batch;
+    long idleTicks;
 
     /** Until the next tick, after a failure that no request is to blame for. */
     boolean isPaused;
@@ -261,6 +265,9 @@ final class RecordExecutor<S extends Record> {
     long now = node.monotonic().nanos();
     for (Lane lane : List.of(commands, queries)) {
       lane.isPaused = false;
+      if (++lane.idleTicks > MAX_IDLE_TICKS) {
+        lane.cache = Optional.empty();
+      }
       for (Item late : lane.queue.values().stream().filter(it -> it.deadline() <= now).toList()) {
         var request = late.request();
         String reason = node.id() + " did not complete the request in time";
@@ -359,6 +366,7 @@ final class RecordExecutor<S extends Record> {
 
       lane.cache = Optional.empty();
       lane.batch = batch;
+      lane.idleTicks = 0;
       var attempt =
           new Attempt(
               lane == commands ? "commands" : "queries",
