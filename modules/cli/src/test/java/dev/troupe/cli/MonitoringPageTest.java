@@ -110,7 +110,7 @@ class MonitoringPageTest {
   private static String withImplicitNames(String source) {
     return source
         + (source.contains("server.report(") ? "\"group\"" : "")
-        + (source.contains(".telling(") ? "\"index\"" : "")
+        + (source.contains(".telling(") ? "\"machine\"index\"" : "")
         + (source.contains("\"circuit-\" +")
             ? "\"circuit-open\"circuit-closed\"circuit-forced-open\"circuit-disabled\""
             : "");

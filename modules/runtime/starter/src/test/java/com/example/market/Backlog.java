@@ -1,9 +1,10 @@
 package com.example.market;
 
-import static java.time.Duration.ofDays;
-
 import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.coordination.jobs.Claims;
 import dev.troupe.coordination.jobs.Job;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,8 @@ final class Backlog {
 
   static final int POOL_BYTES = 128 << 10;
   private static final String QUEUE = "reminders";
+  private static final String DIGESTS = "digests";
+  private static final Instant DUE = Instant.parse("2100-01-01T00:00:00Z");
   private static final int JOBS = 300;
 
   private final Jobs part;
@@ -35,9 +38,16 @@ final class Backlog {
   static CompletableFuture<Long> enqueue(CoordinationService service, String key) {
     return service
         .jobQueue(QUEUE, String.class)
-        .withDelay(ofDays(300))
+        .withDueTime(DUE)
         .enqueue(key, key)
         .toCompletableFuture();
+  }
+
+  /** No worker takes its first job, so all later ticks must be skipped. */
+  static void schedule(CoordinationService service) {
+    service
+        .jobQueue(DIGESTS, String.class)
+        .scheduleWithoutOverlap("all", "*/20 * * * * *", ZoneOffset.UTC, Instant::toString);
   }
 
   /** The first audit fills the queue, and each later one repeats those requests. */
@@ -58,6 +68,8 @@ final class Backlog {
     part.require(Promise.NOTHING_ACKNOWLEDGED_IS_LOST, lost.isEmpty(), "%s are missing", lost);
     long distinct = jobs.stream().map(Job.Details::payload).distinct().count();
     part.require(Promise.APPLIED_ONCE, distinct == jobs.size(), "a key has several jobs");
+    long digests = part.ask(it -> it.ask(new Claims.GetUsage(DIGESTS))).jobs();
+    part.require(Promise.APPLIED_ONCE, digests <= 1, "%d ticks overlap", digests);
   }
 
   private List<Job.Details> list() {

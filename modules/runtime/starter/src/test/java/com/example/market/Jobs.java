@@ -53,6 +53,9 @@ final class Jobs extends Part<CoordinationService> {
         jobs.process((attempt, claim) -> work(node, attempt));
       }
     }
+    if (Backlog.isIn(run)) {
+      Backlog.schedule(node.coordination());
+    }
     return node.coordination();
   }
 
