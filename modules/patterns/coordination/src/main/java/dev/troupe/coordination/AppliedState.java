@@ -34,7 +34,10 @@ final class AppliedState {
   boolean set(View next) {
     view = next;
     CoordinationState state = next.state;
-    boolean hasJobs = state.jobs().size() > 0 || state.jobs().dueTimes().isPresent();
+    boolean hasJobs =
+        state.jobs().size() > 0
+            || state.stored().rows().usesRows()
+            || state.jobs().dueTimes().isPresent();
     return next.isLeader && hasJobs && !isUnseen.getAndSet(true);
   }
 

@@ -60,17 +60,20 @@ final class Needs {
     return idempotencyKeys.isEmpty()
         && !needsDate
         && (jobs.isEmpty() || !state.stored().rows().usesRows())
-        && !mustWait(state);
+        && !awaitsWriter(state)
+        && !awaitsLoad(state);
   }
 
   boolean addsRows() {
     return addsJobs || !idempotencyKeys.isEmpty() || !jobs.isEmpty();
   }
 
-  /** Returns whether it must wait for jobs to be loaded, or for rows to be written. */
-  boolean mustWait(CoordinationState state) {
-    return (addsRows() && state.stored().rows().lagsBehind())
-        || claims.stream().anyMatch(it -> state.jobStore().lacksNext(it.queue(), it.lanes()));
+  boolean awaitsWriter(CoordinationState state) {
+    return addsRows() && state.stored().rows().lagsBehind();
+  }
+
+  boolean awaitsLoad(CoordinationState state) {
+    return claims.stream().anyMatch(it -> state.jobStore().lacksNext(it.queue(), it.lanes()));
   }
 
   boolean readsRows(CoordinationState state) {

@@ -40,11 +40,11 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  */
 final class Preparer {
 
-  /**
-   * A command is then proposed with what there is. It must not wait long, because its client's
-   * other changes soon wait behind it.
-   */
-  private static final long MAX_WAIT_NANOS = Duration.ofMillis(200).toNanos();
+  // A command is then proposed with what there is. It must not wait long, because its client's
+  // other changes soon wait behind it. Waiting for a writer that makes progress is backpressure.
+  private static final long MAX_LOAD_WAIT_NANOS = Duration.ofMillis(200).toNanos();
+  private static final long MAX_READ_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long MAX_WRITER_WAIT_NANOS = Duration.ofSeconds(3).toNanos();
 
   private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -69,7 +69,7 @@ final class Preparer {
 
   private record RowsRead(Optional<RowStore.Found> found) implements Message {}
 
-  private record Held(Propose request, Needs needs, long deadline) {}
+  private record Held(Propose request, Needs needs, long since) {}
 
   private final ActorContext<Message> context;
   private final TimerScheduler<Message> timers;
@@ -91,9 +91,11 @@ final class Preparer {
 
   private Optional<Long> readBegan = Optional.empty();
 
-  /** After one command's wait has timed out, others do not wait for a while. */
+  /** After one claim's wait has timed out, others do not wait for a while. */
   private long impatientUntil = Long.MIN_VALUE;
 
+  private long writtenThrough;
+  private long writerIsActiveUntil = Long.MIN_VALUE;
   private long nextDateAt = Long.MIN_VALUE;
   private long dueCheckAt = Long.MAX_VALUE;
 
@@ -136,8 +138,7 @@ final class Preparer {
   private Behavior<Message> receive(Message message) {
     long now = node.monotonic().nanos();
     switch (message) {
-      case Prepare(var request, var needs) ->
-          held.add(new Held(request, needs, now + MAX_WAIT_NANOS));
+      case Prepare(var request, var needs) -> held.add(new Held(request, needs, now));
       case Load(var source) -> loader.loadReady(source);
       case RowsRead(var found) -> {
         if (reading.isEmpty()) {
@@ -156,6 +157,11 @@ final class Preparer {
       }
     }
     View view = latest.take();
+    long through = view.state().stored().rows().progress().through();
+    if (through > writtenThrough) {
+      writerIsActiveUntil = now + 2 * SECOND_NANOS;
+    }
+    writtenThrough = through;
     if (!held.isEmpty() || !reading.isEmpty()) {
       release(view.state(), now);
     }
@@ -168,7 +174,7 @@ final class Preparer {
 
   /** Proposes the commands that need wait no longer. Those that need rows share one read. */
   private void release(CoordinationState state, long now) {
-    boolean isReadLate = readBegan.filter(it -> now - it >= MAX_WAIT_NANOS).isPresent();
+    boolean isReadLate = readBegan.filter(it -> now - it >= MAX_READ_WAIT_NANOS).isPresent();
     if (isReadLate) {
       reading.forEach(it -> propose(it, Optional.empty()));
       reading.clear();
@@ -176,15 +182,11 @@ final class Preparer {
     var waiting = new ArrayList<Held>();
     var keys = new ArrayList<String>();
     for (Held it : held) {
-      boolean mustWait = it.needs.mustWait(state);
-      if (mustWait && now >= it.deadline) {
-        impatientUntil = now + SECOND_NANOS;
-      }
       Optional<RowStore.Found> known =
           lateReads.stream().filter(found -> it.needs.isMetBy(found, state)).findFirst();
       if (it.needs.addsDueTime && isDateInDoubt()) {
         refuse(it.request);
-      } else if (mustWait && now >= impatientUntil) {
+      } else if (mustWait(it, state, now)) {
         it.needs.claims.forEach(loader::loadReady);
         waiting.add(it);
       } else if (!it.needs.readsRows(state) || known.isPresent() || isReadLate) {
@@ -206,6 +208,17 @@ final class Preparer {
     if (!(held.isEmpty() && reading.isEmpty()) && !timers.isTimerActive(Signal.POLL)) {
       timers.startSingleTimer(Signal.POLL, POLL_INTERVAL);
     }
+  }
+
+  private boolean mustWait(Held command, CoordinationState state, long now) {
+    long waited = now - command.since;
+    if (command.needs.awaitsLoad(state)) {
+      impatientUntil = waited < MAX_LOAD_WAIT_NANOS ? impatientUntil : now + SECOND_NANOS;
+      return now >= impatientUntil;
+    }
+    return command.needs.awaitsWriter(state)
+        && now < writerIsActiveUntil
+        && waited < MAX_WRITER_WAIT_NANOS;
   }
 
   /** A delay that began at the state's old date would end early once that is corrected. */

@@ -64,7 +64,8 @@ public record GroupRows(
    */
   public record Progress(long writer, long budget, long minVersion, List<RowLog.Written> writes) {
 
-    long through() {
+    /** Returns the number of the last change that is written. */
+    public long through() {
       return writes.isEmpty() ? 0 : writes.getLast().through();
     }
 

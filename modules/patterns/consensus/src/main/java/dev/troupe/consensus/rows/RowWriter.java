@@ -35,8 +35,7 @@ final class RowWriter {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
   private static final int FAILURES_PER_WARNING = 5;
 
-  /** With one further row of the maximum size, a write stays below {@link RowChanges#MAX_BYTES}. */
-  private static final int BATCH_BYTES = RowChanges.MAX_BYTES - GroupRows.MAX_VALUE_BYTES - 4096;
+  private static final int BATCH_BYTES = RowChanges.MAX_BYTES - 4096;
 
   sealed interface Message {}
 
@@ -195,15 +194,17 @@ final class RowWriter {
     for (String key : rows.order().tailMap(rows.progress().through(), false).values()) {
       GroupRows.Change change = rows.changeOf(key);
       var row = new Row(key, change.value().array(), change.epoch());
-      if (row.value().length == 0) {
+      bytes += row.bytes();
+      if (bytes > BATCH_BYTES) {
+        break;
+      } else if (row.value().length == 0) {
         deletes.add(key);
       } else {
         puts.add(row);
       }
       last = change.number();
       heap += GroupRows.bytes(key, change);
-      bytes += row.bytes();
-      if (bytes > BATCH_BYTES || heap > rows.progress().budget() / 2) {
+      if (heap > rows.progress().budget() / 2) {
         break;
       }
     }

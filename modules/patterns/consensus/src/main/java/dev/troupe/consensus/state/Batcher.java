@@ -20,7 +20,7 @@ final class Batcher {
   /** Ends a batch, so that its changes are sent again alone. */
   static final Outcome<Object> NONE_APPLIED = new Answered<>(new Batch.Replies(List.of()));
 
-  static final int MAX_CHANGES = 256;
+  static final int MAX_CHANGES = 128;
 
   /** Limits what a renewal waits behind, and how many outcomes a lost leader leaves unknown. */
   private static final int MAX_IN_FLIGHT = 2 * MAX_CHANGES;
