@@ -233,6 +233,21 @@ class UncollectedOutcomesTest {
   }
 
   @Test
+  void refundKeepsItsRetriesIfTheNodeOfTheChargeRestarts() {
+    orchestrators = Set.of("n3");
+    refundsFail = true;
+    startOverdue(15);
+
+    sim.runFor(ofSeconds(7));
+    restart("n1", Duration.ZERO);
+    refundsFail = false;
+    sim.runFor(ofSeconds(65));
+
+    assertThat(calls).filteredOn(it -> it.endsWith("/refund")).hasSize(ORDERS);
+    assertThat(sagas()).allMatch(it -> it.note().contains("its compensation, which succeeded"));
+  }
+
+  @Test
   void overdueSagaThatMovesToItsServiceIsNotParked() {
     client = "n1";
     startOverdue(20);

@@ -264,16 +264,14 @@ final class SagaState {
 
   /**
    * Returns whether the saga was cancelled, is overdue, or a parallel step has failed, so that the
-   * saga is compensated whatever the reply. Also true for a compensation that its step's success
-   * has overtaken.
+   * saga is compensated whatever the reply.
    */
   boolean isCompensatedAnyway(PendingRequest asked) {
-    return asked.step().isLateWhileCompensating()
-        || asked.isAction()
-            && (asked.saga().turned()
-                || asked.saga().pastDeadline()
-                || asked.saga().steps().stream().anyMatch(StepProgress::failed))
-            && definition(asked.saga()).filter(d -> d.place(asked.name()) < 0).isPresent();
+    return asked.isAction()
+        && (asked.saga().turned()
+            || asked.saga().pastDeadline()
+            || asked.saga().steps().stream().anyMatch(StepProgress::failed))
+        && definition(asked.saga()).filter(d -> d.place(asked.name()) < 0).isPresent();
   }
 
   /**

@@ -20,7 +20,8 @@ import org.apiguardian.api.API;
  *
  * @param request the latest request
  * @param attempts made for that request
- * @param keyLives whether that request can still arrive and take effect
+ * @param keyLives whether that request can still arrive and take effect. While a compensation is in
+ *     flight, false means that the action has succeeded meanwhile
  * @param results of the action
  * @param hadSucceeded whether the action had succeeded without a result when its compensation
  *     failed
@@ -74,11 +75,8 @@ public record StepProgress(
     return status == StepStatus.DONE && !note.isEmpty();
   }
 
-  /**
-   * Returns whether it has succeeded during its compensation, whose current attempt is then the
-   * last.
-   */
-  boolean isLateWhileCompensating() {
+  /** Returns whether it has succeeded during its compensation, which continues unchanged. */
+  private boolean isLateWhileCompensating() {
     return status == StepStatus.COMPENSATING && !keyLives;
   }
 
@@ -127,7 +125,9 @@ public record StepProgress(
     return switch (event) {
       case StepDecided e -> asked(StepStatus.DOING, Optional.of(e.request()), 1, at);
       case CompensationDecided e -> asked(StepStatus.COMPENSATING, Optional.of(e.request()), 1, at);
-      case StepRetried e -> asked(status, request, e.attempt(), at);
+      case StepRetried e ->
+          new StepProgress(
+              name, status, request, e.attempt(), keyLives, results, note, at, hadSucceeded);
       case StepDone e -> answered(StepStatus.DONE, false, e.results(), "", at);
       case StepRefused e -> answered(StepStatus.REFUSED, false, results, e.reason(), at);
       case StepUnknown e -> answered(StepStatus.UNKNOWN, e.keyLives(), results, e.reason(), at);

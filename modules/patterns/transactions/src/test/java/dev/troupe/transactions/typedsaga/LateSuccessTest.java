@@ -108,14 +108,23 @@ class LateSuccessTest extends OneNodeOfSagas {
   }
 
   @Test
-  void refundThatIsStillRetriedDoesNotChangeItsRequest() {
+  void refundKeepsItsRetriesAndItsRequest() {
     flow.step("charge", String.class, this::charge)
         .compensatedBy(
-            (it, paid) ->
-                send(it, "refund " + paid.orElseThrow(() -> new IOException("still in progress"))));
+            (it, paid) -> {
+              keys.add(it.idempotencyKey() + paid);
+              if (sim.time().toMinutes() < 40) {
+                throw new IOException("503");
+              }
+              calls.add("refund");
+            });
     startAndCancel();
-    assertThat(after(ofMinutes(21), 0).status()).isEqualTo(PARKED);
-    assertThat(calls).containsExactly("payment");
+    assertThat(after(ofMinutes(21), 0).status()).isEqualTo(SagaStatus.COMPENSATING);
+    SagaFlowTest.restartAfter(sim, ofSeconds(1));
+
+    assertThat(after(ofMinutes(30), 0).note()).contains("its compensation, which succeeded");
+    assertThat(calls).containsExactly("payment", "refund");
+    assertThat(keys).hasSize(1);
   }
 
   @Test
@@ -339,7 +348,8 @@ class LateSuccessTest extends OneNodeOfSagas {
   @Test
   void abandonedRefundIsNotReportedAsFailed() {
     flow.step("charge", String.class, this::charge)
-        .compensatedBy((it, paid) -> slowly(ofMinutes(20), "refund"));
+        .compensatedBy((it, paid) -> slowly(ofMinutes(20), "refund"))
+        .retried(RetryPolicy.DEFAULT.withMaxAttempts(1), ofMinutes(2));
     startAndCancel();
     assertThat(after(ofMinutes(25), 0).note()).contains("may still succeed");
   }
