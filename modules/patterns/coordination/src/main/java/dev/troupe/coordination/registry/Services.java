@@ -4,6 +4,8 @@ import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.Outcome.Answered;
 import dev.troupe.consensus.state.Outcome.Refused;
 import dev.troupe.coordination.Coordination;
+import dev.troupe.coordination.config.Key.Condition;
+import dev.troupe.coordination.config.Key.Different;
 import dev.troupe.coordination.config.Key.Operation;
 import dev.troupe.coordination.config.Key.Write;
 import dev.troupe.coordination.config.Key.WriteReply;
@@ -15,6 +17,7 @@ import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -29,6 +32,9 @@ public final class Services {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   private static final Duration AFTER_REJECTION = Duration.ofSeconds(10);
+
+  /** The revision of a key that does not exist. */
+  private static final long ABSENT = 0;
 
   private Services() {}
 
@@ -55,17 +61,23 @@ public final class Services {
     var put = List.of(Operation.put(key, address));
     return Behaviors.setup(
         context -> {
-          Consumer<HeldLease> write =
-              lease ->
+          // A write under a lost lease may arrive last. The condition keeps it from taking the key.
+          BiConsumer<HeldLease, Long> write =
+              (lease, revision) ->
                   context.pipeToSelf(
-                      coordination.ask(new Write(lease.number(), List.of(), put)),
+                      coordination.ask(
+                          new Write(
+                              lease.number(), List.of(Condition.revision(key, revision)), put)),
                       (outcome, never) -> new Written(lease, outcome));
           var news = context.messageAdapter(News.class, LeaseNews::new);
           coordination.leases().tell(new LeaseHolder.Subscribe(news));
           return Behaviors.receiveMessage(
               message -> {
                 switch (message) {
-                  case LeaseNews(LeaseHolder.Held(HeldLease lease)) -> write.accept(lease);
+                  case LeaseNews(LeaseHolder.Held(HeldLease lease)) -> write.accept(lease, ABSENT);
+                  case Written(HeldLease lease, Answered<WriteReply>(Different other))
+                      when lease.isValid() ->
+                      write.accept(lease, other.present().getFirst().revision());
                   case Written(HeldLease lease, Refused<WriteReply>(String reason))
                       when lease.isValid() -> {
                     context
@@ -78,7 +90,7 @@ public final class Services {
                   }
                   case Written(HeldLease lease, var outcome) when !(outcome instanceof Answered) ->
                       context.scheduleOnce(RETRY_DELAY, context.getSelf(), new Again(lease));
-                  case Again(HeldLease lease) when lease.isValid() -> write.accept(lease);
+                  case Again(HeldLease lease) when lease.isValid() -> write.accept(lease, ABSENT);
                   default -> {
                     // It is registered, or will be with the next lease.
                   }

@@ -33,6 +33,7 @@ class CoordinationSwarmTest {
   @Tag("slow")
   @SimulationTest(
       seeds = 12,
+      also = 620162,
       mustReach = {"leader-changed", "limit-reached", "compacted", "paged", "job-retried"})
   void survivesEverything(long seed) {
     var swarm = Swarm.of(seed);
@@ -119,6 +120,7 @@ class CoordinationSwarmTest {
 
     cluster.replaceUnreadableDisks();
     cluster.awaitHealth(RECOVERY);
+    workloads.forEach(Workload::repair);
     workloads.forEach(workload -> workload.verify(RECOVERY));
 
     cluster.stopApplications();

@@ -3,6 +3,7 @@ package dev.troupe.coordination.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.state.Ask;
+import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.Outcome.Answered;
 import dev.troupe.coordination.config.Key;
 import dev.troupe.coordination.config.Key.Condition;
@@ -151,6 +152,23 @@ final class HostileWorkload implements Workload {
             default -> RateLimiter.start(coordination, name, input.count(1_000_000)).tryAcquire();
           }
         });
+  }
+
+  /** A changed setting may have lowered {@code max-entries} far below the number of keys. */
+  @Override
+  public void repair() {
+    var probe = new Key.Write(0, List.of(), List.of(Operation.put("probe", "")));
+    if (cluster.maxEntries() > 10_000
+        && cluster.call(probe) instanceof Outcome.Refused<?>(String reason)
+        && reason.contains("max-entries")) {
+      verifyDurable();
+      var keys = HostileInput.similarKeys(10_000);
+      for (int from = 0; from < keys.size(); from += 1_000) {
+        var deletes = keys.subList(from, from + 1_000).stream().map(Operation::delete).toList();
+        cluster.reply(new Key.Write(0, List.of(), deletes));
+      }
+      keys.forEach(written::remove);
+    }
   }
 
   @Override

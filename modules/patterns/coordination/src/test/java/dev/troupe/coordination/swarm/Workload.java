@@ -8,6 +8,11 @@ interface Workload {
   /** Sends some requests. Called twice a second while faults are injected. */
   void step();
 
+  /** Does what the errors ask of an operator, once the faults have stopped. */
+  default void repair() {
+    // Most workloads need no operator.
+  }
+
   /** Checks, after the faults have stopped, that the pattern works again within the timeout. */
   void verify(Duration timeout);
 
