@@ -125,6 +125,15 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only) {
     return of(seed, List.copyOf(features));
   }
 
+  static Choices shipments(long seed) {
+    var swarm = Swarm.of(seed);
+    var variants =
+        Stream.of(Feature.LOW_LIMITS, Feature.CRASH_DURING_OUTAGE)
+            .filter(it -> swarm.enabled(it.name(), 0.5));
+    var fixed = Stream.of(Feature.SHIPMENTS, Feature.DOWNSTREAM_OUTAGE);
+    return of(seed, Stream.concat(fixed, variants).toList());
+  }
+
   static Choices restores(long seed) {
     var variants = EnumSet.range(Feature.BACKUP_UNDER_LOAD, Feature.CRASH_DURING_RESTORE);
     variants.addAll(

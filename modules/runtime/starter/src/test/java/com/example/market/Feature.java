@@ -44,6 +44,9 @@ enum Feature {
   /** The outbox and the view have several workers, whose number each release changes. */
   WORKERS(0.5),
 
+  /** Only the entities, the jobs and {@link Shipments} run, and an outage is longer. */
+  SHIPMENTS(0),
+
   // The changes in releases 2 and 3.
   FIXED_BUG(0.5),
   ADDED_STATE_FIELD(0.5),
@@ -67,6 +70,8 @@ enum Feature {
   CONTINUOUS_BACKUP(0.5),
   RESTORE_TO_A_TIME(0.5),
   CRASH_DURING_RESTORE(0.3),
+  /** One node, or all, lose power in the middle of the downstream outage. */
+  CRASH_DURING_OUTAGE(0),
   /** Its millions of heartbeats take too long for a sweep, so it runs only by name. */
   DAY_LONG_OUTAGE(0),
   /** The account with the poison event gets a thousand more. */

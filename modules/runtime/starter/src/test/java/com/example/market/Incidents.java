@@ -11,6 +11,7 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.simulation.EnvironmentFault;
 import dev.troupe.simulation.Fault;
 import dev.troupe.simulation.Nemesis;
+import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.SimulationBuilder;
 import java.io.IOException;
 import java.time.Duration;
@@ -104,10 +105,18 @@ record Incidents(Run run) {
     Duration length =
         run.has(Feature.DAY_LONG_OUTAGE)
             ? ofDays(1)
-            : run.swarm.between("outage", ofSeconds(1), ofMinutes(10));
+            : run.swarm
+                .between("outage", ofSeconds(1), ofMinutes(10))
+                .plusMinutes(run.has(Feature.SHIPMENTS) ? 11 : 0);
     Duration withTraffic = Collections.min(List.of(length, ofMinutes(1)));
     run.downstream.isDown = true;
     run.sim.runFor(withTraffic);
+    if (run.has(Feature.CRASH_DURING_OUTAGE)) {
+      String victim = run.swarm.pick("victim of the outage", "n1", "n2", "n3", "all");
+      var victims = victim.equals("all") ? run.sim.nodes() : List.of(run.sim.node(victim));
+      victims.forEach(SimulatedNode::crash);
+      victims.forEach(SimulatedNode::restart);
+    }
     run.traffic.pause();
     run.sim.runFor(length.minus(withTraffic));
     run.downstream.isDown = false;

@@ -33,6 +33,11 @@ class MarketSwarmTest {
     Run.check(Choices.failingWork(seed));
   }
 
+  @SimulationTest(seeds = 1)
+  void stepsAndJobsCallOtherExtensionsOnceThroughALongOutage(long seed) {
+    Run.check(Choices.shipments(seed));
+  }
+
   @SimulationTest(
       seeds = 4,
       also = {14, 16})

@@ -82,28 +82,30 @@ public final class Run implements AutoCloseable {
     parts =
         has(Feature.PAYMENTS)
             ? List.of(payments)
-            : Stream.<Part<?>>of(
-                    accounts,
-                    orders,
-                    approvals,
-                    receipts,
-                    reports,
-                    jobs,
-                    new Statements(this),
-                    new Credits(this),
-                    new Prices(this),
-                    new Locks(this),
-                    new Leaders(this),
-                    carts,
-                    new Quotes(this),
-                    new Registers(this))
-                .filter(part -> area.isEmpty() || area.get().includes(part))
-                .filter(
-                    part ->
-                        part == approvals
-                            ? has(Feature.APPROVALS)
-                            : part == accounts || !has(Feature.ONLY_ENTITIES))
-                .toList();
+            : has(Feature.SHIPMENTS)
+                ? List.of(accounts, jobs, new Shipments(this))
+                : Stream.<Part<?>>of(
+                        accounts,
+                        orders,
+                        approvals,
+                        receipts,
+                        reports,
+                        jobs,
+                        new Statements(this),
+                        new Credits(this),
+                        new Prices(this),
+                        new Locks(this),
+                        new Leaders(this),
+                        carts,
+                        new Quotes(this),
+                        new Registers(this))
+                    .filter(part -> area.isEmpty() || area.get().includes(part))
+                    .filter(
+                        part ->
+                            part == approvals
+                                ? has(Feature.APPROVALS)
+                                : part == accounts || !has(Feature.ONLY_ENTITIES))
+                    .toList();
   }
 
   /**
@@ -212,7 +214,9 @@ public final class Run implements AutoCloseable {
   boolean protectsGoodWork() {
     return isIn(Feature.CALM, Feature.POISON_ITEMS, Feature.MAINTENANCE, Feature.AGING)
         || isIn(Feature.DEPLOYS) && !has(Feature.CRASH_DURING_DEPLOY)
-        || isIn(Feature.DOWNSTREAM_OUTAGE) && !has(Feature.DAY_LONG_OUTAGE);
+        || isIn(Feature.DOWNSTREAM_OUTAGE)
+            && !has(Feature.DAY_LONG_OUTAGE)
+            && !has(Feature.CRASH_DURING_OUTAGE);
   }
 
   /** Fails the run. */
