@@ -11,6 +11,7 @@ import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.saga.Known;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Step;
@@ -245,6 +246,21 @@ class UncollectedOutcomesTest {
 
     assertThat(calls).filteredOn(it -> it.endsWith("/refund")).hasSize(ORDERS);
     assertThat(sagas()).allMatch(it -> it.note().contains("its compensation, which succeeded"));
+  }
+
+  @Test
+  void lateSuccessDoesNotWithdrawTheRefundThatAwaitsItsService() {
+    orchestrators = Set.of("n3");
+    var once = RetryPolicy.DEFAULT.withMaxAttempts(1);
+    var step = Step.of("cards", "charge").undoneBy("refund", Known::facts, once, ofMinutes(2));
+    var order = SagaDefinition.named("order", 1).step(step).deadline(ofSeconds(2)).build();
+    definition = it -> it.sagas(Integer.class, order);
+    start("", 15);
+
+    sim.runFor(ofSeconds(3));
+    restart("n1", Duration.ZERO);
+
+    assertThat(calls).filteredOn(it -> it.endsWith("/refund")).hasSize(ORDERS);
   }
 
   @Test

@@ -132,7 +132,7 @@ final class SagaEffects {
   }
 
   private void endRequest(SagaState state, StepEvent end) {
-    sent.withdraw(end.saga(), end.step());
+    state.table().find(end.saga()).ifPresent(sent::withdrawEnded);
     var wait = state.table().requestOf(end).filter(it -> it.waitsUntil().isPresent());
     wait.ifPresent(it -> timers.cancel(it.key()));
   }

@@ -2,7 +2,9 @@ package dev.troupe.transactions.saga;
 
 import dev.troupe.core.idempotent.RequestKey;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
@@ -12,20 +14,24 @@ import org.apache.pekko.Done;
  * that has restarted would perform a settled request again.
  */
 final class SentRequests {
-  private final Map<RequestKey, Map<String, CompletableFuture<Done>>> bySaga =
+  private final Map<RequestKey, Map<RequestKey, CompletableFuture<Done>>> bySaga =
       new LinkedHashMap<>();
 
   /** Returns a future that completes when the request must no longer be delivered. */
   CompletableFuture<Done> add(PendingRequest asked) {
     return bySaga
         .computeIfAbsent(asked.id(), any -> new LinkedHashMap<>())
-        .computeIfAbsent(asked.name(), any -> new CompletableFuture<>());
+        .computeIfAbsent(asked.request().key(), any -> new CompletableFuture<>());
   }
 
-  void withdraw(RequestKey saga, String step) {
-    Optional.ofNullable(bySaga.get(saga))
-        .map(steps -> steps.remove(step))
-        .ifPresent(it -> it.complete(Done.done()));
+  /** Withdraws the saga's requests that are no longer in flight. */
+  void withdrawEnded(Progress saga) {
+    var requests = bySaga.get(saga.id());
+    if (requests != null) {
+      var ended = new LinkedHashSet<>(requests.keySet());
+      saga.inFlight().forEach(step -> ended.remove(step.request().orElseThrow().key()));
+      ended.forEach(key -> Objects.requireNonNull(requests.remove(key)).complete(Done.done()));
+    }
   }
 
   void withdraw(RequestKey saga) {
@@ -37,7 +43,7 @@ final class SentRequests {
     bySaga.clear();
   }
 
-  private static void completeAll(Map<String, CompletableFuture<Done>> steps) {
-    steps.values().forEach(it -> it.complete(Done.done()));
+  private static void completeAll(Map<RequestKey, CompletableFuture<Done>> requests) {
+    requests.values().forEach(it -> it.complete(Done.done()));
   }
 }
