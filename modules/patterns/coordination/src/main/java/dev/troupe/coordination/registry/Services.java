@@ -15,6 +15,7 @@ import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.coordination.lease.LeaseHolder.News;
 import dev.troupe.text.Texts;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
@@ -69,17 +70,23 @@ public final class Services {
                           new Write(
                               lease.number(), List.of(Condition.revision(key, revision)), put)),
                       (outcome, never) -> new Written(lease, outcome));
+          // Not isValid(): a late renewal can revive a lease that has run out, without any news.
+          var held = new ArrayList<HeldLease>();
           var news = context.messageAdapter(News.class, LeaseNews::new);
           coordination.leases().tell(new LeaseHolder.Subscribe(news));
           return Behaviors.receiveMessage(
               message -> {
                 switch (message) {
-                  case LeaseNews(LeaseHolder.Held(HeldLease lease)) -> write.accept(lease, ABSENT);
+                  case LeaseNews(LeaseHolder.Held(HeldLease lease)) -> {
+                    held.add(lease);
+                    write.accept(lease, ABSENT);
+                  }
+                  case LeaseNews(LeaseHolder.Lost(HeldLease lease)) -> held.remove(lease);
                   case Written(HeldLease lease, Answered<WriteReply>(Different other))
-                      when lease.isValid() ->
+                      when held.contains(lease) ->
                       write.accept(lease, other.present().getFirst().revision());
                   case Written(HeldLease lease, Refused<WriteReply>(String reason))
-                      when lease.isValid() -> {
+                      when held.contains(lease) -> {
                     context
                         .getLog()
                         .warn(
@@ -90,7 +97,8 @@ public final class Services {
                   }
                   case Written(HeldLease lease, var outcome) when !(outcome instanceof Answered) ->
                       context.scheduleOnce(RETRY_DELAY, context.getSelf(), new Again(lease));
-                  case Again(HeldLease lease) when lease.isValid() -> write.accept(lease, ABSENT);
+                  case Again(HeldLease lease) when held.contains(lease) ->
+                      write.accept(lease, ABSENT);
                   default -> {
                     // It is registered, or will be with the next lease.
                   }

@@ -1,0 +1,101 @@
+package dev.troupe.coordination.registry;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.consensus.state.Ask;
+import dev.troupe.consensus.state.Outcome.Answered;
+import dev.troupe.coordination.Coordination;
+import dev.troupe.coordination.config.Key;
+import dev.troupe.coordination.lease.Lease;
+import dev.troupe.coordination.lease.LeaseHolder;
+import dev.troupe.simulation.Simulation;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ServicesTest {
+  private static final String KEY = "services/mail/a";
+
+  private final Map<String, Coordination> nodes = new TreeMap<>();
+  private final Simulation sim =
+      Simulation.seeded(1)
+          .config("troupe.replicated-log.voters = [n1]")
+          .nodes(
+              2,
+              node ->
+                  Behaviors.setup(
+                      context -> {
+                        nodes.put(node.id().name(), Coordination.start(context, node));
+                        return Behaviors.empty();
+                      }))
+          .start();
+  private boolean hasHeld;
+
+  @AfterEach
+  void close() {
+    sim.close();
+  }
+
+  private <R> R ask(Ask<R> request) {
+    var reply = nodes.get("n1").ask(request).toCompletableFuture();
+    sim.eventually(ofSeconds(30), "a reply", reply::isDone);
+    return ((Answered<R>) reply.join()).reply();
+  }
+
+  /** Passes the news of n2's leases on, and from the first one delays all messages to n2. */
+  private Behavior<LeaseHolder.News> delaying(ActorRef<LeaseHolder.News> subscriber, int millis) {
+    return Behaviors.receiveMessage(
+        news -> {
+          if (!hasHeld) {
+            hasHeld = true;
+            sim.network().hold(sim.node("n1").id(), sim.node("n2").id());
+            sim.after(
+                ofMillis(millis),
+                () -> sim.network().release(sim.node("n1").id(), sim.node("n2").id()));
+          }
+          subscriber.tell(news);
+          return Behaviors.same();
+        });
+  }
+
+  /** A lease that has just run out is valid again if a renewal's reply precedes the next check. */
+  @ParameterizedTest
+  @ValueSource(ints = {9_510, 9_560, 9_610, 9_800})
+  void instanceReplacesItsFormerRegistrationWhileItsLeaseIsInDoubt(int delayMillis) {
+    sim.runFor(ofSeconds(5));
+    long former = ask(new Lease.Grant("former process", 20_000)).lease();
+    ask(new Key.Write(former, List.of(), List.of(Key.Operation.put(KEY, "old"))));
+    Coordination real = nodes.get("n2");
+    Behavior<LeaseHolder.Message> leases =
+        Behaviors.receive(
+            (context, message) -> {
+              var subscriber = ((LeaseHolder.Subscribe) message).subscriber();
+              var proxy = context.spawnAnonymous(delaying(subscriber, delayMillis));
+              real.leases().tell(new LeaseHolder.Subscribe(proxy));
+              return Behaviors.same();
+            });
+
+    sim.node("n2")
+        .call(
+            "register",
+            system -> {
+              var holder = system.systemActorOf(leases, "leases", Props.empty());
+              var coordination =
+                  new Coordination(system, real.node(), real.group(), holder, real.patience());
+              var registration = Services.register(coordination, "mail", "a", "new");
+              system.systemActorOf(registration, "registration", Props.empty());
+            });
+    sim.runFor(ofSeconds(40));
+
+    assertThat(ask(new Key.Get(KEY)).value()).contains("new");
+  }
+}
