@@ -61,6 +61,9 @@ public record Jobs(
 
   private static final long MAX_MILLIS = 365L * 24 * 3600 * 1000;
 
+  /** If a date is earlier than expected by more than this, the calendar was set back. */
+  private static final long MAX_DATE_ERROR_MILLIS = 10_000;
+
   public static final Jobs NONE =
       new Jobs(
           TreePMap.empty(),
@@ -94,7 +97,9 @@ public record Jobs(
   public Jobs at(long date, long time) {
     var times = new DueTimes(date - time, dueTimes.orElse(DueTimes.NONE).jobs());
     if (dueTimes.isPresent()) {
-      return new Jobs(items, ready, leases, due, last, bytes, usages, Optional.of(times));
+      var next = new Jobs(items, ready, leases, due, last, bytes, usages, Optional.of(times));
+      long setBack = date(time) - date;
+      return setBack > MAX_DATE_ERROR_MILLIS ? next.withEarlierRetries(setBack) : next;
     }
     var all = items;
     var claims = due;
@@ -108,6 +113,22 @@ public record Jobs(
       }
     }
     return new Jobs(all, ready, leases, claims, last, bytes, usages, Optional.of(times));
+  }
+
+  /**
+   * A backoff may have begun at the wrong date, so it keeps the time that it had left. Other jobs
+   * keep their dates, because starting early could do harm.
+   */
+  private Jobs withEarlierRetries(long millis) {
+    Jobs next = this;
+    for (var it : items.entrySet()) {
+      Item item = it.getValue();
+      if (item.state() == State.DELAYED && item.attempt() > 0) {
+        Item earlier = item.until(Math.max(1, item.until() - millis));
+        next = next.replaced(it.getKey(), earlier, null).state();
+      }
+    }
+    return next;
   }
 
   /** Returns the calendar's time at this group time. Until it is recorded, they are the same. */

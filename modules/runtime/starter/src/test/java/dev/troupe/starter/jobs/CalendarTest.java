@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.clusterjournal.JournalAdmin;
 import dev.troupe.coordination.jobs.Job;
+import dev.troupe.coordination.lease.Lease;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.transactions.Transactions;
@@ -61,6 +62,28 @@ class CalendarTest {
       other.call("define", it -> Transactions.get(it).sagas(flow));
       app.sim.runFor(ofSeconds(15));
       assertThat(app.sent).containsExactlyInAnyOrder(1, 2, 3);
+    }
+  }
+
+  @Test
+  void retryDoesNotWaitForADateThatWasWrong() {
+    try (var app = new Mailer(1, 1, "")) {
+      var node = app.sim.node("n1");
+      node.clocks().jump(ofDays(365));
+      app.restartAfter(ofSeconds(1), "");
+      app.enqueue(1, 2, ofSeconds(0));
+      long lease = app.ask(new Lease.Grant("worker", 600_000)).lease();
+      var job = (Job.Taken) app.ask(new Job.Take("mails", lease, 600_000));
+      app.ask(new Job.Fail(job.job(), job.token(), "503", 30_000));
+      app.enqueue(2, 3, ofDays(1));
+
+      node.clocks().jump(ofDays(-365));
+      app.restartAfter(ofSeconds(1), WORKERS);
+
+      app.sim.runFor(ofSeconds(15));
+      assertThat(app.sent).isEmpty();
+      app.sim.runFor(ofSeconds(20));
+      assertThat(app.sent).containsExactly(1);
     }
   }
 
