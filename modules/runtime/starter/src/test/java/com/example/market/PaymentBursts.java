@@ -73,8 +73,18 @@ final class PaymentBursts {
     run.operator.awaitCluster();
     run.sim.runFor(between(0, 10));
     burst(15);
+    removeAtExit(run.instances.get(Run.CLIENT));
     stop(added);
     added.remove();
+  }
+
+  /** Or its supervisor would restart it, and its removal would then be a crash. */
+  private void removeAtExit(Instance instance) {
+    if (instance.isRunning()) {
+      run.sim.after(ofMillis(100), () -> removeAtExit(instance));
+    } else {
+      instance.node().remove();
+    }
   }
 
   private void stop(SimulatedNode node) {
