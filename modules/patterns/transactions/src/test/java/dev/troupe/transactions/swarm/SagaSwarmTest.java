@@ -130,8 +130,6 @@ class SagaSwarmTest {
     return """
         app.release = 1
         troupe.journal { segment-size = 8KiB, checkpoint-interval = 8KiB }
-        # A pause lasts through an idle period. As in troupe-node.conf, it must not look like a disk failure.
-        troupe.journal.circuit-breaker.call-timeout = 1h
         troupe.saga {
           owners { stock = n2, payments = n3, mail = n3 }
           shards = %d, max-running = %d, max-finished = %d, max-recovering = %d, snapshot-every = 10
