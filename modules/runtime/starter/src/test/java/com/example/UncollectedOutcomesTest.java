@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class UncollectedOutcomesTest {
   private static final int ORDERS = 12;
+  private static final RetryPolicy ONCE = RetryPolicy.DEFAULT.withMaxAttempts(1);
   private static final String SETTINGS =
       """
       include required(classpath("troupe.conf"))
@@ -248,17 +249,65 @@ class UncollectedOutcomesTest {
     assertThat(sagas()).allMatch(it -> it.note().contains("its compensation, which succeeded"));
   }
 
-  @Test
-  void lateSuccessDoesNotWithdrawTheRefundThatAwaitsItsService() {
+  /** The refund has one attempt, with a long timeout. */
+  private void startOverdueWithOneRefund() {
     orchestrators = Set.of("n3");
-    var once = RetryPolicy.DEFAULT.withMaxAttempts(1);
-    var step = Step.of("cards", "charge").undoneBy("refund", Known::facts, once, ofMinutes(2));
+    var step = Step.of("cards", "charge").undoneBy("refund", Known::facts, ONCE, ofMinutes(2));
     var order = SagaDefinition.named("order", 1).step(step).deadline(ofSeconds(2)).build();
     definition = it -> it.sagas(Integer.class, order);
     start("", 15);
+  }
 
+  @Test
+  void refundThatReachesAStoppedServiceIsResentPromptlyToTheNext() {
+    serviceNodes = Set.of("n1", "n2");
+    startOverdueWithOneRefund();
+    var first = sim.node(caller);
+
+    // The shards learn only after a resend that the service has stopped.
+    sim.runFor(ofSeconds(3)).network().hold(first.id(), sim.node("n3").id());
+    first.stop();
+    sim.runFor(ofMillis(2200)).network().release(first.id(), sim.node("n3").id());
+    sim.runFor(ofSeconds(30));
+
+    assertThat(calls).filteredOn(it -> it.endsWith("/refund")).hasSize(ORDERS);
+  }
+
+  @Test
+  void requestThatNeverReachedItsServiceUsesNoAttempt() {
+    orchestrators = Set.of("n3");
+    var step = Step.of("cards", "charge").retried(ONCE, ofSeconds(1));
+    var order = SagaDefinition.named("order", 1).pivot(step).build();
+    definition = it -> it.sagas(Integer.class, order);
+    start("", 0);
+
+    sim.node("n1").crash();
+    ask(it -> it.start("later", 0));
+    sim.runFor(ofSeconds(40)).node("n1").restart();
+    sim.runFor(ofSeconds(30));
+
+    assertThat(ask(it -> it.find("later")).orElseThrow().status()).isEqualTo(COMPLETED);
+  }
+
+  @Test
+  void compensationOfAServiceOnAnotherNodeInheritsThePolicyOfItsStep() {
+    orchestrators = Set.of("n3");
+    refundsFail = true;
+    var step = Step.of("cards", "charge").retried(ONCE, ofSeconds(30)).undoneBy("refund");
+    var order = SagaDefinition.named("order", 1).step(step).deadline(ofSeconds(2)).build();
+    definition = it -> it.sagas(Integer.class, order);
+    start("", 5);
+    sim.runFor(ofSeconds(10));
+
+    assertThat(sagas()).allMatch(it -> it.note().contains("no answer to attempt 1, the last"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 75})
+  void refundThatAwaitsItsServiceRunsWhenThatReturns(int downtimeSeconds) {
+    startOverdueWithOneRefund();
     sim.runFor(ofSeconds(3));
-    restart("n1", Duration.ZERO);
+    restart("n1", ofSeconds(downtimeSeconds));
 
     assertThat(calls).filteredOn(it -> it.endsWith("/refund")).hasSize(ORDERS);
   }

@@ -171,6 +171,17 @@ public final class Placement {
     return placed(name).filter(it -> it.location().get() != null).isPresent();
   }
 
+  /**
+   * Returns the actor if this node lacks it, and uses another node's that runs on each of its
+   * nodes.
+   */
+  public Optional<ActorRef<?>> remoteInstance(String name) {
+    return placed(name)
+        .filter(it -> !actors.containsKey(name))
+        .<ActorRef<?>>map(it -> it.location().get())
+        .filter(it -> it.path().parent().name().equals("system"));
+  }
+
   /** Sends a request, unless the reply completes or is cancelled before the actor is located. */
   public void request(String name, Object message, CompletableFuture<?> reply) {
     placed(name)

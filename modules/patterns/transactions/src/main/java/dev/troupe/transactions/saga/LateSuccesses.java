@@ -271,7 +271,7 @@ record LateSuccesses(SagaState state, Instant now) {
             + " after its saga had expired, or its version was removed. Unless that saga completed, undo any effect that remains by hand. Then abandon this entry");
   }
 
-  private static String haveSucceeded(Collection<String> steps) {
+  static String haveSucceeded(Collection<String> steps) {
     return "'%s' %s succeeded"
         .formatted(String.join("' and '", steps), steps.size() == 1 ? "has" : "have");
   }

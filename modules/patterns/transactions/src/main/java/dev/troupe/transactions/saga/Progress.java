@@ -72,7 +72,7 @@ public record Progress(
           to(
               SagaStatus.ABANDONED,
               turned,
-              "%s: %s (was: %s)".formatted(e.by(), e.reason(), note),
+              "%s: %s (was: %s)".formatted(e.by(), e.reason(), withPendingSuccesses(note)),
               at);
       case SagaEnded e -> withEach(StepProgress::withoutData).to(e.outcome(), turned, note, at);
       case SagaResumed e ->
@@ -125,6 +125,24 @@ public record Progress(
    */
   Optional<Duration> untilDeadline(Instant now) {
     return deadline.map(due -> Duration.between(now.isBefore(started) ? started : now, due));
+  }
+
+  /** Returns the steps that have succeeded during their compensation, which has not ended. */
+  List<String> pendingSuccesses() {
+    return steps.stream()
+        .filter(StepProgress::isLateWhileCompensating)
+        .map(StepProgress::name)
+        .toList();
+  }
+
+  /** Returns the text, preceded by the {@link #pendingSuccesses} if there are any. */
+  String withPendingSuccesses(String text) {
+    List<String> late = pendingSuccesses();
+    return late.isEmpty()
+        ? text
+        : Saga.cut(
+            "%s during an unfinished compensation: %s"
+                .formatted(LateSuccesses.haveSucceeded(late), text));
   }
 
   boolean isActive() {

@@ -18,6 +18,7 @@ import dev.troupe.transactions.saga.Saga.StepEvent;
 import dev.troupe.transactions.saga.Saga.StepRetried;
 import dev.troupe.transactions.saga.SagaShard.AttemptTimedOut;
 import dev.troupe.transactions.saga.SagaShard.DeadlineDue;
+import dev.troupe.transactions.saga.SagaShard.DeliveryDue;
 import dev.troupe.transactions.saga.SagaShard.RetryDue;
 import dev.troupe.transactions.saga.SagaState.RetryDecision.Exhausted;
 import dev.troupe.transactions.saga.SagaState.RetryDecision.Obsolete;
@@ -132,7 +133,12 @@ final class SagaEffects {
   }
 
   private void endRequest(SagaState state, StepEvent end) {
-    state.table().find(end.saga()).ifPresent(sent::withdrawEnded);
+    Optional<Progress> saga = state.table().find(end.saga());
+    saga.ifPresent(sent::withdrawEnded);
+    if (end instanceof Saga.StepDone
+        && saga.filter(it -> it.step(end.step()).isLateWhileCompensating()).isPresent()) {
+      trace.succeededLate(end);
+    }
     var wait = state.table().requestOf(end).filter(it -> it.waitsUntil().isPresent());
     wait.ifPresent(it -> timers.cancel(it.key()));
   }
@@ -221,14 +227,50 @@ final class SagaEffects {
             isHosted(asked) ? StartTime.addTo(request.facts(), asked.saga()) : request.facts(),
             replies);
     String to = request.participant();
+    var timedOut = new AttemptTimedOut(request.key(), asked.step().attempts());
+    inFlight.add(request.key());
     if (isHosted(asked)) {
-      host.orElseThrow().placement().request(Participant.key(to).name(), perform, sent.add(asked));
+      Optional<ActorRef<?>> service = remoteService(asked);
+      host.orElseThrow().placement().request(actorOf(asked), perform, sent.add(asked));
+      awaitReply(timedOut, service, action.timeout());
     } else {
       participant(to).tell(settings.home(to), perform);
+      timers.start(request.key(), timedOut, action.timeout());
     }
-    inFlight.add(request.key());
-    var timedOut = new AttemptTimedOut(request.key(), asked.step().attempts());
-    timers.start(request.key(), timedOut, action.timeout());
+  }
+
+  /** A long timeout runs in parts, so that a request whose receiver has gone is resent promptly. */
+  private void awaitReply(AttemptTimedOut attempt, Optional<ActorRef<?>> service, Duration left) {
+    if (left.compareTo(RESEND_DELAY) <= 0) {
+      timers.start(attempt.key(), attempt, left);
+    } else {
+      var due = new DeliveryDue(attempt, service, left.minus(RESEND_DELAY));
+      timers.start(attempt.key(), due, RESEND_DELAY);
+    }
+  }
+
+  /** Starts the next part of a timeout, unless the request's receiver has gone. */
+  boolean keepsWaiting(SagaState state, DeliveryDue due) {
+    var asked = state.table().asked(due.attempt().key()).orElse(null);
+    if (asked == null) {
+      return false;
+    }
+    Optional<ActorRef<?>> service = remoteService(asked);
+    boolean isThere =
+        host.orElseThrow().placement().isLocated(actorOf(asked))
+            && (due.service().isEmpty() || due.service().equals(service));
+    if (isThere) {
+      awaitReply(due.attempt(), service, due.left());
+    }
+    return isThere;
+  }
+
+  private Optional<ActorRef<?>> remoteService(PendingRequest asked) {
+    return host.orElseThrow().placement().remoteInstance(actorOf(asked));
+  }
+
+  private static String actorOf(PendingRequest asked) {
+    return Participant.key(asked.request().participant()).name();
   }
 
   /** Returns the events that the outcome of a call leads to, or schedules its retry. */
@@ -339,7 +381,7 @@ final class SagaEffects {
 
   private Setback explainTimeout(SagaState state, SagaHost node, PendingRequest asked) {
     String participant = asked.request().participant();
-    String actor = Participant.key(participant).name();
+    String actor = actorOf(asked);
     if (node.placement().isDraining()) {
       return new Setback(Setback.Kind.DRAINING, "its node is shutting down");
     }
@@ -355,6 +397,10 @@ final class SagaEffects {
     String reason =
         "'%s' did not reply to '%s' in time".formatted(participant, asked.request().what());
     node.failures().attemptFailed(asked.id(), new TimeoutException(reason));
+    if (isHosted(asked) && remoteService(asked).isPresent()) {
+      // A service acknowledges each request and reports each failure, so this one was lost.
+      return new Setback(Setback.Kind.DRAINING, reason);
+    }
     // The failure of a call that outlasted its attempt says more than this timeout.
     return state
         .table()

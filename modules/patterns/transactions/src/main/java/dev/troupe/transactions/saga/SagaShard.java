@@ -118,6 +118,15 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   record RetryDue(RequestKey key) implements Message {}
 
+  /**
+   * A request to one of the host's participants has had no reply for a part of its timeout.
+   *
+   * @param service the service on another node to which it went, if that is known
+   * @param left the rest of the timeout
+   */
+  record DeliveryDue(AttemptTimedOut attempt, Optional<ActorRef<?>> service, Duration left)
+      implements Message {}
+
   record SetBack(Setback.Of failure) implements Message {}
 
   /** A request that used up no attempt is to be sent again. */
@@ -294,6 +303,8 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
               () -> it.replyTo().tell(new ServiceReply.Confirmed(it.request())));
       case AttemptTimedOut(var key, var attempt) ->
           endAttempt(state, key, effects.attemptTimedOut(state, key, attempt, now));
+      case DeliveryDue it ->
+          effects.keepsWaiting(state, it) ? Effect().none() : handle(state, it.attempt());
       case SetBack(Setback.Of(var key, var setback)) ->
           endAttempt(state, key, effects.setBack(state, key, setback, now));
       case ResendDue(var key) -> Effect().none().thenRun(s -> effects.send(s, key, true, now));

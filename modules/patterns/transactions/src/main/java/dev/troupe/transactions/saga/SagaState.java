@@ -252,14 +252,25 @@ final class SagaState {
   }
 
   private Step.Action compensation(Step step, PendingRequest asked) {
-    return isCall(asked.request()) ? step.inheritingCompensation() : step.undo().orElseThrow();
+    return isCall(asked.request()) || isRemoteService(asked.request().participant())
+        ? step.inheritingCompensation()
+        : step.undo().orElseThrow();
+  }
+
+  private boolean isRemoteService(String name) {
+    return hostOf(name)
+        .flatMap(it -> it.placement().remoteInstance(Participant.key(name).name()))
+        .isPresent();
+  }
+
+  private Optional<SagaHost> hostOf(String participant) {
+    return host.filter(it -> it.id().equals(settings.homes().get(participant)));
   }
 
   /** Returns whether the request goes to a function or a service of this node. */
   boolean isCall(Request request) {
     String to = request.participant();
-    return host.filter(it -> it.id().equals(settings.homes().get(to)) && it.calls().serves(to))
-        .isPresent();
+    return hostOf(to).filter(it -> it.calls().serves(to)).isPresent();
   }
 
   /**

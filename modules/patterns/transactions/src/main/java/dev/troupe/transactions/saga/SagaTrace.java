@@ -42,6 +42,10 @@ record SagaTrace(Trace trace) {
     }
   }
 
+  void succeededLate(Saga.StepEvent success) {
+    trace.emit("step-succeeded-late", "saga", success.saga().toString(), "step", success.step());
+  }
+
   void waiting(Progress saga, String reason) {
     String id = saga.id().toString();
     trace.emit("saga-waiting", "saga", id, "definition", saga.definition(), "reason", reason);

@@ -47,10 +47,13 @@ final class Setbacks {
         waiting.add(id.client());
       }
     }
-    if (saga.status() == SagaStatus.PARKED || of(id).filter(Setback::needsDeploy).isPresent()) {
+    boolean isRetried = saga.awaitingReply().stream().anyMatch(it -> it.attempts() > 1);
+    // A compensation that needs a late result never gets it, so an operator must be able to end it.
+    if (saga.status() == SagaStatus.PARKED
+        || of(id).filter(Setback::needsDeploy).isPresent()
+        || isRetried && !saga.pendingSuccesses().isEmpty()) {
       deadLetters.add(id);
-    } else if (latest.containsKey(id)
-        || saga.awaitingReply().stream().anyMatch(it -> it.attempts() > 1)) {
+    } else if (latest.containsKey(id) || isRetried) {
       failing.add(id);
     }
   }
@@ -85,11 +88,16 @@ final class Setbacks {
 
   /** Returns the saga with its setback as its note, for a query. */
   Progress explained(Progress saga) {
-    return of(saga.id())
-        .map(Setback::reason)
-        .or(() -> saga.waiting().map(Setbacks::describeWait))
-        .map(it -> saga.to(saga.status(), saga.turned(), it, saga.since()))
-        .orElse(saga);
+    String note =
+        of(saga.id())
+            .map(Setback::reason)
+            .or(() -> saga.waiting().map(Setbacks::describeWait))
+            .orElse(saga.note());
+    return saga.to(
+        saga.status(),
+        saga.turned(),
+        saga.status().ended() ? note : saga.withPendingSuccesses(note),
+        saga.since());
   }
 
   private static String describeWait(StepProgress it) {

@@ -76,7 +76,7 @@ public record StepProgress(
   }
 
   /** Returns whether it has succeeded during its compensation, which continues unchanged. */
-  private boolean isLateWhileCompensating() {
+  boolean isLateWhileCompensating() {
     return status == StepStatus.COMPENSATING && !keyLives;
   }
 

@@ -128,6 +128,26 @@ class LateSuccessTest extends OneNodeOfSagas {
   }
 
   @Test
+  void refundThatKeepsFailingAfterALateSuccessIsADeadLetterThatNamesIt() {
+    flow.step("charge", String.class, this::charge)
+        .compensatedBy((it, paid) -> send(it, "refund " + paid.orElseThrow()));
+    startAndCancel();
+    assertThat(after(ofMinutes(19), 0).note()).doesNotContain("has succeeded");
+    assertThat(deadLetters()).isEmpty();
+
+    assertThat(after(ofMinutes(2), 0).note()).contains("'charge' has succeeded");
+    SagaFlowTest.restartAfter(sim, ofSeconds(1));
+    sim.runFor(ofSeconds(5));
+    assertThat(deadLetters()).singleElement().asString().contains("'charge' has succeeded");
+    resume();
+    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(SagaStatus.COMPENSATING);
+
+    assertThat(call(sim, it -> sagas.deadLetterQueue().drop("0"))).isEqualTo(true);
+    assertThat(after(ofSeconds(1), 0).note()).contains("'charge' has succeeded");
+    assertThat(calls).containsExactly("payment");
+  }
+
+  @Test
   void abandonedSagaRecordsTheSuccess() {
     flow.step("charge", String.class, this::charge)
         .retried(RetryPolicy.DEFAULT.withMaxAttempts(1), ofMinutes(2))
