@@ -13,21 +13,17 @@ import dev.troupe.pekko.MovingActors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.event.Logging;
@@ -50,14 +46,14 @@ public final class LogJournal extends JournalPlugin {
   private final MovingActors moving = new MovingActors(log::warning);
   private final ActorRef committer;
   private final Replay replay;
-  private final Duration callTimeout;
+  private final DiskTimeout timeout;
   private final boolean failsWhenDiskIsFull;
 
   /** Called by Pekko. */
   public LogJournal(Config config, String path) {
     ExtendedActorSystem system = (ExtendedActorSystem) context().system();
     JournalSettings settings = readSettings(system, config, path, "journal-plugin-fallback");
-    callTimeout = config.getDuration("circuit-breaker.call-timeout");
+    timeout = DiskTimeout.of(system, config);
     failsWhenDiskIsFull = JournalSettings.failsWhenDiskIsFull(system.settings().config());
     committer =
         context().actorOf(committer(system, settings, settings.store(), path, log), "committer");
@@ -138,36 +134,17 @@ public final class LogJournal extends JournalPlugin {
     return message instanceof Command || direct.isPresent();
   }
 
-  /** Completes on the committer's thread, with the timeout of Pekko's circuit breaker. */
+  /** Completes on the committer's thread. */
   private CompletionStage<Iterable<Optional<Exception>>> writeDirectly(List<AtomicWrite> writes) {
-    var result = new CompletableFuture<Iterable<Optional<Exception>>>();
-    Runnable timeOut =
-        () ->
-            result.completeExceptionally(
-                new TimeoutException(
-                    "the disk did not complete the write within circuit-breaker.call-timeout = "
-                        + callTimeout));
-    var timer =
-        callTimeout.isZero()
-            ? Cancellable.alreadyCancelled()
-            : context()
-                .system()
-                .scheduler()
-                .scheduleOnce(callTimeout, timeOut, context().dispatcher());
-    FutureConverters.asScala(write(writes))
-        .onComplete(
-            it -> {
-              timer.cancel();
-              return it.isSuccess()
-                  ? result.complete(it.get())
-                  : result.completeExceptionally(it.failed().get());
-            },
-            ExecutionContext.parasitic$.MODULE$);
-    return result;
+    return timeout.appliedTo(commit(writes), ExecutionContext.parasitic$.MODULE$);
   }
 
   @Override
   protected CompletionStage<Iterable<Optional<Exception>>> write(Iterable<AtomicWrite> messages) {
+    return inTime(commit(messages));
+  }
+
+  private CompletionStage<Iterable<Optional<Exception>>> commit(Iterable<AtomicWrite> messages) {
     List<JournalRecord.Write> writes = new ArrayList<>();
     List<Optional<Exception>> rejections = new ArrayList<>();
     long bytes = 0;
@@ -184,6 +161,10 @@ public final class LogJournal extends JournalPlugin {
     Supplier<Iterable<Optional<Exception>>> refused = () -> diskFull(rejections.size());
     return Committer.request(
         committer, self(), done -> new Command.Write<>(writes, rejections, refused, done));
+  }
+
+  private <T> CompletionStage<T> inTime(CompletionStage<T> request) {
+    return timeout.appliedTo(request, context().dispatcher());
   }
 
   private List<Optional<Exception>> diskFull(int writes) {
@@ -211,13 +192,14 @@ public final class LogJournal extends JournalPlugin {
 
   @Override
   protected CompletionStage<Void> delete(String id, long upTo) {
-    return Committer.request(committer, self(), done -> new Command.Delete(id, upTo, done));
+    return inTime(Committer.request(committer, self(), done -> new Command.Delete(id, upTo, done)));
   }
 
   @Override
   protected CompletionStage<Long> highest(String persistenceId) {
     moving.starts(persistenceId, sender());
-    return Committer.request(committer, self(), done -> new Command.Highest(persistenceId, done));
+    return inTime(
+        Committer.request(committer, self(), done -> new Command.Highest(persistenceId, done)));
   }
 
   @Override

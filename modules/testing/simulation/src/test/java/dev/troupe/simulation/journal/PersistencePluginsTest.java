@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.journal.query.Queries;
 import dev.troupe.journal.state.States;
 import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.network.Latency;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -50,8 +52,12 @@ class PersistencePluginsTest {
     private final String journal;
 
     Writer(String journal) {
+      this(journal, "writer");
+    }
+
+    Writer(String journal, String id) {
       super(
-          PersistenceId.ofUniqueId("writer"),
+          PersistenceId.ofUniqueId(id),
           SupervisorStrategy.restartWithBackoff(Duration.ofMillis(10), Duration.ofSeconds(1), 0));
       this.journal = journal;
     }
@@ -150,6 +156,56 @@ class PersistencePluginsTest {
                       .timestampOf("writer", 1));
       assertThat(timestamp.orElseThrow()).isBetween(sim.instant().minusSeconds(2), sim.instant());
     }
+  }
+
+  @Test
+  void pauseDuringAWriteIsNotTakenForAFailureOfTheDisk() {
+    try (var sim = startWritingSlowly(Duration.ofSeconds(2), "")) {
+      sim.node("n1").pause();
+      sim.runFor(Duration.ofMinutes(5)).node("n1").resume();
+      sim.runFor(Duration.ofSeconds(8));
+
+      assertThat(acknowledged).containsExactlyInAnyOrder("a", "b");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', false",
+    "pekko.persistence.journal-plugin-fallback.circuit-breaker.call-timeout = 1m, true",
+    "troupe.journal.circuit-breaker.call-timeout = 1m, true",
+    "troupe.journal.circuit-breaker.call-timeout = 0s, true"
+  })
+  void writeToAStalledDiskFailsAfterTheTimeout(String settings, boolean isAcknowledged) {
+    try (var sim = startWritingSlowly(Duration.ofSeconds(12), settings)) {
+      sim.runFor(Duration.ofSeconds(50));
+
+      assertThat(acknowledged.contains("a")).isEqualTo(isAcknowledged);
+    }
+  }
+
+  /** The write of "b" waits behind the slow fsync of another actor. */
+  private Simulation startWritingSlowly(Duration fsync, String settings) {
+    Behavior<String> writers =
+        Behaviors.setup(
+            context -> {
+              var first = context.spawn(new Writer("troupe.journal", "first"), "first");
+              var second = context.spawn(new Writer("troupe.journal", "second"), "second");
+              return Behaviors.receiveMessage(
+                  text -> {
+                    (text.equals("a") ? first : second).tell(text);
+                    return Behaviors.same();
+                  });
+            });
+    var sim = start(writers, settings).runFor(Duration.ofSeconds(1));
+    var node = sim.node("n1");
+    var healthy = node.disk().settings();
+    node.disk().settings(healthy.withForce(Latency.fixed(fsync)));
+    node.tell("a");
+    sim.runFor(Duration.ofMillis(100));
+    node.disk().settings(healthy);
+    node.tell("b");
+    return sim.runFor(Duration.ofMillis(100));
   }
 
   @Test

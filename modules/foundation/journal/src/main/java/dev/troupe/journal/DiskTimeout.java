@@ -1,0 +1,61 @@
+package dev.troupe.journal;
+
+import com.typesafe.config.Config;
+import dev.troupe.core.settings.Keys;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import org.apache.pekko.actor.ActorSystem;
+import scala.concurrent.ExecutionContext;
+import scala.jdk.javaapi.FutureConverters;
+
+/**
+ * Fails a request that the disk has not completed in time. The timeout runs in parts, each of which
+ * starts when the previous one has ended, so a pause of the process uses up only one of them.
+ *
+ * @param limit zero for none
+ */
+record DiskTimeout(Duration limit, ActorSystem system) {
+
+  private static final String KEY = "circuit-breaker.call-timeout";
+  private static final int PARTS = 10;
+
+  /** The default of the plugin's section only turns Pekko's own timeout off. */
+  static DiskTimeout of(ActorSystem system, Config plugin) {
+    Duration own = plugin.getDuration(KEY);
+    boolean isDefault = own.isZero() && !new Keys(plugin).isSet(KEY);
+    Duration fallback =
+        system.settings().config().getDuration("pekko.persistence.journal-plugin-fallback." + KEY);
+    return new DiskTimeout(isDefault ? fallback : own, system);
+  }
+
+  /** Returns a stage that completes on this executor. */
+  <T> CompletionStage<T> appliedTo(CompletionStage<T> request, ExecutionContext executor) {
+    if (limit.isZero()) {
+      return request;
+    }
+    var result = new CompletableFuture<T>();
+    startPart(1, result);
+    FutureConverters.asScala(request)
+        .onComplete(
+            it ->
+                it.isSuccess()
+                    ? result.complete(it.get())
+                    : result.completeExceptionally(it.failed().get()),
+            executor);
+    return result;
+  }
+
+  private void startPart(int part, CompletableFuture<?> result) {
+    Runnable next = part < PARTS ? () -> startPart(part + 1, result) : () -> timeOut(result);
+    var timer = system.scheduler().scheduleOnce(limit.dividedBy(PARTS), next, system.dispatcher());
+    result.whenComplete((value, failure) -> timer.cancel());
+  }
+
+  private void timeOut(CompletableFuture<?> result) {
+    result.completeExceptionally(
+        new TimeoutException(
+            "the disk did not complete the request within %s = %s".formatted(KEY, limit)));
+  }
+}
