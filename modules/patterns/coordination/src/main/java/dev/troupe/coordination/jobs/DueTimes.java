@@ -11,14 +11,30 @@ import org.pcollections.TreePMap;
  *
  * @param offset the calendar's time minus the group time, as the leader has last recorded it
  * @param jobs by {@link #key}
+ * @param leaptAt the group time at which the calendar last moved forward by more than a day, or 0
  */
 @API(status = API.Status.INTERNAL)
-public record DueTimes(long offset, PSortedMap<String, Long> jobs) {
+public record DueTimes(long offset, PSortedMap<String, Long> jobs, long leaptAt) {
 
-  static final DueTimes NONE = new DueTimes(0, TreePMap.empty());
+  static final DueTimes NONE = new DueTimes(0, TreePMap.empty(), 0);
 
   /** The due time of a dead letter that is kept until it is dropped. */
   private static final long NEVER = Long.MAX_VALUE;
+
+  private static final long MAX_STEP_MILLIS = 24L * 3600 * 1000;
+
+  /** Returns these times after the calendar has shown this date at this group time. */
+  DueTimes at(long date, long time) {
+    return new DueTimes(date - time, jobs, date - time - offset > MAX_STEP_MILLIS ? time : leaptAt);
+  }
+
+  /**
+   * Returns the date until which a dead letter stays although it is due, or 0. A leap may be a
+   * wrong clock, and a deletion cannot be undone, so the retention starts again.
+   */
+  long keptUntil(long retention) {
+    return leaptAt == 0 ? 0 : leaptAt + offset + retention;
+  }
 
   static boolean covers(Item item) {
     return item.state() == Item.State.DELAYED || item.state() == Item.State.DEAD;
@@ -39,11 +55,11 @@ public record DueTimes(long offset, PSortedMap<String, Long> jobs) {
   }
 
   DueTimes plus(long job, Item item) {
-    return new DueTimes(offset, jobs.plus(key(job, item), job));
+    return new DueTimes(offset, jobs.plus(key(job, item), job), leaptAt);
   }
 
   DueTimes minus(long job, Item item) {
-    return new DueTimes(offset, jobs.minus(key(job, item)));
+    return new DueTimes(offset, jobs.minus(key(job, item)), leaptAt);
   }
 
   List<Long> dueAt(long groupTime) {

@@ -91,7 +91,7 @@ public record Item(
     return history.map(History::lane).orElse(Lane.NEW);
   }
 
-  private long retention() {
+  long retention() {
     return history.map(History::retention).orElse(0L);
   }
 

@@ -95,7 +95,10 @@ public record Jobs(
 
   /** Returns these jobs after the calendar has shown this date at this group time. */
   public Jobs at(long date, long time) {
-    var times = new DueTimes(date - time, dueTimes.orElse(DueTimes.NONE).jobs());
+    var times =
+        dueTimes
+            .map(it -> it.at(date, time))
+            .orElseGet(() -> new DueTimes(date - time, TreePMap.empty(), 0));
     if (dueTimes.isPresent()) {
       var next = new Jobs(items, ready, leases, due, last, bytes, usages, Optional.of(times));
       long setBack = date(time) - date;
@@ -336,9 +339,15 @@ public record Jobs(
         item ->
             switch (item.state()) {
               case DELAYED -> item.ready();
-              case DEAD -> null;
+              case DEAD -> retained(item, time);
               case READY, TAKEN -> item.failed("its worker took too long", 0, date(time));
             });
+  }
+
+  /** Returns null if the dead letter may be deleted. */
+  private Item retained(Item dead, long time) {
+    long until = dueTimes.orElse(DueTimes.NONE).keptUntil(dead.retention());
+    return until > date(time) ? dead.until(until) : null;
   }
 
   private Step<Jobs> changeAll(List<String> jobs, UnaryOperator<Item> change) {

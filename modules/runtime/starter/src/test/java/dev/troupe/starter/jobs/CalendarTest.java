@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Delays, waits and schedules follow one calendar. */
 @Tag("slow")
@@ -84,6 +85,25 @@ class CalendarTest {
       assertThat(app.sent).isEmpty();
       app.sim.runFor(ofSeconds(20));
       assertThat(app.sent).containsExactly(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {30, -30})
+  void wrongClockOfASingleNodeDeletesNoDeadLetter(int days) {
+    try (var app = new Mailer(1, 1, WORKERS)) {
+      var node = app.sim.node("n1");
+      app.enqueue(-1, 0, ofSeconds(0));
+      app.sim.runFor(ofSeconds(1));
+
+      for (int jump : List.of(days, -days)) {
+        node.clocks().jump(ofDays(jump));
+        app.restartAfter(ofSeconds(1), "");
+        app.enqueue(-100 + jump, -99 + jump, ofSeconds(0));
+        app.sim.runFor(ofSeconds(10));
+      }
+
+      assertThat(app.list(true)).hasSize(3);
     }
   }
 
