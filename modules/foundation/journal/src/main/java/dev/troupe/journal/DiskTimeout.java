@@ -23,15 +23,14 @@ record DiskTimeout(Duration limit, ActorSystem system) {
 
   /** The default of the plugin's section only turns Pekko's own timeout off. */
   static DiskTimeout of(ActorSystem system, Config plugin) {
-    Duration own = plugin.getDuration(KEY);
-    boolean isDefault = own.isZero() && !new Keys(plugin).isSet(KEY);
-    Duration fallback =
-        system.settings().config().getDuration("pekko.persistence.journal-plugin-fallback." + KEY);
-    return new DiskTimeout(isDefault ? fallback : own, system);
+    Config fallback =
+        system.settings().config().getConfig("pekko.persistence.journal-plugin-fallback");
+    Config section = new Keys(plugin).isSet(KEY) ? plugin : fallback;
+    return new DiskTimeout(section.getDuration(KEY), system);
   }
 
-  /** Returns a stage that completes on this executor. */
-  <T> CompletionStage<T> appliedTo(CompletionStage<T> request, ExecutionContext executor) {
+  /** Returns a stage that completes on the thread that completes the request. */
+  <T> CompletionStage<T> appliedTo(CompletionStage<T> request) {
     if (limit.isZero()) {
       return request;
     }
@@ -43,7 +42,7 @@ record DiskTimeout(Duration limit, ActorSystem system) {
                 it.isSuccess()
                     ? result.complete(it.get())
                     : result.completeExceptionally(it.failed().get()),
-            executor);
+            ExecutionContext.parasitic$.MODULE$);
     return result;
   }
 

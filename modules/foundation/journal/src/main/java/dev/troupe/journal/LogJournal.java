@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorRef;
@@ -30,7 +31,7 @@ import org.apache.pekko.event.Logging;
 import org.apache.pekko.event.LoggingAdapter;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
-import scala.concurrent.ExecutionContext;
+import scala.concurrent.Promise;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.FutureConverters;
 
@@ -130,21 +131,12 @@ public final class LogJournal extends JournalPlugin {
       committer.forward(message, context());
     }
     var direct = DirectWrite.of(message);
-    direct.ifPresent(it -> perform(it, this::writeDirectly));
+    direct.ifPresent(it -> perform(it, this::write));
     return message instanceof Command || direct.isPresent();
-  }
-
-  /** Completes on the committer's thread. */
-  private CompletionStage<Iterable<Optional<Exception>>> writeDirectly(List<AtomicWrite> writes) {
-    return timeout.appliedTo(commit(writes), ExecutionContext.parasitic$.MODULE$);
   }
 
   @Override
   protected CompletionStage<Iterable<Optional<Exception>>> write(Iterable<AtomicWrite> messages) {
-    return inTime(commit(messages));
-  }
-
-  private CompletionStage<Iterable<Optional<Exception>>> commit(Iterable<AtomicWrite> messages) {
     List<JournalRecord.Write> writes = new ArrayList<>();
     List<Optional<Exception>> rejections = new ArrayList<>();
     long bytes = 0;
@@ -159,12 +151,11 @@ public final class LogJournal extends JournalPlugin {
       }
     }
     Supplier<Iterable<Optional<Exception>>> refused = () -> diskFull(rejections.size());
-    return Committer.request(
-        committer, self(), done -> new Command.Write<>(writes, rejections, refused, done));
+    return request(done -> new Command.Write<>(writes, rejections, refused, done));
   }
 
-  private <T> CompletionStage<T> inTime(CompletionStage<T> request) {
-    return timeout.appliedTo(request, context().dispatcher());
+  private <T> CompletionStage<T> request(Function<Promise<T>, Command> command) {
+    return timeout.appliedTo(Committer.request(committer, self(), command));
   }
 
   private List<Optional<Exception>> diskFull(int writes) {
@@ -192,14 +183,13 @@ public final class LogJournal extends JournalPlugin {
 
   @Override
   protected CompletionStage<Void> delete(String id, long upTo) {
-    return inTime(Committer.request(committer, self(), done -> new Command.Delete(id, upTo, done)));
+    return request(done -> new Command.Delete(id, upTo, done));
   }
 
   @Override
   protected CompletionStage<Long> highest(String persistenceId) {
     moving.starts(persistenceId, sender());
-    return inTime(
-        Committer.request(committer, self(), done -> new Command.Highest(persistenceId, done)));
+    return request(done -> new Command.Highest(persistenceId, done));
   }
 
   @Override

@@ -180,7 +180,7 @@ class PersistencePluginsTest {
     try (var sim = startWritingSlowly(Duration.ofSeconds(12), settings)) {
       sim.runFor(Duration.ofSeconds(50));
 
-      assertThat(acknowledged.contains("a")).isEqualTo(isAcknowledged);
+      assertThat(acknowledged.contains("b")).isEqualTo(isAcknowledged);
     }
   }
 
