@@ -110,6 +110,10 @@ record Incidents(Run run) {
                 .plusMinutes(run.has(Feature.SHIPMENTS) ? 11 : 0);
     Duration withTraffic = Collections.min(List.of(length, ofMinutes(1)));
     run.downstream.isDown = true;
+    if (run.has(Feature.SHIPMENTS)) { // Each of its requests is retried until the end.
+      withTraffic = run.swarm.between("traffic in the outage", ofSeconds(1), ofSeconds(30));
+      run.traffic.round();
+    }
     run.sim.runFor(withTraffic);
     if (run.has(Feature.CRASH_DURING_OUTAGE)) {
       String victim = run.swarm.pick("victim of the outage", "n1", "n2", "n3", "all");
