@@ -286,7 +286,7 @@ public record Jobs(
         Step.of(
             new Jobs(items.plus(job, item), queues, attached, times, last, used, sizes, dates),
             reply);
-    if (item.state() == State.DEAD) {
+    if (item.state() == State.DEAD && (before == null || before.state() != State.DEAD)) {
       step =
           step.telling(
               "job-dead-lettered", "job", job, "queue", item.queue(), "reason", item.why());

@@ -104,6 +104,8 @@ class CalendarTest {
       }
 
       assertThat(app.list(true)).hasSize(3);
+      var reported = app.sim.events().stream().filter(it -> it.what().equals("job-dead-lettered"));
+      assertThat(reported.map(it -> it.text("index")).distinct()).hasSize(3);
     }
   }
 
