@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.network.Latency;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.Known;
 import dev.troupe.transactions.saga.Saga;
@@ -62,7 +63,9 @@ class UncollectedOutcomesTest {
   private Set<String> orchestrators = Set.of("n1", "n3");
   private Set<String> serviceNodes = Set.of("n1");
   private String caller = "";
+  private boolean chargesFail;
   private boolean refundsFail;
+  private int refundSeconds;
   private String client = "n3";
   private Simulation sim;
 
@@ -76,19 +79,26 @@ class UncollectedOutcomesTest {
         .step(Step.of("cards", "charge").undoneBy("refund"));
   }
 
-  /** Blocks like a client that ignores interrupts. */
   private String call(String key, int seconds) {
     calls.add(key);
+    await(seconds);
+    return key;
+  }
+
+  /** Blocks like a client that ignores interrupts. */
+  private void await(int seconds) {
     var reply = new CompletableFuture<String>();
-    sim.after(ofSeconds(seconds), () -> reply.complete(key));
-    return reply.join();
+    sim.after(ofSeconds(seconds), () -> reply.complete("reply"));
+    reply.join();
   }
 
   private SagaService<Integer> cards(String node) {
     return SagaService.blocking(
         (it, seconds) -> {
           caller = node;
-          if (it.action().equals("refund") && refundsFail) {
+          boolean isRefund = it.action().equals("refund");
+          if (isRefund ? refundsFail : chargesFail) {
+            await(isRefund ? refundSeconds : 0);
             throw new IOException("503");
           }
           call(it.idempotencyKey(), it.action().equals("charge") ? seconds : 0);
@@ -289,17 +299,46 @@ class UncollectedOutcomesTest {
     assertThat(ask(it -> it.find("later")).orElseThrow().status()).isEqualTo(COMPLETED);
   }
 
-  @Test
-  void compensationOfAServiceOnAnotherNodeInheritsThePolicyOfItsStep() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void compensationOfAServiceOnAnotherNodeInheritsThePolicyOfItsStep(boolean stops) {
     orchestrators = Set.of("n3");
+    refundSeconds = 5;
     refundsFail = true;
     var step = Step.of("cards", "charge").retried(ONCE, ofSeconds(30)).undoneBy("refund");
     var order = SagaDefinition.named("order", 1).step(step).deadline(ofSeconds(2)).build();
     definition = it -> it.sagas(Integer.class, order);
     start("", 5);
+    sim.runFor(ofSeconds(7));
+    if (stops) {
+      sim.node("n1").stop();
+    }
     sim.runFor(ofSeconds(10));
 
     assertThat(sagas()).allMatch(it -> it.note().contains("no answer to attempt 1, the last"));
+  }
+
+  @Test
+  void failureThatArrivesWhileTheShardWritesIsRetriedPromptly() {
+    orchestrators = Set.of("n3");
+    var step = Step.of("cards", "charge").retried(RetryPolicy.DEFAULT, ofMinutes(5));
+    var order = SagaDefinition.named("order", 1).pivot(step).build();
+    definition = it -> it.sagas(Integer.class, order);
+    start("troupe.saga.shards = 1", 0);
+    var healthy = sim.node("n1").disk().settings();
+    chargesFail = true;
+
+    sim.node("n1").pause();
+    ask(it -> it.start("failing", 0));
+    sim.nodes().forEach(it -> it.disk().settings(healthy.withForce(Latency.fixed(ofSeconds(3)))));
+    sim.node("n3").call("write", it -> orders.get("n3").start("next", 0));
+    sim.runFor(ofMillis(100)).nodes().forEach(it -> it.disk().settings(healthy));
+    sim.node("n1").resume();
+    sim.runFor(ofSeconds(1));
+    chargesFail = false;
+    sim.runFor(ofSeconds(20));
+
+    assertThat(ask(it -> it.find("failing")).orElseThrow().status()).isEqualTo(COMPLETED);
   }
 
   @ParameterizedTest

@@ -78,6 +78,7 @@ public final class Placement {
   private final boolean isShared;
   private final Map<String, Placed> actors = new ConcurrentSkipListMap<>();
   private final Map<String, Placed> observed = new TreeMap<>();
+  private final Map<String, Boolean> runsOnEachNode = new ConcurrentSkipListMap<>();
   private final Set<String> drains = new ConcurrentSkipListSet<>();
   private final Map<String, Partitions> spread = new ConcurrentSkipListMap<>();
   private volatile boolean isDraining;
@@ -176,10 +177,15 @@ public final class Placement {
    * nodes.
    */
   public Optional<ActorRef<?>> remoteInstance(String name) {
-    return placed(name)
-        .filter(it -> !actors.containsKey(name))
-        .<ActorRef<?>>map(it -> it.location().get())
-        .filter(it -> it.path().parent().name().equals("system"));
+    Optional<ActorRef<?>> actor =
+        placed(name).filter(it -> !actors.containsKey(name)).map(it -> it.location().get());
+    actor.ifPresent(it -> runsOnEachNode.put(name, it.path().parent().name().equals("system")));
+    return actor.filter(it -> runsOnEachNode.get(name));
+  }
+
+  /** Returns whether the actor was a {@link #remoteInstance} when it was last located. */
+  public boolean hadRemoteInstance(String name) {
+    return remoteInstance(name).isPresent() || runsOnEachNode.getOrDefault(name, false);
   }
 
   /** Sends a request, unless the reply completes or is cancelled before the actor is located. */

@@ -47,6 +47,9 @@ record LateSuccesses(SagaState state, Instant now) {
       return accept(awaited(success));
     }
     Optional<Progress> resident = state.table().find(id);
+    if (saga.status() == SagaStatus.ABANDONED && isCompensation(success, resident.orElseThrow())) {
+      return accept(compensatedAfterAbandonment(success, saga, resident.get()));
+    }
     if (resident.stream()
         .flatMap(it -> it.steps().stream())
         .anyMatch(it -> it.name().equals(success.step()) && !it.lacksSuccess())) {
@@ -60,6 +63,34 @@ record LateSuccesses(SagaState state, Instant now) {
                 Decision.of(
                     new Reply(
                         saga.status().ended() ? Verdict.NO_SUCH_SAGA : Verdict.NEEDS_DEPLOY)));
+  }
+
+  private boolean isCompensation(LateSuccess success, Progress saga) {
+    return state
+        .definition(saga)
+        .filter(it -> it.steps().contains(success.step()))
+        .map(it -> it.step(success.step()))
+        .filter(it -> !it.action().what().equals(success.action()))
+        .flatMap(Step::undo)
+        .filter(it -> it.what().equals(success.action()))
+        .isPresent();
+  }
+
+  private List<Event> compensatedAfterAbandonment(
+      LateSuccess success, Saga.Standing saga, Progress resident) {
+    StepProgress step = resident.step(success.step());
+    if (step.status() == StepStatus.COMPENSATED || step.isLate()) {
+      return List.of();
+    }
+    var events = new ArrayList<>(restore(success, saga, state.definition(resident).orElseThrow()));
+    events.add(new Saga.CompensationDone(saga.id(), step.name(), now));
+    events.add(abandonedAgain(saga, "the compensation of '%s'".formatted(step.name())));
+    return events;
+  }
+
+  private Event abandonedAgain(Saga.Standing saga, String succeeded) {
+    String reason = succeeded + " has succeeded after the saga was abandoned";
+    return new Saga.SagaAbandoned(saga.id(), "Troupe", reason, now);
   }
 
   private static Decision<Reply> accept(List<Event> events) {
@@ -141,12 +172,7 @@ record LateSuccesses(SagaState state, Instant now) {
     var done = new Saga.StepDone(saga.id(), step.name(), result, now);
     if (saga.status() == SagaStatus.ABANDONED) {
       events.add(done);
-      events.add(
-          new Saga.SagaAbandoned(
-              saga.id(),
-              "Troupe",
-              "'%s' has succeeded after the saga was abandoned".formatted(step.name()),
-              now));
+      events.add(abandonedAgain(saga, "'%s'".formatted(step.name())));
       return events;
     }
     Progress before = resident.orElseGet(() -> Progress.of((Saga.SagaStarted) events.getFirst()));

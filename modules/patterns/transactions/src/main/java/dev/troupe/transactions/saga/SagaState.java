@@ -259,7 +259,7 @@ final class SagaState {
 
   private boolean isRemoteService(String name) {
     return hostOf(name)
-        .flatMap(it -> it.placement().remoteInstance(Participant.key(name).name()))
+        .filter(it -> it.placement().hadRemoteInstance(Participant.key(name).name()))
         .isPresent();
   }
 

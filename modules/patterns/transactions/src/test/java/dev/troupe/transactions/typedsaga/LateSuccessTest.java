@@ -148,6 +148,29 @@ class LateSuccessTest extends OneNodeOfSagas {
   }
 
   @Test
+  void abandonedSagaRecordsTheSuccessOfItsOpenRefund() {
+    flow.step("charge", String.class, this::charge)
+        .compensatedBy(
+            (it, paid) -> {
+              if (sim.time().toMinutes() < 21) {
+                throw new IOException("503");
+              }
+              slowly(ofMinutes(5), "refund");
+            });
+    startAndCancel();
+    assertThat(call(sim.runFor(ofMinutes(23)), it -> sagas.deadLetterQueue().drop("0")))
+        .isEqualTo(true);
+    SagaFlowTest.restartAfter(sim.runFor(ofMinutes(6)), ofSeconds(1));
+
+    var saga = after(ofSeconds(5), 0);
+    assertThat(calls).containsExactly("payment", "refund");
+    assertThat(saga.status()).isEqualTo(ABANDONED);
+    assertThat(saga.note())
+        .contains("the compensation of 'charge' has succeeded", "'charge' has succeeded during");
+    assertThat(saga.steps().getFirst().status()).isEqualTo(StepStatus.COMPENSATED);
+  }
+
+  @Test
   void abandonedSagaRecordsTheSuccess() {
     flow.step("charge", String.class, this::charge)
         .retried(RetryPolicy.DEFAULT.withMaxAttempts(1), ofMinutes(2))
