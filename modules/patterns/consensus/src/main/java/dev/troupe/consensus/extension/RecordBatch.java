@@ -93,7 +93,10 @@ final class RecordBatch<S extends Record> {
   private Steps steps;
   private Revision<S> stored;
   private S state;
-  private boolean hasChanged;
+  private int changes;
+
+  /** Whether a command has had {@link #state}, and has not succeeded. */
+  private boolean isSuspect;
 
   /** Whether a command has had the stored value. It may have modified that, even if it threw. */
   private boolean isExposed;
@@ -139,7 +142,7 @@ final class RecordBatch<S extends Record> {
       }
       items = items.subList(0, items.size() / 2); // The others stay queued.
     }
-    var next = hasChanged ? Optional.of(Bytes.of(stored.decoded().json())) : document;
+    var next = changes > 0 ? Optional.of(Bytes.of(stored.decoded().json())) : document;
     if (writes() && view.state().needsWhole()) {
       edit = next.map(it -> Edit.between(Bytes.NONE, it));
     } else if (!next.equals(document)) {
@@ -155,18 +158,53 @@ final class RecordBatch<S extends Record> {
     replies.clear();
     skipped.clear();
     keys.clear();
-    hasChanged = false;
+    changes = 0;
+    isSuspect = false;
     document.ifPresent(this::load);
-    for (Item item : items) {
-      call =
-          Callbacks.call(() -> RecordCodec.ENVELOPES.message(item.request.bytes().array()), e -> e);
-      Callbacks.call(() -> Optional.of(run(item, encodesEach)), thrown -> failed(item, thrown))
-          .ifPresent(reply -> replies.put(item, reply));
-    }
-    if (hasChanged && !encodesEach) {
-      store(state);
-    }
+    runAndStore(items, encodesEach);
     return true;
+  }
+
+  /**
+   * A command that fails may have modified the state in place, so the next starts from the stored
+   * state. If that lacks the changes of earlier commands, those run again, and are stored first.
+   */
+  private void runAndStore(List<Item> part, boolean encodesEach) {
+    int firstUnstored = -1;
+    for (int i = 0; i < part.size(); i++) {
+      boolean hasSucceeded = runOnIntactState(part.get(i), encodesEach);
+      if (isSuspect && firstUnstored >= 0) {
+        part.subList(firstUnstored, i + 1).forEach(this::forget);
+        runAndStore(part.subList(firstUnstored, i), encodesEach);
+        firstUnstored = -1;
+        i--; // The second run may have led to another state, so this command decides again.
+      } else if (hasSucceeded && !encodesEach && firstUnstored < 0) {
+        firstUnstored = i;
+      }
+    }
+    if (firstUnstored >= 0) {
+      state = store(state);
+    }
+  }
+
+  /** Returns whether the item has changed the state. */
+  private boolean runOnIntactState(Item item, boolean encodes) {
+    if (isSuspect) {
+      stored = codec.types.revisions.decode(stored.decoded().json(), Optional.of(stored));
+      state = stored.decoded().value();
+      isSuspect = false;
+    }
+    int before = changes;
+    call =
+        Callbacks.call(() -> RecordCodec.ENVELOPES.message(item.request.bytes().array()), e -> e);
+    Callbacks.call(() -> Optional.of(run(item, encodes)), thrown -> failed(item, thrown))
+        .ifPresent(reply -> replies.put(item, reply));
+    return changes > before;
+  }
+
+  private void forget(Item item) {
+    skipped.remove(item);
+    Optional.ofNullable(replies.remove(item)).flatMap(Answered::key).ifPresent(keys::remove);
   }
 
   /** Returns no reply if another voter should try. */
@@ -228,6 +266,7 @@ final class RecordBatch<S extends Record> {
       int current = stored.decoded().version();
       requireReadable(build -> current <= build.maxVersion() && build.maxVersion() < version);
       isExposed = true;
+      isSuspect = true;
     }
     steps.begin(name, REQUEST_TIMEOUT);
     running = item;
@@ -246,7 +285,8 @@ final class RecordBatch<S extends Record> {
     Bytes reply = encode(name, next.reply());
     if (writes()) {
       state = encodes ? store(next.state()) : next.state();
-      hasChanged = true;
+      changes++;
+      isSuspect = false;
       key.ifPresent(it -> keys.put(it, reply));
     }
     return answered(item, key, reply);

@@ -37,7 +37,8 @@ public final class RecordMachine<S extends Record> {
     /**
      * Computes the next state on one voter. The log stores the result, so a later build may compute
      * it differently. It may run more than once, so it must have no side effects, and it must
-     * return within three seconds. An exception rejects the command and changes nothing.
+     * return within three seconds. An exception rejects the command and changes nothing, even if
+     * the command has modified the state in place.
      */
     Result<S, R> applyTo(S state);
   }

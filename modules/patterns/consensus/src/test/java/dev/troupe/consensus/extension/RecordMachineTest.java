@@ -22,10 +22,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -64,6 +66,18 @@ class RecordMachineTest {
     }
   }
 
+  /** Changes the state in place, and only then decides. */
+  record JoinInPlace(String name, int replyBytes) implements Command<Names, String> {
+    @Override
+    public Result<Names, String> applyTo(Names names) {
+      names.all.add(name);
+      if (name.startsWith("banned")) {
+        throw new RejectedException("banned");
+      }
+      return new Result<>(names, names.all.size() + " ".repeat(replyBytes));
+    }
+  }
+
   record Clear() implements Command<Names, Void> {
     @Override
     public Result<Names, Void> applyTo(Names names) {
@@ -93,7 +107,12 @@ class RecordMachineTest {
                           node.id().name(),
                           hasClear
                               ? consensus.stateMachine(
-                                  "names", empty, Join.class, Clear.class, All.class)
+                                  "names",
+                                  empty,
+                                  Join.class,
+                                  JoinInPlace.class,
+                                  Clear.class,
+                                  All.class)
                               : consensus.stateMachine("names", empty, Join.class, All.class));
                       return Behaviors.empty();
                     }))
@@ -165,6 +184,38 @@ class RecordMachineTest {
 
     allVotersHave(names);
     assertThat(sim.log()).anyMatch(line -> line.contains("Join threw an exception"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 200})
+  void rejectedCommandLeavesNoChangeThatItMadeInPlace(int earlierNames) {
+    start(release(true, 3));
+    var accepted = new ArrayList<String>();
+    IntStream.range(0, earlierNames).forEach(i -> accepted.add("earlier-customer-" + i));
+    accepted.forEach(this::join);
+
+    var random = new Random(earlierNames);
+    var replies = new LinkedHashMap<String, CompletableFuture<Object>>();
+    for (int i = 0; i < 40; i++) {
+      String name = List.of("new", "new", "banned", "verbose").get(random.nextInt(4)) + i;
+      var command = new JoinInPlace(name, name.startsWith("verbose") ? 2_000_000 : 0);
+      replies.put(name, send("n1", it -> it.submit(name, command)));
+    }
+    sim.runFor(ofSeconds(3));
+
+    var sizes = new ArrayList<Integer>();
+    replies.forEach(
+        (name, reply) -> {
+          if (name.startsWith("new")) {
+            accepted.add(name);
+            sizes.add(Integer.valueOf((String) reply.join()));
+          } else {
+            assertThat(reply.join()).isInstanceOf(RejectedException.class);
+          }
+        });
+    assertThat(sizes).doesNotHaveDuplicates().allMatch(it -> it <= accepted.size());
+    assertThat(await("n2", it -> it.query(new All()).thenApply(Set::copyOf)))
+        .isEqualTo(Set.copyOf(accepted));
   }
 
   @Test
