@@ -1,7 +1,6 @@
 package dev.troupe.journal;
 
 import com.typesafe.config.Config;
-import dev.troupe.core.settings.Keys;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,8 +24,8 @@ record DiskTimeout(Duration limit, ActorSystem system) {
   static DiskTimeout of(ActorSystem system, Config plugin) {
     Config fallback =
         system.settings().config().getConfig("pekko.persistence.journal-plugin-fallback");
-    Config section = new Keys(plugin).isSet(KEY) ? plugin : fallback;
-    return new DiskTimeout(section.getDuration(KEY), system);
+    boolean isDefault = "reference.conf".equals(plugin.getValue(KEY).origin().resource());
+    return new DiskTimeout((isDefault ? fallback : plugin).getDuration(KEY), system);
   }
 
   /** Returns a stage that completes on the thread that completes the request. */
