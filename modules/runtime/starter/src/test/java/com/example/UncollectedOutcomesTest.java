@@ -26,11 +26,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.internal.JournalFailureException;
@@ -65,7 +67,7 @@ class UncollectedOutcomesTest {
   private String caller = "";
   private boolean chargesFail;
   private boolean refundsFail;
-  private int refundSeconds;
+  private Supplier<Duration> failureTime = () -> Duration.ZERO;
   private String client = "n3";
   private Simulation sim;
 
@@ -81,14 +83,14 @@ class UncollectedOutcomesTest {
 
   private String call(String key, int seconds) {
     calls.add(key);
-    await(seconds);
+    await(ofSeconds(seconds));
     return key;
   }
 
   /** Blocks like a client that ignores interrupts. */
-  private void await(int seconds) {
+  private void await(Duration time) {
     var reply = new CompletableFuture<String>();
-    sim.after(ofSeconds(seconds), () -> reply.complete("reply"));
+    sim.after(time, () -> reply.complete("reply"));
     reply.join();
   }
 
@@ -98,7 +100,7 @@ class UncollectedOutcomesTest {
           caller = node;
           boolean isRefund = it.action().equals("refund");
           if (isRefund ? refundsFail : chargesFail) {
-            await(isRefund ? refundSeconds : 0);
+            await(failureTime.get());
             throw new IOException("503");
           }
           call(it.idempotencyKey(), it.action().equals("charge") ? seconds : 0);
@@ -303,7 +305,7 @@ class UncollectedOutcomesTest {
   @ValueSource(booleans = {false, true})
   void compensationOfAServiceOnAnotherNodeInheritsThePolicyOfItsStep(boolean stops) {
     orchestrators = Set.of("n3");
-    refundSeconds = 5;
+    failureTime = () -> ofSeconds(5);
     refundsFail = true;
     var step = Step.of("cards", "charge").retried(ONCE, ofSeconds(30)).undoneBy("refund");
     var order = SagaDefinition.named("order", 1).step(step).deadline(ofSeconds(2)).build();
@@ -339,6 +341,28 @@ class UncollectedOutcomesTest {
     sim.runFor(ofSeconds(20));
 
     assertThat(ask(it -> it.find("failing")).orElseThrow().status()).isEqualTo(COMPLETED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4, 7, 10})
+  void everySagaKeepsATimerThroughStalledWritesAndACrashOfItsFailingService(int crashSeconds) {
+    orchestrators = Set.of("n3");
+    chargesFail = true;
+    var random = new Random(crashSeconds);
+    failureTime = () -> ofMillis(random.nextInt(3000));
+    start("troupe.saga.shards = 1", 0);
+    IntStream.range(ORDERS, 60).forEach(i -> ask(it -> it.start("" + i, 0)));
+    var healthy = sim.node("n1").disk().settings();
+
+    var slow = healthy.withForce(Latency.fixed(ofMillis(2200)));
+    sim.nodes().forEach(it -> it.disk().settings(slow));
+    sim.runFor(ofSeconds(crashSeconds)).node("n1").crash();
+    sim.runFor(ofSeconds(15 - crashSeconds)).nodes().forEach(it -> it.disk().settings(healthy));
+    chargesFail = false;
+    sim.runFor(ofSeconds(20)).node("n1").restart();
+    sim.runFor(ofSeconds(60));
+
+    assertThat(Set.copyOf(calls)).hasSize(60);
   }
 
   @ParameterizedTest

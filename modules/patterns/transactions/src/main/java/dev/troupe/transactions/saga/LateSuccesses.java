@@ -47,8 +47,8 @@ record LateSuccesses(SagaState state, Instant now) {
       return accept(awaited(success));
     }
     Optional<Progress> resident = state.table().find(id);
-    if (saga.status() == SagaStatus.ABANDONED && isCompensation(success, resident.orElseThrow())) {
-      return accept(compensatedAfterAbandonment(success, saga, resident.get()));
+    if (resident.isPresent() && isCompensation(success, resident.get())) {
+      return accept(compensated(success, saga, resident.get()));
     }
     if (resident.stream()
         .flatMap(it -> it.steps().stream())
@@ -76,15 +76,22 @@ record LateSuccesses(SagaState state, Instant now) {
         .isPresent();
   }
 
-  private List<Event> compensatedAfterAbandonment(
-      LateSuccess success, Saga.Standing saga, Progress resident) {
+  /** Records the success of a compensation that the saga no longer awaits, if that is news. */
+  private List<Event> compensated(LateSuccess success, Saga.Standing saga, Progress resident) {
     StepProgress step = resident.step(success.step());
-    if (step.status() == StepStatus.COMPENSATED || step.isLate()) {
-      return List.of();
+    var done = new Saga.CompensationDone(saga.id(), step.name(), now);
+    Progress after = resident.apply(done);
+    var events = new ArrayList<Event>();
+    if (step.isLate() && step.note().equals(after.step(step.name()).note())) {
+      return events;
+    } else if (saga.status() == SagaStatus.ABANDONED && step.status() != StepStatus.COMPENSATED) {
+      events.addAll(restore(success, saga, state.definition(resident).orElseThrow()));
+      events.add(done);
+      events.add(abandonedAgain(saga, "the compensation of '%s'".formatted(step.name())));
+    } else if (step.isLate()) {
+      events.add(done);
+      events.addAll(resident.status() == SagaStatus.PARKED ? reconsider(after) : List.of());
     }
-    var events = new ArrayList<>(restore(success, saga, state.definition(resident).orElseThrow()));
-    events.add(new Saga.CompensationDone(saga.id(), step.name(), now));
-    events.add(abandonedAgain(saga, "the compensation of '%s'".formatted(step.name())));
     return events;
   }
 

@@ -249,10 +249,10 @@ final class SagaEffects {
     }
   }
 
-  /** Starts the next part of a timeout, unless the attempt has ended or its receiver has gone. */
+  /** Starts the next part of a timeout, unless the request's receiver has gone. */
   boolean keepsWaiting(SagaState state, DeliveryDue due) {
     var asked = state.table().asked(due.attempt().key()).orElse(null);
-    if (asked == null || !inFlight.contains(due.attempt().key())) {
+    if (asked == null) {
       return false;
     }
     Optional<ActorRef<?>> service = remoteService(asked);
@@ -359,9 +359,6 @@ final class SagaEffects {
   }
 
   List<Event> attemptTimedOut(SagaState state, RequestKey key, int attempt, Instant now) {
-    if (!inFlight.contains(key)) {
-      return List.of(); // It was stashed behind the reply, whose retry must keep its timer.
-    }
     var pending = state.table().asked(key);
     var timeout =
         pending

@@ -140,8 +140,8 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   /** A recovered saga has held its recovery permit for as long as it may. */
   record PermitExpired(RequestKey saga) implements Message {}
 
-  /** One part of a long timer has elapsed; see {@link SagaTimers}. */
-  record TimerContinues(Runnable startNext) implements Message {}
+  /** Carries the message of each timer; see {@link SagaTimers}. */
+  record TimerElapsed(SagaTimers.Elapsed<Message> timer) implements Message {}
 
   private final Spec spec;
   private final Optional<SagaHost> host;
@@ -187,7 +187,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     context.messageAdapter(Setback.Of.class, SetBack::new);
     context.messageAdapter(ServiceReply.class, ServiceReplied::new);
 
-    this.timers = new SagaTimers<>(scheduler, TimerContinues::new);
+    this.timers = new SagaTimers<>(scheduler, TimerElapsed::new);
     this.permitTimeout = permitTimeout;
     // Participants remember request keys, but the counter in them goes back if the journal is lost
     // or restored from a backup. So new requests use a client name that is new at every start.
@@ -326,7 +326,8 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
                   });
       case PermitExpired(var saga) ->
           Effect().none().thenRun(s -> releasePermit(Optional.of(saga)));
-      case TimerContinues(var startNext) -> Effect().none().thenRun(startNext::run);
+      case TimerElapsed(var timer) ->
+          timers.take(timer).map(it -> handle(state, it)).orElseGet(Effect()::none);
     };
   }
 

@@ -88,7 +88,7 @@ public record StepProgress(
   /** Applies an event while the saga is compensating. */
   StepProgress applyBackward(StepEvent event) {
     return switch (event) {
-      case CompensationDone it when isLateWhileCompensating() ->
+      case CompensationDone it when isLateWhileCompensating() || isLate() ->
           late(results, "during its compensation, which succeeded", it);
       case CompensationFailed it when isLateWhileCompensating() ->
           late(results, "during its compensation, which " + ending(it.keyLives()), it);

@@ -170,6 +170,25 @@ class LateSuccessTest extends OneNodeOfSagas {
     assertThat(saga.steps().getFirst().status()).isEqualTo(StepStatus.COMPENSATED);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void abandonedRefundOfALateStepReportsItsSuccess(boolean isDropped) {
+    flow.step("charge", String.class, this::charge)
+        .compensatedBy((it, paid) -> slowly(ofMinutes(20), "refund"))
+        .retried(RetryPolicy.DEFAULT.withMaxAttempts(1), ofMinutes(2));
+    startAndCancel();
+    assertThat(after(ofMinutes(25), 0).note()).contains("may still succeed");
+    if (isDropped) {
+      call(sim, it -> sagas.deadLetterQueue().drop("0"));
+    }
+    SagaFlowTest.restartAfter(sim.runFor(ofMinutes(10)), ofSeconds(1));
+
+    var saga = after(ofSeconds(5), 0);
+    assertThat(saga.status()).isEqualTo(isDropped ? ABANDONED : PARKED);
+    assertThat(saga.note())
+        .contains(isDropped ? "compensation of 'charge' has succeeded" : "which succeeded");
+  }
+
   @Test
   void abandonedSagaRecordsTheSuccess() {
     flow.step("charge", String.class, this::charge)

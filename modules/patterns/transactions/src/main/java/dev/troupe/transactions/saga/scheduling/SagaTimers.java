@@ -1,23 +1,49 @@
 package dev.troupe.transactions.saga.scheduling;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apiguardian.api.API;
 
 /**
- * Single timers of any length. Pekko's scheduler throws for a delay above 2^31 ticks, so a longer
- * timer runs as a chain of shorter ones under the same key.
+ * Single timers of any length, for a persistent actor.
  *
- * @param toMessage wraps the start of the next timer in a chain, which the actor must run
+ * <p>Pekko discards the message of a replaced timer only until the actor has stashed it, as it does
+ * during a write. So each timer is checked again when it is handled.
+ *
+ * <p>Pekko's scheduler throws for a delay above 2^31 ticks, so a longer timer runs as a chain of
+ * shorter ones.
  */
 @API(status = API.Status.INTERNAL)
-public record SagaTimers<M>(TimerScheduler<M> timers, Function<Runnable, M> toMessage) {
+public final class SagaTimers<M> {
 
   /** Below Pekko's limit even with the shortest tick, 1 ms. */
   private static final Duration MAX_DELAY = Duration.ofDays(20);
 
   private static final Duration CENTURY = Duration.ofDays(36_500);
+
+  /**
+   * A timer that has elapsed.
+   *
+   * @param left the rest of a longer delay
+   */
+  public record Elapsed<M>(Object key, long number, M message, Duration left) {}
+
+  private final TimerScheduler<M> timers;
+  private final Function<Elapsed<M>, M> toMessage;
+  private final Map<Object, Long> current = new LinkedHashMap<>();
+  private long started;
+
+  /**
+   * @param toMessage wraps what the actor must pass to {@link #take}
+   */
+  public SagaTimers(TimerScheduler<M> timers, Function<Elapsed<M>, M> toMessage) {
+    this.timers = timers;
+    this.toMessage = toMessage;
+  }
 
   /** Limits a duration to 100 years, so that arithmetic on instants and nanoseconds is safe. */
   public static Duration bounded(Duration duration) {
@@ -26,15 +52,27 @@ public record SagaTimers<M>(TimerScheduler<M> timers, Function<Runnable, M> toMe
 
   /** Starts the timer, replacing any with the same key. A negative delay counts as zero. */
   public void start(Object key, M message, Duration delay) {
-    if (delay.compareTo(MAX_DELAY) > 0) {
-      M rest = toMessage.apply(() -> start(key, message, delay.minus(MAX_DELAY)));
-      timers.startSingleTimer(key, rest, MAX_DELAY);
-    } else {
-      timers.startSingleTimer(key, message, delay.isNegative() ? Duration.ZERO : delay);
+    Duration part = delay.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : delay;
+    current.put(key, ++started);
+    timers.startSingleTimer(
+        key,
+        toMessage.apply(new Elapsed<>(key, started, message, delay.minus(part))),
+        part.isNegative() ? Duration.ZERO : part);
+  }
+
+  /** Returns the timer's message, unless it was replaced or cancelled, or has time left. */
+  public Optional<M> take(Elapsed<M> timer) {
+    if (!current.remove(timer.key(), timer.number())) {
+      return Optional.empty();
+    } else if (timer.left().isPositive()) {
+      start(timer.key(), timer.message(), timer.left());
+      return Optional.empty();
     }
+    return Optional.of(timer.message());
   }
 
   public void cancel(Object key) {
+    current.remove(key);
     timers.cancel(key);
   }
 }
