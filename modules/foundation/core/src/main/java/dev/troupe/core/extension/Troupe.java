@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.actor.PerSystem;
+import dev.troupe.core.codec.JacksonVersion;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.node.Delegated;
@@ -53,6 +54,7 @@ public final class Troupe implements Extension {
   private final List<String> voters;
 
   private Troupe(ActorSystem<?> system) {
+    JacksonVersion.check();
     this.system = system;
     var keys = new Keys(system.settings().config());
     var plain =
