@@ -3,6 +3,7 @@ package dev.troupe.transactions.outbox;
 import dev.troupe.resilience.Guard;
 import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.outbox.TaggedEvents.Keyed;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -54,6 +55,26 @@ final class JournalReader {
     cursor = after;
     problem = Optional.empty();
     restart(settledTo);
+  }
+
+  /**
+   * Finds the offset before this time, in place of any stream. A failure counts as that of a
+   * stream.
+   */
+  void findStart(Instant time, Consumer<String> found) {
+    stop();
+    Object current = stream;
+    cursor = Cursor.parse("");
+    events
+        .offsetBefore(time, materializer)
+        .whenComplete(
+            (offset, failure) -> {
+              if (failure == null) {
+                found.accept(offset);
+              } else {
+                actor.accept(new Stopped(current, failure));
+              }
+            });
   }
 
   /** Cancels the stream, and ignores its further signals. */

@@ -23,6 +23,7 @@ import dev.troupe.transactions.outbox.OutboxProtocol.RedriveAll;
 import dev.troupe.transactions.outbox.OutboxProtocol.ResetOffset;
 import dev.troupe.transactions.outbox.OutboxProtocol.RetryDue;
 import dev.troupe.transactions.outbox.OutboxProtocol.SentLate;
+import dev.troupe.transactions.outbox.OutboxProtocol.StartFound;
 import dev.troupe.transactions.outbox.OutboxProtocol.Tick;
 import dev.troupe.transactions.outbox.OutboxState.Advanced;
 import dev.troupe.transactions.outbox.OutboxState.AllRedriven;
@@ -207,9 +208,22 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     if (state.needsUpgrade()) {
       context.getSelf().tell(Tick.UPGRADE);
     }
-    reader.start(Cursor.parse(state.offset()), state.offset());
+    if (lacksStart(state)) {
+      findStart();
+    } else {
+      reader.start(Cursor.parse(state.offset()), state.offset());
+    }
     measure(state);
     pump(state);
+  }
+
+  private boolean lacksStart(OutboxState state) {
+    return state.isNew() && settings.skipsBefore().isPresent();
+  }
+
+  private void findStart() {
+    var self = context.getSelf();
+    reader.findStart(settings.skipsBefore().orElseThrow(), it -> self.tell(new StartFound(it)));
   }
 
   private void stopped() {
@@ -238,7 +252,14 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
       case RetryDue(Item item) ->
           intake.backlog.isHead(item) ? run(() -> intake.backlog.retry(item)) : Effect().none();
       case Tick.UPGRADE -> Effect().persist(state.upgrade(node.wall().now())).thenRun(this::pump);
-      case Tick.RESTART_READER -> run(() -> reader.restart(state.offset()));
+      // Even an empty offset is stored, or a restart would skip the events since this start.
+      case StartFound(var offset) when lacksStart(state) ->
+          Effect()
+              .persist(new Advanced(offset, 0, List.of(), Optional.of(offset)))
+              .thenRun(this::recovered);
+      case StartFound afterAReset -> Effect().none();
+      case Tick.RESTART_READER ->
+          run(lacksStart(state) ? this::findStart : () -> reader.restart(state.offset()));
       case Tick.RESUME_OVERFLOW -> run(() -> overflow.resume(intake::isFlowing, state.offset()));
       case Tick.SAVE_PROGRESS -> save(state, List.of());
       case Tick.SAVE_DEAD_LETTERS, Tick.DRAIN ->

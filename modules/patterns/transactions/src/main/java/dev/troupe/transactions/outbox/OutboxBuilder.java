@@ -4,6 +4,7 @@ import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.placement.Workers;
 import java.time.Duration;
@@ -61,6 +62,15 @@ public final class OutboxBuilder<P> {
   /** Selects the events with this tag. */
   public OutboxBuilder<P> tag(String other) {
     return new OutboxBuilder<>(placement, settings, name, other, json.type(), payload, hasMap);
+  }
+
+  /**
+   * Makes a new outbox skip the events that were persisted before this call, by their timestamps.
+   * By default it publishes all that the journal has. An outbox that has run before continues from
+   * its stored offset either way.
+   */
+  public OutboxBuilder<P> startingFromNow() {
+    return with(settings.skippingBefore(Troupe.get(placement.system()).node().wall().now()));
   }
 
   /** Replaces the retry policy of {@code troupe.outbox}. */

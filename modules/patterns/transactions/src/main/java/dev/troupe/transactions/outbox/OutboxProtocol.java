@@ -91,6 +91,9 @@ final class OutboxProtocol {
 
   record Read(JournalReader.Signal signal) implements Command {}
 
+  /** A new outbox is to skip the events up to this offset. */
+  record StartFound(String offset) implements Command {}
+
   record ReadOverflow(JournalReader.Signal signal) implements Command {}
 
   record Attempted(Backlog.Item item, Sender.Outcome outcome) implements Command {}

@@ -6,6 +6,7 @@ import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.runner.CallLimit;
 import dev.troupe.core.settings.Keys;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.Optional;
  *
  * @param timeout of the deadline that a sink gets
  * @param callTimeout after which the application's code is interrupted
+ * @param skipsBefore a new outbox skips the events that were persisted before this time
  */
 record OutboxSettings(
     String readJournal,
@@ -27,7 +29,8 @@ record OutboxSettings(
     Optional<Duration> retention,
     Duration progressInterval,
     int snapshotEvery,
-    int workers) {
+    int workers,
+    Optional<Instant> skipsBefore) {
 
   private static final String PATH = "troupe.outbox.";
   private static final int DEFAULT_IN_FLIGHT = 16;
@@ -54,7 +57,24 @@ record OutboxSettings(
         otherRetention,
         progressInterval,
         snapshotEvery,
-        otherWorkers);
+        otherWorkers,
+        skipsBefore);
+  }
+
+  OutboxSettings skippingBefore(Instant time) {
+    return new OutboxSettings(
+        readJournal,
+        maxInFlight,
+        maxStragglers,
+        maxWaiting,
+        timeout,
+        callTimeout,
+        retries,
+        retention,
+        progressInterval,
+        snapshotEvery,
+        workers,
+        Optional.of(time));
   }
 
   /**
@@ -86,6 +106,7 @@ record OutboxSettings(
         Optional.empty(),
         keys.duration(PATH + "progress-interval", least),
         keys.integer(PATH + "snapshot-every", 10, 1_000_000),
-        1);
+        1,
+        Optional.empty());
   }
 }

@@ -152,6 +152,7 @@ final class OutboxState {
   /** Why and when a message became a dead letter. */
   record Failure(@JsonProperty("why") String reason, int attempts, Instant at) {}
 
+  private boolean isNew = true;
   private String offset = "";
   private Optional<String> readTo = Optional.of("");
   private Optional<Instant> upgradedAt = Optional.empty();
@@ -162,7 +163,13 @@ final class OutboxState {
   private final TreeMap<String, DeadLetterQueue> queues = new TreeMap<>();
   private final SequencedMap<RequestKey, Unmapped> unmapped = new LinkedHashMap<>();
 
+  /** Returns whether the outbox has never stored anything. */
+  boolean isNew() {
+    return isNew;
+  }
+
   OutboxState apply(Event event) {
+    isNew = false;
     switch (event) {
       case Advanced progress -> {
         progress.sent().forEach(this::acknowledge);
@@ -362,6 +369,7 @@ final class OutboxState {
 
   static OutboxState restore(Snapshot snapshot) {
     var state = new OutboxState();
+    state.isNew = false;
     state.offset = snapshot.offset();
     state.readTo = snapshot.readTo();
     state.upgradedAt = snapshot.upgradedAt();

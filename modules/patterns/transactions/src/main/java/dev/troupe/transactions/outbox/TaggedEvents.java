@@ -9,6 +9,7 @@ import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.offsets.Envelopes;
 import dev.troupe.transactions.offsets.Offsets;
 import dev.troupe.transactions.offsets.UnreadableEvents;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.javadsl.CurrentEventsByTagQuery;
 import org.apache.pekko.persistence.query.javadsl.EventsByTagQuery;
 import org.apache.pekko.persistence.query.javadsl.ReadJournal;
 import org.apache.pekko.stream.Materializer;
@@ -58,6 +61,12 @@ final class TaggedEvents {
           "troupe.outbox.read-journal = %s cannot work: it does not find events by tag (EventsByTagQuery)"
               .formatted(readJournal));
     }
+    if (outbox.settings().skipsBefore().isPresent()
+        && !(found instanceof CurrentEventsByTagQuery)) {
+      throw new SettingsException(
+          "The outbox '%s' cannot start from now, because %s lacks CurrentEventsByTagQuery: remove startingFromNow"
+              .formatted(outbox.name(), readJournal));
+    }
     this.journal = byTag;
     this.lenient = UnreadableEvents.lenient(system, readJournal).filter(it -> !hasLanes);
   }
@@ -89,6 +98,24 @@ final class TaggedEvents {
                     .mapAsync(1, batch -> withKeys(batch, keys))
                     .mapAsync(1, handler::apply)
                     .runWith(Sink.ignore(), materializer));
+  }
+
+  /**
+   * Returns the offset up to which all events are older than this time. It stops at the journal's
+   * current end, so a clock that is ahead skips no future event.
+   */
+  CompletionStage<String> offsetBefore(Instant time, Materializer materializer) {
+    Offset first = Offset.noOffset();
+    return release("")
+        .thenCompose(
+            registered ->
+                lenient
+                    .map(it -> it.eventsOfAnyBuild(tag, first, false))
+                    .orElseGet(
+                        () -> ((CurrentEventsByTagQuery) journal).currentEventsByTag(tag, first))
+                    .takeWhile(it -> it.timestamp() < time.toEpochMilli())
+                    .runFold(first, (before, event) -> event.offset(), materializer))
+        .thenApply(Offsets::text);
   }
 
   private static CompletionStage<List<Keyed>> withKeys(

@@ -1,0 +1,95 @@
+package dev.troupe.transactions.failures;
+
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.failures.Application.Sale;
+import dev.troupe.transactions.outbox.Outbox;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A deploy adds an outbox to an application that has history. */
+class NewOutboxTest {
+
+  private static final Function<ActorSystem<?>, Optional<Outbox>> NONE = it -> Optional.empty();
+
+  private final List<String> sent = new ArrayList<>();
+
+  private Function<ActorSystem<?>, Optional<Outbox>> outbox(boolean startsFromNow) {
+    return system -> {
+      var builder = Transactions.get(system).outbox("sales", Sale.class);
+      return Optional.of(
+          (startsFromNow ? builder.startingFromNow() : builder)
+              .handle((message, sale) -> sent.add(sale.item())));
+    };
+  }
+
+  @Test
+  void publishesAllHistoryByDefault() {
+    try (var app = new Application<>(1, NONE)) {
+      app.sell("ada", "old");
+      app.deploy(outbox(false));
+
+      assertThat(sent).containsExactly("old");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void skipsOnlyTheHistoryBeforeItsFirstStart(int nodes) {
+    try (var app = new Application<>(nodes, NONE)) {
+      app.sell("ada", "old", "older");
+      app.deploy(outbox(true));
+      app.sell("ada", "tea");
+      app.deploy(NONE);
+      app.sell("ada", "jam");
+      app.deploy(outbox(true));
+
+      assertThat(sent).containsExactly("tea", "jam");
+    }
+  }
+
+  @Test
+  void remembersAStartWithoutAnyEvent() {
+    try (var app = new Application<>(1, outbox(true))) {
+      app.deploy(NONE);
+      app.sell("ada", "tea");
+      app.deploy(outbox(true));
+
+      assertThat(sent).containsExactly("tea");
+    }
+  }
+
+  @Test
+  void clockThatIsAheadAtTheStartSkipsNoLaterEvent() {
+    try (var app = new Application<>(1, NONE)) {
+      app.sell("ada", "old");
+      app.sim.node("n1").clocks().jump(ofDays(1));
+      app.deploy(outbox(true));
+      app.sim.node("n1").clocks().jump(ofDays(-1));
+      app.sell("ada", "tea");
+
+      assertThat(sent).containsExactly("tea");
+    }
+  }
+
+  @Test
+  void resetPublishesTheHistoryThatWasSkipped() {
+    try (var app = new Application<>(1, NONE)) {
+      app.sell("ada", "old");
+      app.deploy(outbox(true));
+      app.ask(it -> it.orElseThrow().resetOffset());
+      app.sim.runFor(ofSeconds(2));
+
+      assertThat(sent).containsExactly("old");
+    }
+  }
+}
