@@ -1,9 +1,13 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.transactions.saga.scheduling.SagaTimers;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
@@ -29,6 +33,9 @@ public sealed interface LocalStep extends Function<Known, Facts> {
   /** The prefix of the name of a condition, before that of the step that it guards. */
   String CONDITION = "if:";
 
+  /** The prefix of the name of a step that computes how long the next one waits. */
+  String TIME = "time:";
+
   /** The name of the step whose result is that of the saga. */
   String RESULT = "result:";
 
@@ -42,21 +49,52 @@ public sealed interface LocalStep extends Function<Known, Facts> {
   }
 
   /**
-   * @param isCondition whether the next step is skipped if this one returns {@link #SKIPPED}
+   * @param isCondition whether the next step is skipped if this one has the result {@link #SKIPPED}
+   * @param result the class of the application's result, or {@code Void}
    */
-  record Call(Code code, boolean isCondition, OptionalInt concurrency) implements LocalStep {}
+  record Call(Code code, boolean isCondition, OptionalInt concurrency, Class<?> result)
+      implements LocalStep {}
 
   /**
    * Ends with a signal, or when its time has passed.
    *
+   * @param time empty if the previous step computes it
    * @param isRequired whether the step is refused in the second case
+   * @param result the class of the signal's value, or {@code Void}
    */
-  record Wait(Duration time, boolean isRequired) implements LocalStep {}
+  record Wait(Optional<Duration> time, boolean isRequired, Class<?> result) implements LocalStep {
+
+    /** Returns the result of a step that computes the time of the next. */
+    public static Facts lasting(Duration time) {
+      return Facts.of("for", time.toString());
+    }
+
+    public static Facts until(Instant end) {
+      return Facts.of("until", end.toString());
+    }
+
+    /** Returns the end of a wait that begins now. A time that has passed ends it at once. */
+    Instant end(Instant now, Supplier<Facts> computed) {
+      Duration left = time.orElseGet(() -> timeIn(computed.get(), now));
+      return left.isNegative() ? now : now.plus(SagaTimers.bounded(left));
+    }
+
+    private static Duration timeIn(Facts computed, Instant now) {
+      return computed
+          .find("until")
+          .map(end -> Duration.between(now, Instant.parse(end)))
+          .orElseGet(() -> Duration.parse(computed.text("for")));
+    }
+  }
+
+  Class<?> result();
 
   /** Returns the name of a step as an operator sees it. */
   static String label(String step) {
     if (step.startsWith(CONDITION)) {
       return "condition for " + label(step.substring(CONDITION.length()));
+    } else if (step.startsWith(TIME)) {
+      return "time for " + label(step.substring(TIME.length()));
     } else if (step.startsWith(SIGNAL)) {
       return step.substring(SIGNAL.length()) + " signal";
     }

@@ -11,7 +11,6 @@ import dev.troupe.transactions.saga.Saga.SagaTurned;
 import dev.troupe.transactions.saga.Saga.StepDecided;
 import dev.troupe.transactions.saga.Saga.StepRefused;
 import dev.troupe.transactions.saga.Saga.StepUnknown;
-import dev.troupe.transactions.saga.scheduling.SagaTimers;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -201,7 +200,7 @@ final class Planner {
         () -> {
           Facts facts =
               action.request() instanceof LocalStep.Wait it
-                  ? Request.until(now.plus(SagaTimers.bounded(it.time())))
+                  ? Request.until(it.end(now, () -> resultBefore(saga, step)))
                   : Objects.requireNonNull(
                       action.request().apply(saga.known()), "the request is null");
           var key = new RequestKey(client, ++sequence);
@@ -212,6 +211,10 @@ final class Planner {
             onFailure.apply(
                 Saga.cut(
                     "the request for '%s' could not be built: %s".formatted(action.what(), e))));
+  }
+
+  private static Facts resultBefore(Progress saga, Step step) {
+    return saga.steps().get(saga.steps().indexOf(saga.step(step.name())) - 1).results();
   }
 
   private Event overdue(Progress saga) {

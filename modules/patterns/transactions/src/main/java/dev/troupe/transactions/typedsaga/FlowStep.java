@@ -35,7 +35,9 @@ public final class FlowStep<T, R> {
   private final Class<R> type;
   private Step step;
   private Predicate<SagaContext<T>> condition;
+  private Function<SagaContext<T>, Facts> time;
   private boolean isPivot;
+  private boolean runsWithPrevious;
 
   FlowStep(SagaFlow<T> flow, Class<R> type, Step step) {
     this.flow = flow;
@@ -76,7 +78,7 @@ public final class FlowStep<T, R> {
     require(
         step.participant().equals(LocalStep.CALLS),
         "is not a function: use Step.undoneBy for a participant");
-    step = step.undoneBy("undo " + name(), flow.code(code, false));
+    step = step.undoneBy("undo " + name(), flow.code(code, false, Void.class));
     return this;
   }
 
@@ -122,9 +124,33 @@ public final class FlowStep<T, R> {
     var code = ((LocalStep.Call) step.action().request()).code();
     var limited =
         new Step.Action(
-            name(), new LocalStep.Call(code, false, OptionalInt.of(calls)), step.action().retry());
+            name(),
+            new LocalStep.Call(code, false, OptionalInt.of(calls), type),
+            step.action().retry());
     step = new Step(name(), step.participant(), limited, step.undo(), step.leavesNothing());
     return this;
+  }
+
+  /** Sets the function that computes how long this step waits. */
+  FlowStep<T, R> timedBy(Function<SagaContext<T>, Facts> function) {
+    time = function;
+    return this;
+  }
+
+  void joinPrevious() {
+    runsWithPrevious = true;
+  }
+
+  boolean runsWithPrevious() {
+    return runsWithPrevious;
+  }
+
+  /** Returns the step for a stage with others. */
+  Step parallel() {
+    require(
+        condition == null && !isPivot && !step.participant().equals(LocalStep.WAITS),
+        "cannot run together with others, because it waits, is the pivot or has a condition: run it before or after them");
+    return step;
   }
 
   private void require(boolean holds, String problem) {
@@ -138,25 +164,32 @@ public final class FlowStep<T, R> {
   }
 
   /**
-   * A condition is a step too, so it is evaluated outside the orchestrator, and its result stored.
+   * A condition and a computed time are steps too, so they are evaluated outside the orchestrator,
+   * and their results stored.
    */
   void addTo(SagaDefinition.Builder definition) {
     var holds = condition;
     if (holds != null) {
-      var test =
-          flow.code(
-              it ->
-                  CompletableFuture.completedStage(
-                      CallOutcome.done(holds.test(it) ? Facts.NONE : LocalStep.SKIPPED)),
-              true);
-      definition.step(
-          Step.of(CONDITION + name(), LocalStep.CALLS, CONDITION + name(), test).leavingNothing());
+      definition.step(preceding(CONDITION, it -> holds.test(it) ? Facts.NONE : LocalStep.SKIPPED));
+    }
+    if (time != null) {
+      definition.step(preceding(LocalStep.TIME, time));
     }
     if (isPivot) {
       definition.pivot(step);
     } else {
       definition.step(step);
     }
+  }
+
+  /** Returns a step that, if it is skipped, makes the next one be skipped too. */
+  private Step preceding(String prefix, Function<SagaContext<T>, Facts> function) {
+    var code =
+        flow.code(
+            it -> CompletableFuture.completedStage(CallOutcome.done(function.apply(it))),
+            true,
+            Void.class);
+    return Step.of(prefix + name(), LocalStep.CALLS, prefix + name(), code).leavingNothing();
   }
 
   /** Ignores a signal that arrived before its step was skipped. */

@@ -3,10 +3,13 @@ package dev.troupe.transactions.typedsaga;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.LocalStep;
+import dev.troupe.transactions.saga.LocalStep.Wait;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Step;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -19,7 +22,8 @@ import org.apiguardian.api.API;
 
 /**
  * Builds a {@link SagaDefinition} whose steps are functions with typed results, conditions and
- * waits. The steps run in the order of the calls. Not thread-safe.
+ * waits. The steps run in the order of the calls, unless they are {@link #together}. Not
+ * thread-safe.
  *
  * <p>Each attempt has its own thread, and may block. Its result is stored, as JSON of up to 4 kB,
  * so a finished step never runs again. An unfinished one runs again after a failure or a crash, and
@@ -43,7 +47,8 @@ public final class SagaFlow<T> {
   private Optional<Duration> deadline = Optional.empty();
 
   /**
-   * @param version increase it when you add, remove, rename or reorder steps or conditions
+   * @param version increase it when you add, remove, rename or reorder steps, conditions or
+   *     computed times
    */
   public SagaFlow(String name, int version, Class<T> data) {
     this.name = name;
@@ -110,19 +115,80 @@ public final class SagaFlow<T> {
 
   /** Adds a pause, which outlasts restarts. */
   public FlowStep<T, Void> sleep(String step, Duration time) {
-    return add(Void.class, waiting(step, time, false));
+    return waiting(Void.class, step, Optional.of(time), false);
+  }
+
+  /**
+   * Adds a pause whose length is computed once, when the saga reaches it. One that is not positive
+   * ends at once.
+   */
+  public FlowStep<T, Void> sleep(String step, Function<SagaContext<T>, Duration> time) {
+    return waiting(Void.class, step, Optional.empty(), false).timedBy(time.andThen(Wait::lasting));
+  }
+
+  /** Adds a pause until an instant, which is computed once, and may have passed. */
+  public FlowStep<T, Void> sleepUntil(String step, Function<SagaContext<T>, Instant> end) {
+    return waiting(Void.class, step, Optional.empty(), false).timedBy(end.andThen(Wait::until));
   }
 
   /**
    * Adds a wait for {@link Sagas#signal}, whose value is the result. The timeout refuses the step.
    */
   public <V> FlowStep<T, V> await(Signal<V> signal, Duration timeout) {
-    return add(signal.type(), waiting(signal.step(), timeout, true));
+    return waiting(signal.type(), signal.step(), Optional.of(timeout), true);
   }
 
-  /** Like {@link #await}, but after the timeout the saga continues without a result. */
+  /** Like {@link #await(Signal, Duration)}, with a timeout that is computed once. */
+  public <V> FlowStep<T, V> await(Signal<V> signal, Function<SagaContext<T>, Duration> timeout) {
+    return waiting(signal, true).timedBy(timeout.andThen(Wait::lasting));
+  }
+
+  /** Like {@link #await(Signal, Duration)}, with a timeout at an instant that is computed once. */
+  public <V> FlowStep<T, V> awaitUntil(Signal<V> signal, Function<SagaContext<T>, Instant> end) {
+    return waiting(signal, true).timedBy(end.andThen(Wait::until));
+  }
+
+  /**
+   * Like {@link #await(Signal, Duration)}, but after the timeout the saga continues without a
+   * result.
+   */
   public <V> FlowStep<T, V> awaitOptional(Signal<V> signal, Duration timeout) {
-    return add(signal.type(), waiting(signal.step(), timeout, false));
+    return waiting(signal.type(), signal.step(), Optional.of(timeout), false);
+  }
+
+  /** Like {@link #awaitOptional(Signal, Duration)}, with a timeout that is computed once. */
+  public <V> FlowStep<T, V> awaitOptional(
+      Signal<V> signal, Function<SagaContext<T>, Duration> timeout) {
+    return waiting(signal, false).timedBy(timeout.andThen(Wait::lasting));
+  }
+
+  /** Like {@link #awaitUntil}, but after the timeout the saga continues without a result. */
+  public <V> FlowStep<T, V> awaitOptionalUntil(
+      Signal<V> signal, Function<SagaContext<T>, Instant> end) {
+    return waiting(signal, false).timedBy(end.andThen(Wait::until));
+  }
+
+  /**
+   * Runs these steps at the same time, and compensates them at the same time. The next step starts
+   * when all have succeeded. They must not use each other's results.
+   *
+   * @param together consecutive steps of this flow, in their order. None may wait, be the pivot or
+   *     have a condition
+   * @throws IllegalArgumentException if they are not consecutive
+   */
+  @SafeVarargs
+  public final SagaFlow<T> together(FlowStep<T, ?>... together) {
+    var group = new ArrayList<FlowStep<T, ?>>();
+    for (FlowStep<T, ?> step : together) {
+      group.add(step);
+    }
+    if (Collections.indexOfSubList(steps, group) < 0) {
+      throw new IllegalArgumentException(
+          "The steps %s cannot run together: add them to this flow one after the other, and list them in that order"
+              .formatted(group.stream().map(FlowStep::name).toList()));
+    }
+    group.stream().skip(1).forEach(FlowStep::joinPrevious);
+    return this;
   }
 
   /** Adds the last step, which computes the saga's result; see {@link Sagas#result}. */
@@ -132,14 +198,27 @@ public final class SagaFlow<T> {
   }
 
   /**
-   * Returns the definition. A condition counts as a step.
+   * Returns the definition. A condition and a computed time each count as a step.
    *
    * @throws IllegalArgumentException if it is invalid
    */
   public SagaDefinition build() {
     var definition = SagaDefinition.named(name, version);
     deadline.ifPresent(definition::deadline);
-    steps.forEach(it -> it.addTo(definition));
+    var stages = new ArrayList<List<FlowStep<T, ?>>>();
+    for (FlowStep<T, ?> step : steps) {
+      if (!step.runsWithPrevious()) {
+        stages.add(new ArrayList<>());
+      }
+      stages.getLast().add(step);
+    }
+    for (List<FlowStep<T, ?>> stage : stages) {
+      if (stage.size() == 1) {
+        stage.getFirst().addTo(definition);
+      } else {
+        definition.together(stage.stream().map(FlowStep::parallel).toArray(Step[]::new));
+      }
+    }
     return definition.build();
   }
 
@@ -148,24 +227,30 @@ public final class SagaFlow<T> {
     return data;
   }
 
-  private static Step waiting(String step, Duration time, boolean isRequired) {
-    if (!time.isPositive()) {
-      throw new IllegalArgumentException(
-          "The step '%s' waits for %s: use more than 0".formatted(step, time));
-    }
-    return Step.of(step, LocalStep.WAITS, "wait", new LocalStep.Wait(time, isRequired))
-        .leavingNothing();
+  private <V> FlowStep<T, V> waiting(Signal<V> signal, boolean isRequired) {
+    return waiting(signal.type(), signal.step(), Optional.empty(), isRequired);
   }
 
-  LocalStep.Call code(Code<T> function, boolean isCondition) {
+  private <R> FlowStep<T, R> waiting(
+      Class<R> result, String step, Optional<Duration> time, boolean isRequired) {
+    if (time.isPresent() && !time.get().isPositive()) {
+      throw new IllegalArgumentException(
+          "The step '%s' waits for %s: use more than 0".formatted(step, time.get()));
+    }
+    var wait = new Wait(time, isRequired, result);
+    return add(result, Step.of(step, LocalStep.WAITS, "wait", wait).leavingNothing());
+  }
+
+  LocalStep.Call code(Code<T> function, boolean isCondition, Class<?> result) {
     return new LocalStep.Call(
         (system, invocation) -> function.call(new SagaContext<>(system, data, invocation)),
         isCondition,
-        OptionalInt.empty());
+        OptionalInt.empty(),
+        result);
   }
 
   private <R> FlowStep<T, R> add(Class<R> result, String step, Code<T> function) {
-    return add(result, Step.of(step, LocalStep.CALLS, step, code(function, false)));
+    return add(result, Step.of(step, LocalStep.CALLS, step, code(function, false, result)));
   }
 
   private <R> FlowStep<T, R> add(Class<R> result, Step step) {

@@ -22,6 +22,8 @@ import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.SagaSettings;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.SpreadOrchestrator;
+import dev.troupe.transactions.saga.Stage;
+import dev.troupe.transactions.saga.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +34,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.pattern.Patterns;
 import org.apiguardian.api.API;
 
@@ -78,6 +81,7 @@ public final class Sagas<T> {
       var here = ConfigValueFactory.fromAnyRef(name);
       config = config.withFallback(here.atPath("troupe.saga.owners." + it));
     }
+    Stream.of(all).forEach(it -> registerResults(system, it));
     var settings = SagaSettings.from(config);
     var definitions = Definitions.of(all);
     ActorRef<Saga.Command> actor =
@@ -87,6 +91,17 @@ public final class Sagas<T> {
                 new SpreadOrchestrator(
                     SagaOwner.of(placement, it, calls, newest.name()), settings, definitions));
     return new Sagas<>(newest.name(), JsonValues.of(system, data), placement, actor);
+  }
+
+  /** Makes the types of results and signals known to the compatibility test. */
+  private static void registerResults(ActorSystem<?> system, SagaDefinition definition) {
+    for (Stage stage : definition.stages()) {
+      for (Step step : stage.steps()) {
+        if (step.action().request() instanceof LocalStep it && it.result() != Void.class) {
+          JsonValues.of(system, it.result());
+        }
+      }
+    }
   }
 
   private <R> CompletionStage<R> call(Function<Resender, CompletionStage<R>> requests) {
