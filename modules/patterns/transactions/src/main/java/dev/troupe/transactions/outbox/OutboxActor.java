@@ -447,7 +447,10 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   /** Persists the progress atomically with further events. */
   private EffectBuilder<Event, OutboxState> save(OutboxState state, List<? extends Event> further) {
     Advanced progress = intake.takeProgress();
+    // Its first read is stored, so that a build that starts from now skips no pending message.
+    boolean isFirstRead = state.isNew() && !progress.readTo().equals(state.readTo());
     if (further.isEmpty()
+        && !isFirstRead
         && progress.sent().isEmpty()
         && progress.offset().equals(state.offset())) {
       return Effect().none().thenRun(this::pump);

@@ -66,8 +66,8 @@ public final class OutboxBuilder<P> {
 
   /**
    * Makes a new outbox skip the events that were persisted before this call, by their timestamps.
-   * By default it publishes all that the journal has. An outbox that has run before continues from
-   * its stored offset either way.
+   * By default it publishes all that the journal has. An outbox that has read an event before
+   * continues from its stored offset either way.
    */
   public OutboxBuilder<P> startingFromNow() {
     return with(settings.skippingBefore(Troupe.get(placement.system()).node().wall().now()));

@@ -9,6 +9,7 @@ import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.offsets.Envelopes;
 import dev.troupe.transactions.offsets.Offsets;
 import dev.troupe.transactions.offsets.UnreadableEvents;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
@@ -37,6 +39,8 @@ final class TaggedEvents {
 
   /** The maximum size of a batch. */
   private static final int BATCH_SIZE = 500;
+
+  private static final Duration MAX_SKEW = Duration.ofMinutes(1);
 
   final OutboxContext outbox;
   private final String tag;
@@ -102,10 +106,13 @@ final class TaggedEvents {
 
   /**
    * Returns the offset up to which all events are older than this time. It stops at the journal's
-   * current end, so a clock that is ahead skips no future event.
+   * current end, so a clock that is ahead skips no future event. An event that is dated in the
+   * future has come from a wrong clock, and does not end the search.
    */
   CompletionStage<String> offsetBefore(Instant time, Materializer materializer) {
     Offset first = Offset.noOffset();
+    long start = time.toEpochMilli();
+    LongSupplier future = () -> outbox.node().wall().now().plus(MAX_SKEW).toEpochMilli();
     return release("")
         .thenCompose(
             registered ->
@@ -113,7 +120,8 @@ final class TaggedEvents {
                     .map(it -> it.eventsOfAnyBuild(tag, first, false))
                     .orElseGet(
                         () -> ((CurrentEventsByTagQuery) journal).currentEventsByTag(tag, first))
-                    .takeWhile(it -> it.timestamp() < time.toEpochMilli())
+                    .takeWhile(it -> it.timestamp() < start || it.timestamp() > future.getAsLong())
+                    .filter(it -> it.timestamp() < start)
                     .runFold(first, (before, event) -> event.offset(), materializer))
         .thenApply(Offsets::text);
   }

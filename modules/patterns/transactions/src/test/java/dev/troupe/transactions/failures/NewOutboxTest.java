@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.failures.Application.Sale;
 import dev.troupe.transactions.outbox.Outbox;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,6 +79,38 @@ class NewOutboxTest {
       app.sell("ada", "tea");
 
       assertThat(sent).containsExactly("tea");
+    }
+  }
+
+  @Test
+  void outboxThatHasNeverDeliveredKeepsItsPendingMessages() {
+    Function<ActorSystem<?>, Optional<Outbox>> failing =
+        it ->
+            Optional.of(
+                Transactions.get(it)
+                    .outbox("sales", Sale.class)
+                    .handle(
+                        (message, sale) -> {
+                          throw new IOException("503");
+                        }));
+    try (var app = new Application<>(1, failing)) {
+      app.sell("ada", "tea", "jam");
+      app.deploy(outbox(true));
+
+      assertThat(sent).containsExactly("tea", "jam");
+    }
+  }
+
+  @Test
+  void oldEventFromAWrongClockDoesNotEndTheHistory() {
+    try (var app = new Application<>(1, NONE)) {
+      app.sim.node("n1").clocks().jump(ofDays(30));
+      app.sell("ada", "from the future");
+      app.sim.node("n1").clocks().jump(ofDays(-30));
+      app.sell("bob", "old");
+      app.deploy(outbox(true));
+
+      assertThat(sent).isEmpty();
     }
   }
 
