@@ -173,7 +173,12 @@ public final class FlowStep<T, R> {
       definition.step(preceding(CONDITION, it -> holds.test(it) ? Facts.NONE : LocalStep.SKIPPED));
     }
     if (time != null) {
-      definition.step(preceding(LocalStep.TIME, time));
+      Step computation = preceding(LocalStep.TIME, time);
+      var action =
+          new Step.Action(
+              computation.name(), computation.action().request(), step.action().retry());
+      definition.step(
+          new Step(computation.name(), LocalStep.CALLS, action, Optional.empty(), true));
     }
     if (isPivot) {
       definition.pivot(step);

@@ -174,7 +174,7 @@ public final class SagaFlow<T> {
    *
    * @param together consecutive steps of this flow, in their order. None may wait, be the pivot or
    *     have a condition
-   * @throws IllegalArgumentException if they are not consecutive
+   * @throws IllegalArgumentException if they are not consecutive, or one is in another group
    */
   @SafeVarargs
   public final SagaFlow<T> together(FlowStep<T, ?>... together) {
@@ -182,9 +182,14 @@ public final class SagaFlow<T> {
     for (FlowStep<T, ?> step : together) {
       group.add(step);
     }
-    if (Collections.indexOfSubList(steps, group) < 0) {
+    int first = Collections.indexOfSubList(steps, group);
+    if (first < 0
+        || steps.stream()
+            .skip(first)
+            .limit(group.size() + 1L)
+            .anyMatch(FlowStep::runsWithPrevious)) {
       throw new IllegalArgumentException(
-          "The steps %s cannot run together: add them to this flow one after the other, and list them in that order"
+          "The steps %s cannot run together: add them to this flow one after the other, list them in that order, and put each in one group only"
               .formatted(group.stream().map(FlowStep::name).toList()));
     }
     group.stream().skip(1).forEach(FlowStep::joinPrevious);

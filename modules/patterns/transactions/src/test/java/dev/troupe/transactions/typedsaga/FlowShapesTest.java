@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.core.extension.Compatibility;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.RetryPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,6 +125,17 @@ class FlowShapesTest extends OneNodeOfSagas {
     assertThatThrownBy(() -> flow.together(first, last)).hasMessageContaining("[first, last]");
     assertThatThrownBy(() -> flow.together(first, pause).build())
         .hasMessageContaining("'pause' cannot run together");
+    assertThatThrownBy(() -> flow.together(pause, last)).hasMessageContaining("in one group");
+  }
+
+  @Test
+  void computationOfATimeHasTheRetryPolicyOfItsWait() {
+    flow.sleep("trial", it -> null).retried(RetryPolicy.DEFAULT.withMaxAttempts(2), ofSeconds(1));
+    start(1);
+
+    var saga = after(ofSeconds(10), 0);
+    assertThat(saga.status()).isEqualTo(COMPENSATED);
+    assertThat(saga.note()).contains("time for trial", "attempt 2, the last");
   }
 
   @Test
