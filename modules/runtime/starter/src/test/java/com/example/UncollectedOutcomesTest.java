@@ -15,6 +15,7 @@ import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.Known;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaDefinition;
+import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.saga.StepStatus;
 import dev.troupe.transactions.typedsaga.SagaFlow;
@@ -363,6 +364,30 @@ class UncollectedOutcomesTest {
     sim.runFor(ofSeconds(60));
 
     assertThat(Set.copyOf(calls)).hasSize(60);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2500, 2700, 2800})
+  void resendThatCrossesAFailureDoesNotEndTheBackoff(int failureMillis) {
+    orchestrators = Set.of("n3");
+    var step = Step.of("cards", "charge").retried(ONCE.withMaxAttempts(3), ofMinutes(1));
+    var order = SagaDefinition.named("order", 1).pivot(step).build();
+    definition = it -> it.sagas(Integer.class, order);
+    start("troupe.saga.shards = 1", 0);
+    var slow = sim.node("n1").disk().settings().withForce(Latency.fixed(ofMillis(300)));
+    sim.nodes().forEach(it -> it.disk().settings(slow));
+    chargesFail = true;
+    failureTime = () -> ofMillis(failureMillis);
+
+    for (int i = 0; i < 300; i++) {
+      String key = "failing-" + i;
+      sim.runFor(ofMillis(100)).node("n3").call("start", it -> orders.get("n3").start(key, 0));
+    }
+
+    for (int i = 0; i < 30; i++) {
+      String key = "failing-" + i;
+      assertThat(ask(it -> it.find(key)).orElseThrow().status()).isEqualTo(SagaStatus.PARKED);
+    }
   }
 
   @ParameterizedTest

@@ -88,7 +88,7 @@ record LateSuccesses(SagaState state, Instant now) {
       events.addAll(restore(success, saga, state.definition(resident).orElseThrow()));
       events.add(done);
       events.add(abandonedAgain(saga, "the compensation of '%s'".formatted(step.name())));
-    } else if (step.isLate()) {
+    } else if (step.isLate() || step.status() == StepStatus.COMPENSATION_FAILED) {
       events.add(done);
       events.addAll(resident.status() == SagaStatus.PARKED ? reconsider(after) : List.of());
     }

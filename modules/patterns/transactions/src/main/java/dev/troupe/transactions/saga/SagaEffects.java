@@ -209,6 +209,17 @@ final class SagaEffects {
     }
   }
 
+  /** Resends a request without an attempt, unless its failure has arrived meanwhile. */
+  void sendAgain(SagaState state, RequestKey key, Instant now) {
+    if (!isBackingOff(key)) {
+      send(state, key, true, now);
+    }
+  }
+
+  private boolean isBackingOff(RequestKey key) {
+    return timers.pending(key).filter(RetryDue.class::isInstance).isPresent();
+  }
+
   private void send(PendingRequest asked, Step.Action action, Instant now) {
     Request request = asked.request();
     if (request.waitsUntil().isPresent()) {
@@ -316,7 +327,8 @@ final class SagaEffects {
     if (wasResent || !state.isCompensatedAnyway(asked)) {
       return setBack(state, key, new Setback(Setback.Kind.DRAINING, reason), now);
     }
-    String cause = asked.saga().pastDeadline() ? "the deadline passed" : "the saga was cancelled";
+    String other = asked.saga().turned() ? "the saga was cancelled" : "a parallel step failed";
+    String cause = asked.saga().pastDeadline() ? "the deadline passed" : other;
     return asked.step().attempts() > 1
         ? state.giveUp(asked, now)
         : state.answered(new Participant.Refused(key, cause + " before it was called"), now);
@@ -414,7 +426,8 @@ final class SagaEffects {
   List<Event> setBack(SagaState state, RequestKey key, Setback setback, Instant now) {
     inFlight.remove(key);
     var asked = state.table().asked(key).filter(it -> state.action(it).isPresent());
-    if (asked.isEmpty()) {
+    // A resend that has crossed a failure is acknowledged too, which must not end the backoff.
+    if (asked.isEmpty() || setback.kind() != Setback.Kind.FAILED && isBackingOff(key)) {
       return List.of();
     }
     state.table().setbacks().add(asked.get().saga(), setback);

@@ -307,7 +307,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
           effects.keepsWaiting(state, it) ? Effect().none() : handle(state, it.attempt());
       case SetBack(Setback.Of(var key, var setback)) ->
           endAttempt(state, key, effects.setBack(state, key, setback, now));
-      case ResendDue(var key) -> Effect().none().thenRun(s -> effects.send(s, key, true, now));
+      case ResendDue(var key) -> Effect().none().thenRun(s -> effects.sendAgain(s, key, now));
       case RetryDue(var key) -> persistAndRun(state.retry(key, now));
       case DeadlineDue(var saga) ->
           persistAndRun(state.deadline(saga, now))

@@ -190,6 +190,24 @@ class LateSuccessTest extends OneNodeOfSagas {
   }
 
   @Test
+  void abandonedRefundCountsAfterItsRetryWasRefused() {
+    flow.step("charge", it -> {})
+        .compensatedBy(
+            (it, none) -> {
+              if (!keys.add("first")) {
+                throw new RejectedException("the refund exists");
+              }
+              slowly(ofMinutes(20), "refund");
+            });
+    flow.check("approved", it -> false);
+    start(1);
+
+    assertThat(after(ofMinutes(15), 0).status()).isEqualTo(PARKED);
+    assertThat(after(ofMinutes(6), 0).status()).isEqualTo(COMPENSATED);
+    assertThat(calls).containsExactly("refund");
+  }
+
+  @Test
   void abandonedSagaRecordsTheSuccess() {
     flow.step("charge", String.class, this::charge)
         .retried(RetryPolicy.DEFAULT.withMaxAttempts(1), ofMinutes(2))

@@ -34,7 +34,7 @@ public final class SagaTimers<M> {
 
   private final TimerScheduler<M> timers;
   private final Function<Elapsed<M>, M> toMessage;
-  private final Map<Object, Long> current = new LinkedHashMap<>();
+  private final Map<Object, Elapsed<M>> current = new LinkedHashMap<>();
   private long started;
 
   /**
@@ -53,16 +53,19 @@ public final class SagaTimers<M> {
   /** Starts the timer, replacing any with the same key. A negative delay counts as zero. */
   public void start(Object key, M message, Duration delay) {
     Duration part = delay.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : delay;
-    current.put(key, ++started);
-    timers.startSingleTimer(
-        key,
-        toMessage.apply(new Elapsed<>(key, started, message, delay.minus(part))),
-        part.isNegative() ? Duration.ZERO : part);
+    var timer = new Elapsed<>(key, ++started, message, delay.minus(part));
+    current.put(key, timer);
+    timers.startSingleTimer(key, toMessage.apply(timer), part.isNegative() ? Duration.ZERO : part);
+  }
+
+  /** Returns the message of the timer with this key, until it is taken or cancelled. */
+  public Optional<M> pending(Object key) {
+    return Optional.ofNullable(current.get(key)).map(Elapsed::message);
   }
 
   /** Returns the timer's message, unless it was replaced or cancelled, or has time left. */
   public Optional<M> take(Elapsed<M> timer) {
-    if (!current.remove(timer.key(), timer.number())) {
+    if (!current.remove(timer.key(), timer)) {
       return Optional.empty();
     } else if (timer.left().isPositive()) {
       start(timer.key(), timer.message(), timer.left());
