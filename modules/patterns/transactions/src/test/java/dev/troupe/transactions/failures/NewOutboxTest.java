@@ -20,9 +20,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A deploy adds an outbox to an application that has history. */
 class NewOutboxTest {
 
-  private static final Function<ActorSystem<?>, Optional<Outbox>> NONE = it -> Optional.empty();
-
   private final List<String> sent = new ArrayList<>();
+
+  private Optional<Outbox> none(ActorSystem<?> system) {
+    return Optional.empty();
+  }
 
   private Function<ActorSystem<?>, Optional<Outbox>> outbox(boolean startsFromNow) {
     return system -> {
@@ -35,7 +37,7 @@ class NewOutboxTest {
 
   @Test
   void publishesAllHistoryByDefault() {
-    try (var app = new Application<>(1, NONE)) {
+    try (var app = new Application<>(1, this::none)) {
       app.sell("ada", "old");
       app.deploy(outbox(false));
 
@@ -46,11 +48,11 @@ class NewOutboxTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void skipsOnlyTheHistoryBeforeItsFirstStart(int nodes) {
-    try (var app = new Application<>(nodes, NONE)) {
+    try (var app = new Application<>(nodes, this::none)) {
       app.sell("ada", "old", "older");
       app.deploy(outbox(true));
       app.sell("ada", "tea");
-      app.deploy(NONE);
+      app.deploy(this::none);
       app.sell("ada", "jam");
       app.deploy(outbox(true));
 
@@ -61,7 +63,7 @@ class NewOutboxTest {
   @Test
   void remembersAStartWithoutAnyEvent() {
     try (var app = new Application<>(1, outbox(true))) {
-      app.deploy(NONE);
+      app.deploy(this::none);
       app.sell("ada", "tea");
       app.deploy(outbox(true));
 
@@ -71,7 +73,7 @@ class NewOutboxTest {
 
   @Test
   void clockThatIsAheadAtTheStartSkipsNoLaterEvent() {
-    try (var app = new Application<>(1, NONE)) {
+    try (var app = new Application<>(1, this::none)) {
       app.sell("ada", "old");
       app.sim.node("n1").clocks().jump(ofDays(1));
       app.deploy(outbox(true));
@@ -103,7 +105,7 @@ class NewOutboxTest {
 
   @Test
   void oldEventFromAWrongClockDoesNotEndTheHistory() {
-    try (var app = new Application<>(1, NONE)) {
+    try (var app = new Application<>(1, this::none)) {
       app.sim.node("n1").clocks().jump(ofDays(30));
       app.sell("ada", "from the future");
       app.sim.node("n1").clocks().jump(ofDays(-30));
@@ -116,7 +118,7 @@ class NewOutboxTest {
 
   @Test
   void resetPublishesTheHistoryThatWasSkipped() {
-    try (var app = new Application<>(1, NONE)) {
+    try (var app = new Application<>(1, this::none)) {
       app.sell("ada", "old");
       app.deploy(outbox(true));
       app.ask(it -> it.orElseThrow().resetOffset());
