@@ -57,6 +57,9 @@ final class Receipts extends Part<Outbox> {
                 entry ->
                     run.downstream.compute(
                         node, Site.OUTBOX_MAP, entry.id(), () -> Mail.of(entry)));
+    if (run.isIn(Feature.DEPLOYS) && !delivered.isEmpty()) {
+      outbox = outbox.startingFromNow(); // It has run, so this must skip nothing.
+    }
     if (usesSink) {
       outbox = outbox.retryPolicy(RetryPolicy.DEFAULT.withDelays(ofMillis(50), ofSeconds(30)));
     } else if (node.blocks()) {
