@@ -110,19 +110,19 @@ class StoredJobsTest {
 
   @Test
   void deadLettersAreListedRetriedAndExpire() {
-    String retention = "troupe.coordination.jobs.dead-letter-retention = 24h";
-    try (var app = new Mailer(1, 1, SMALL_HEAP + WORKERS + retention)) {
+    try (var app = new Mailer(1, 1, SMALL_HEAP + WORKERS)) {
       app.enqueue(-800, 0, ZERO);
       app.sim.runFor(ofSeconds(5));
       assertThat(app.list(true)).hasSize(800);
 
       assertThat(app.<Integer>await(it -> mails(it).deadLetterQueue().retryAll())).isEqualTo(800);
       app.sim.runFor(ofSeconds(5));
-      app.restartAfter(ofHours(23), "");
-      app.sim.runFor(ofSeconds(30));
-      assertThat(app.ask(new Claims.GetUsage("mails")).deadLetters()).isEqualTo(800);
-      app.restartAfter(ofHours(2), "");
-      app.sim.runFor(ofSeconds(10));
+      // An outage of more than a day would start the retention again.
+      for (int hours = 0; hours < 14 * 24; hours += 23) {
+        assertThat(app.ask(new Claims.GetUsage("mails")).deadLetters()).isEqualTo(800);
+        app.restartAfter(ofHours(23), "");
+        app.sim.runFor(ofSeconds(10));
+      }
       assertThat(app.ask(new Requests.ListQueues("", 10)).queues()).isEmpty();
     }
   }
