@@ -1,15 +1,18 @@
 package dev.troupe.transactions.outbox;
 
+import dev.troupe.log.wal.CorruptLogException;
 import dev.troupe.resilience.Guard;
 import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.outbox.TaggedEvents.Keyed;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.stream.Materializer;
 
@@ -136,7 +139,10 @@ final class JournalReader {
         stream = new Object();
         demand = Optional.empty();
         problem = Optional.of(describe(cause));
-        if (cause != null) {
+        if (events.outbox.stopsAtCorruption() && isCorruption(cause)) {
+          throw new IllegalStateException(
+              "The outbox %s cannot skip a corrupt event".formatted(events.outbox.name()), cause);
+        } else if (cause != null) {
           events.outbox.failures().attemptFailed("reading the journal", cause);
         }
         return false;
@@ -144,6 +150,11 @@ final class JournalReader {
       case Stopped stale -> {}
     }
     return true;
+  }
+
+  private static boolean isCorruption(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .anyMatch(CorruptLogException.class::isInstance);
   }
 
   private String describe(Throwable failure) {

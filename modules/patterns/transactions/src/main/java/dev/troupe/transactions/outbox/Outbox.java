@@ -141,7 +141,7 @@ public final class Outbox {
     var mapper =
         new MessageMapper(
             lane, payload, /* mayBlock= */ true, SerializationExtension.get(context.getSystem()));
-    return spawn(context, node, name, tag, mapper, sink, UnaryOperator.identity());
+    return spawn(context, node, name, tag, mapper, sink, UnaryOperator.identity(), false);
   }
 
   /**
@@ -161,7 +161,7 @@ public final class Outbox {
     var mapper =
         new MessageMapper(
             lane, payload, /* mayBlock= */ false, SerializationExtension.get(context.getSystem()));
-    return spawn(context, node, name, tag, mapper, sink, retries);
+    return spawn(context, node, name, tag, mapper, sink, retries, true);
   }
 
   private static Outbox spawn(
@@ -171,12 +171,13 @@ public final class Outbox {
       String tag,
       MessageMapper mapper,
       Sink sink,
-      UnaryOperator<RetryPolicy> retries) {
+      UnaryOperator<RetryPolicy> retries,
+      boolean stopsAtCorruption) {
     ActorSystem<?> system = context.getSystem();
     var given = OutboxSettings.from(system.settings().config());
     var settings = given.with(retries.apply(given.retries()), given.retention(), given.workers());
 
-    var shared = new OutboxContext(system, node, settings, name, mapper);
+    var shared = new OutboxContext(system, node, settings, name, mapper, stopsAtCorruption);
     var events = new TaggedEvents(shared, tag, mapper.hasLanes());
     var actor =
         OutboxActor.create(
@@ -195,7 +196,8 @@ public final class Outbox {
       Sink sink,
       Duration turn) {
     ActorSystem<?> system = placement.system();
-    var shared = new OutboxContext(system, Troupe.get(system).node(), settings, name, mapper);
+    var shared =
+        new OutboxContext(system, Troupe.get(system).node(), settings, name, mapper, false);
     var events = new TaggedEvents(shared, tag, false);
     Optional<SendWorkers> workers =
         settings.workers() == 1

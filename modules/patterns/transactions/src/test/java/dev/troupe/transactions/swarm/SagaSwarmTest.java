@@ -94,9 +94,6 @@ class SagaSwarmTest {
       sim.runUntilFaultsEnd();
       faultsEnded = true;
       sim.runFor(Duration.ofSeconds(1));
-      if (pattern.equals("choreography")) {
-        sim.nodes().stream().filter(this::reportsCorruptEvent).forEach(this::replaceDisk);
-      }
       workload.faultsEnded();
       sim.runFor(Duration.ofSeconds(12));
       sim.awaitHealth(Duration.ofMinutes(sim.damagedNodes().isEmpty() ? 3 : 20));
@@ -135,7 +132,6 @@ class SagaSwarmTest {
           shards = %d, max-running = %d, max-finished = %d, max-recovering = %d, snapshot-every = 10
           sessions { window = 10s, longest-retry = 5s, max-clients = %d }
         }
-        troupe.calls.abandon-after = 1s
         troupe.outbox {
           max-in-flight = %d, max-waiting = %d, snapshot-every = 10
           timeout = 1s, max-attempts = 20, exponential-max-wait-duration = 2s
@@ -157,22 +153,6 @@ class SagaSwarmTest {
       node.disk().replace();
     }
     sim.after(Duration.ofSeconds(1), () -> restart(node));
-  }
-
-  /** A choreography's outbox never skips a corrupt event, and its warning advises a restore. */
-  private boolean reportsCorruptEvent(SimulatedNode node) {
-    return sim.damagedNodes().contains(node.id())
-        && sim.events().stream()
-            .filter(
-                it ->
-                    it.node().equals(node.id().name()) && it.what().equals("outbox-reads-nothing"))
-            .anyMatch(it -> it.text("why").contains("is corrupt"));
-  }
-
-  private void replaceDisk(SimulatedNode node) {
-    node.kill();
-    node.disk().replace();
-    node.restart();
   }
 
   private void restart(SimulatedNode node) {
