@@ -180,7 +180,13 @@ class DeployingTest {
   @ParameterizedTest
   @MethodSource("rows")
   void deployAndRollbackDoWhatTheTableSays(List<String> row) throws IOException {
-    var things = table().getFirst().subList(1, row.size() - 1);
+    var expected = new LinkedHashMap<String, String>();
+    for (int column = 1; column < row.size() - 1; column++) {
+      for (String thing : table().getFirst().get(column).split(", ")) {
+        expected.put(thing, row.get(column));
+      }
+    }
+    var things = expected.keySet();
     var outcomes = new LinkedHashMap<String, List<String>>();
     try (var sim =
         Simulation.seeded(1)
@@ -193,8 +199,6 @@ class DeployingTest {
         for (String thing : things) {
           var earlier = outcomes.computeIfAbsent(thing, it -> new ArrayList<>());
           boolean isSent = thing.matches("job|saga data");
-          sim.runFor(ofSeconds(isSent ? 61 : 0)); // The log is rate-limited.
-          long warnings = warnings(sim);
           var count =
               call(
                   sim,
@@ -207,14 +211,16 @@ class DeployingTest {
             assertThat(count.join())
                 .as(thing)
                 .isEqualTo(isSent ? 1 : 1 + Collections.frequency(earlier, "works"));
-            earlier.add(isSent && warnings(sim) > warnings ? "warns" : "works");
+            earlier.add("works");
           } else if (count.isDone()) {
             assertThat(count.exceptionNow())
                 .isInstanceOf(TroupeException.class)
                 .hasMessageContaining("JacksonMigration");
-            earlier.add("fails");
+            assertThat(thing).matches("state machine|key|store");
+            earlier.add("stops");
           } else {
-            earlier.add("waits");
+            assertThat(thing).matches("participant|job|saga data");
+            earlier.add("stops");
           }
         }
         sim.node("n1").crash();
@@ -224,12 +230,8 @@ class DeployingTest {
 
     assertThat(outcomes.values())
         .map(it -> it.get(1) + ", " + it.get(2))
-        .isEqualTo(row.subList(1, row.size() - 1));
+        .containsExactlyElementsOf(expected.values());
     assertThat(outcomes.values()).allMatch(it -> it.get(3).equals(it.get(1)));
-  }
-
-  private static long warnings(Simulation sim) {
-    return sim.log().stream().filter(it -> it.contains("does not read as it was written")).count();
   }
 
   @Tag("slow")

@@ -9,38 +9,37 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.text.Texts;
 import java.io.IOException;
 import java.io.Serial;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.apache.pekko.serialization.jackson.JacksonMigration;
 import org.apiguardian.api.API;
 
 /**
  * Converts the values of one type to JSON and back. Thread-safe.
  *
- * <p>The JSON is what Jackson writes. Only if there is a version above 1 or a {@linkplain TypeHints
- * type hint}, it has the field {@code "@troupe": {"version": 2, "types": {…}}}. A value that is not
- * a record or bean is then inside that field, as {@code "value"}.
+ * <p>The JSON is what Jackson writes, with its version. A version above 1 and {@linkplain TypeHints
+ * type hints} are in the field {@code "@troupe": {"version": 2, "types": {…}}}. A value that is not
+ * a record or bean is then inside that field, as {@code "value"}. Any other value ends with {@link
+ * #VERSION_1}. Classes of the JDK have no versions.
  */
 @API(status = API.Status.INTERNAL)
 public record Codec<T>(
-    ObjectMapper mapper,
-    JavaType type,
-    Use use,
-    Optional<JacksonMigration> migration,
-    Optional<T> initial,
-    Consumer<String> warn) {
+    ObjectMapper mapper, JavaType type, Use use, Migrations migrations, Optional<T> initial) {
 
   static final String METADATA = "@troupe";
 
-  /** What happens to a value that would not read back as it is. */
+  /**
+   * A tab, which every JSON parser skips. Earlier releases stored version 1 without a field, and
+   * their HTTP clients, participants and untyped readers would take a new one for data.
+   */
+  public static final String VERSION_1 = "\t";
+
+  /** How closely a value must read back, or it is rejected. */
   public enum Use {
-    /** Nothing, and there is no metadata: the JSON is for other systems. */
+    /** It must be readable, and has no metadata: the JSON is for other systems. */
     PLAIN,
-    /** It is logged. The application only ever sees the copy. */
+    /** Exactly, except as a {@code JsonFormat} says. The application only ever sees the copy. */
     COPIED,
-    /** It is rejected, because the copy may replace it at any time. */
+    /** Exactly, because the copy may replace it at any time. */
     EXACT
   }
 
@@ -48,51 +47,73 @@ public record Codec<T>(
   public static final class IncompatibleException extends IllegalStateException {
     @Serial private static final long serialVersionUID = 1;
 
+    IncompatibleException(String message) {
+      super(message);
+    }
+
     IncompatibleException(String message, Throwable cause) {
       super(message, cause);
     }
   }
 
-  /** The version that this build writes. */
+  /** The version that this build writes, unless a subtype has its own. */
   public int version() {
-    return migration.map(JacksonMigration::currentVersion).orElse(1);
+    return migrations.declared().current();
   }
 
-  /** The highest version that this build reads. */
+  /** The highest version that this build reads, unless a subtype has its own. */
   public int maxVersion() {
-    return migration.map(JacksonMigration::supportedForwardVersion).orElse(1);
+    return migrations.declared().max();
   }
 
   /**
    * Returns a value's JSON, with the copy that was read back from it.
    *
-   * @throws IllegalArgumentException if it cannot be written or read back
+   * @throws IllegalArgumentException if it cannot be written, or reads back differently
    */
   public Decoded<T> encode(T value) {
     try {
-      String json = Texts.whole("a string", writer().writeValueAsString(value));
+      return encode(value, writer());
+    } catch (IllegalArgumentException withoutHelpers) {
+      try {
+        return encode(value, writer().withAttribute(HelperMethods.INCLUDED, true));
+      } catch (IllegalArgumentException withHelpers) {
+        throw withoutHelpers;
+      }
+    }
+  }
+
+  private Decoded<T> encode(T value, ObjectWriter writer) {
+    try {
+      String json = Texts.whole("a string", writer.writeValueAsString(value));
       T copy = mapper.readValue(json, type);
       if (use == Use.PLAIN) {
         return new Decoded<>(this, json, version(), copy, Optional.empty());
       }
+      int version = value == null ? version() : migrations.ofClass(value.getClass()).current();
       var trip = new RoundTrip(this, value, copy);
-      if (version() > 1 || !trip.hints.isEmpty() || json.contains(METADATA)) {
-        var metadata = mapper.createObjectNode().put("version", version());
+      if (version > 1 || !trip.hints.isEmpty() || json.contains(METADATA)) {
+        var metadata = mapper.createObjectNode().put("version", version);
         trip.hints.forEach((at, hint) -> metadata.withObjectProperty("types").put(at, hint));
         json = withMetadata(Mappers.tree(mapper, json), metadata);
+      } else {
+        json += endOfVersion1();
       }
       if (!trip.hints.isEmpty()) {
         copy = read(json).value();
         trip = new RoundTrip(this, value, copy);
       }
-      if (use == Use.EXACT && trip.difference.isPresent()) {
+      if (trip.difference.isPresent()) {
         throw new IllegalArgumentException(trip.difference.get());
       }
-      trip.difference.ifPresent(warn);
-      return new Decoded<>(this, json, version(), copy, Optional.empty());
+      return new Decoded<>(this, json, version, copy, Optional.empty());
     } catch (IOException | ReflectiveOperationException | RuntimeException e) {
       throw unwritable(e);
     }
+  }
+
+  String endOfVersion1() {
+    return use == Use.PLAIN || type.getRawClass().getClassLoader() == null ? "" : VERSION_1;
   }
 
   /**
@@ -118,105 +139,58 @@ public record Codec<T>(
   /**
    * Reads JSON of any build, and migrates it.
    *
-   * @throws IncompatibleException if it does not fit the type, or a field seems to be renamed
+   * @throws IncompatibleException if it does not fit the type, its version cannot be known, or a
+   *     field would get a value that was never stored
    */
   public Decoded<T> decode(String json) {
     try {
-      var decoded = read(json);
-      decoded.loss().ifPresent(warn);
-      return decoded;
+      return read(json);
+    } catch (IncompatibleException e) {
+      throw e;
     } catch (Exception | LinkageError | AssertionError e) { // also those of the migration
       throw incompatible(e);
     }
   }
 
   private Decoded<T> read(String json) throws IOException, ClassNotFoundException {
-    JsonNode tree = Mappers.tree(mapper, json);
-    JsonNode metadata = use == Use.PLAIN ? mapper.missingNode() : tree.path(METADATA);
+    JsonNode whole = Mappers.tree(mapper, json);
+    JsonNode metadata = use == Use.PLAIN ? mapper.missingNode() : whole.path(METADATA);
     if (metadata.isObject()) {
-      tree = metadata.has("value") ? metadata.get("value") : ((ObjectNode) tree).without(METADATA);
+      JsonNode tree =
+          metadata.has("value") ? metadata.get("value") : ((ObjectNode) whole).without(METADATA);
+      return readAs(metadata.path("version").asInt(1), json, tree, metadata.path("types"));
     }
+    return json.endsWith(VERSION_1)
+        ? readAs(1, json, whole, mapper.missingNode())
+        : UnmarkedValue.read(
+            migrations.ofJson(whole),
+            whole,
+            version -> readAs(version, json, whole.deepCopy(), mapper.missingNode()));
+  }
+
+  private Decoded<T> readAs(int version, String json, JsonNode stored, JsonNode types)
+      throws IOException, ClassNotFoundException {
+    var versions = migrations.ofJson(stored);
     var hints = new TypeHints();
-    tree = hints.attach(tree, metadata.path("types"));
-    int stored = metadata.path("version").asInt(1);
-    if (stored > maxVersion()) {
-      throw new IllegalArgumentException(
-          "it has version %d, and this build reads up to version %d"
-              .formatted(stored, maxVersion()));
-    }
-    boolean isCurrent = stored == version() || !metadata.isObject() && isMigrated(tree);
-    return bind(
-        json, stored, isCurrent ? tree : migration.orElseThrow().transform(stored, tree), hints);
-  }
-
-  /**
-   * Whether JSON without a version already has the current form, and the migration would damage it.
-   * Earlier releases and other clients store no version, even if the class has a migration.
-   */
-  private boolean isMigrated(JsonNode tree) {
-    try {
-      if (!new ObjectTree(this, mapper.treeToValue(tree, type)).root.equals(tree)) {
-        return false;
-      }
-    } catch (IOException | RuntimeException olderForm) {
-      return false;
-    }
-    JsonNode migrated;
-    try {
-      migrated = migration.orElseThrow().transform(1, tree.deepCopy());
-    } catch (RuntimeException notItsInput) {
-      return true;
-    }
-    JsonNode rest = tree.deepCopy();
-    removeChanged(rest, migrated);
-    try { // A result that does not depend on the values that it replaces has defaults for new
-      // fields.
-      return countValues(migrated) < countValues(tree)
-          || !rest.equals(tree) && migration.orElseThrow().transform(1, rest).equals(migrated);
-    } catch (RuntimeException needsThem) {
-      return false;
-    }
-  }
-
-  private static void removeChanged(JsonNode before, JsonNode after) {
-    for (int i = 0; before.isArray() && i < before.size(); i++) {
-      removeChanged(before.get(i), after.path(i));
-    }
-    for (var field : List.copyOf(before.properties())) {
-      JsonNode value = field.getValue();
-      JsonNode next = after.path(field.getKey());
-      if (value.isContainerNode()) {
-        removeChanged(value, next);
-      } else if (!value.asText().equals(next.asText())
-          && !value.asText().matches("|0|0\\.0|false|null")) {
-        ((ObjectNode) before).remove(field.getKey());
-      }
-    }
-  }
-
-  private static long countValues(JsonNode node) {
-    return node.isNull() ? 0 : 1 + node.valueStream().mapToLong(Codec::countValues).sum();
-  }
-
-  private Decoded<T> bind(String json, int stored, JsonNode tree, TypeHints hints)
-      throws IOException {
+    JsonNode tree = versions.migrate(version, hints.attach(stored, types));
+    boolean isAsWritten = version == versions.current() && !json.contains(METADATA);
     T value;
     try {
-      boolean isAsWritten = version() == 1 && !json.contains(METADATA);
       value = isAsWritten ? mapper.readValue(json, type) : hints.read(mapper, tree, type);
     } catch (JsonProcessingException e) { // The constructor may reject null for a new field.
       value = hints.read(mapper, withInitial(tree, name -> true), type);
     }
     String seen = writer().writeValueAsString(value);
-    if (seen.equals(json) && version() == 1 || seen.equals(mapper.writeValueAsString(tree))) {
-      return new Decoded<>(this, json, stored, value, Optional.empty());
+    if ((isAsWritten && json.equals(seen + endOfVersion1()))
+        || seen.equals(mapper.writeValueAsString(tree))) {
+      return new Decoded<>(this, json, version, value, Optional.empty());
     }
     var mismatch = new Mismatch(this, tree, value);
     if (!mismatch.absent.isEmpty()) {
       value = hints.read(mapper, withInitial(tree, mismatch.absent::contains), type);
       mismatch = new Mismatch(this, tree, value);
     }
-    return new Decoded<>(this, json, stored, value, Optional.of(mismatch));
+    return new Decoded<>(this, json, version, value, Optional.of(mismatch));
   }
 
   private JsonNode withInitial(JsonNode tree, Predicate<String> fields) throws IOException {
@@ -233,21 +207,26 @@ public record Codec<T>(
   }
 
   /** Returns the encoded successor of a value, with the fields that this build does not know. */
-  Decoded<T> merge(Mismatch mismatch, T next, String encoded) {
+  Decoded<T> merge(Mismatch mismatch, Decoded<T> encoded, T next) {
     try {
-      JsonNode merged = mismatch.carryInto(next);
-      return decode(
-          Mappers.tree(mapper, encoded).get(METADATA) instanceof ObjectNode metadata
-              ? withMetadata(merged, metadata)
-              : mapper.writeValueAsString(merged));
-    } catch (IOException | IllegalArgumentException e) {
+      var metadata =
+          Mappers.tree(mapper, encoded.json()).get(METADATA) instanceof ObjectNode it
+              ? it
+              : mapper.createObjectNode().put("version", encoded.version());
+      Decoded<T> merged = decode(withMetadata(mismatch.carryInto(next), metadata));
+      Optional<String> difference = new RoundTrip(this, next, merged.value()).difference;
+      if (difference.isPresent()) {
+        throw new IllegalArgumentException(difference.get());
+      }
+      return merged;
+    } catch (IOException | ReflectiveOperationException | IllegalArgumentException e) {
       throw incompatible(e);
     }
   }
 
   private String withMetadata(JsonNode value, ObjectNode metadata) throws IOException {
-    if (version() == 1 && !metadata.has("types") && !value.has(METADATA)) {
-      return mapper.writeValueAsString(value); // The name was only in a text.
+    if (metadata.path("version").asInt() == 1 && !metadata.has("types") && !value.has(METADATA)) {
+      return mapper.writeValueAsString(value) + endOfVersion1();
     }
     return mapper.writeValueAsString(
         value instanceof ObjectNode fields && !type.isContainerType() && !value.has(METADATA)
@@ -263,7 +242,7 @@ public record Codec<T>(
   IncompatibleException incompatible(Throwable cause) {
     return new IncompatibleException(
         "Cannot read a %s from JSON: %s. Run a build that can, or register a JacksonMigration for that class in %s"
-            .formatted(type.toCanonical(), reason(cause), Codecs.MIGRATIONS),
+            .formatted(type.toCanonical(), reason(cause), Migrations.SETTING),
         cause);
   }
 

@@ -13,59 +13,45 @@ public record Decoded<T>(
     Codec<T> codec, String json, int version, T value, Optional<Mismatch> mismatch) {
 
   public Decoded {
-    mismatch = mismatch.filter(it -> it.isLossy() || !it.emptied.isEmpty());
+    mismatch = mismatch.filter(it -> it.hasUnknownFields() || !it.emptied.isEmpty());
   }
 
-  /** Describes what the value has lost or invented, if anything. */
+  /** Returns whether the JSON has fields that this build lacks, and that a successor must keep. */
+  public boolean hasUnknownFields() {
+    return mismatch.filter(Mismatch::hasUnknownFields).isPresent();
+  }
+
+  /** Describes the stored data that the value lacks, unless its class ignores that on purpose. */
   public Optional<String> loss() {
     return mismatch
-        .filter(Mismatch::isLossy)
-        .map(
-            it ->
-                it.unknown.isEmpty()
-                    ? "the data has no value for " + it.invented
-                    : "this build does not know " + it.unknown);
+        .filter(it -> !it.unknown.isEmpty())
+        .map(it -> "this build does not know " + it.unknown);
   }
 
   /**
-   * Returns the value if it has exactly the stored data.
+   * Returns the value to code that acts on it, rather than replacing it.
    *
-   * @throws Codec.IncompatibleException otherwise
+   * @throws Codec.IncompatibleException if it has a {@link #loss}
    */
   public T exactValue() {
     if (loss().isPresent()) {
-      throw codec.incompatible(new IllegalArgumentException(loss().orElseThrow()));
-    }
-    return value;
-  }
-
-  /**
-   * Returns this if a change may be based on its value.
-   *
-   * @throws Codec.IncompatibleException if a field has a value that was never stored
-   */
-  public Decoded<T> writable() {
-    if (mismatch.isPresent() && !mismatch.get().invented.isEmpty()) {
       throw codec.incompatible(
           new IllegalArgumentException(
-              "%s would get a value that was never stored; a new field must be optional"
-                  .formatted(mismatch.get().invented)));
+              loss().orElseThrow() + ". To ignore a field, name it in @JsonIgnoreProperties"));
     }
-    return this;
+    return value;
   }
 
   /**
    * Encodes a value that was computed from this one, and keeps the fields of other builds.
    *
    * @throws IllegalArgumentException as {@link Codec#encode} does
-   * @throws Codec.IncompatibleException if that would lose or invent data
+   * @throws Codec.IncompatibleException if that would lose data
    */
   public Decoded<T> replaceWith(T next) {
     var plain = codec.encode(next);
-    return writable()
-        .mismatch
-        .filter(it -> next != null)
-        .map(it -> codec.merge(it, next, plain.json))
-        .orElse(plain);
+    return mismatch.isPresent() && next != null
+        ? codec.merge(mismatch.orElseThrow(), plain, next)
+        : plain;
   }
 }

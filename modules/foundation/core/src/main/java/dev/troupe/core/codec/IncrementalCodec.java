@@ -62,7 +62,9 @@ public final class IncrementalCodec<T> {
                     .setDeserializerModifier(new CachingReader.Modifier()));
     this.isSupported = treatsElementsAlike(mapper) && !codec.type().isContainerType();
     this.ending =
-        codec.version() == 1 ? "}" : ",\"%s:{\"version\":%d}}".formatted(METADATA, codec.version());
+        codec.version() == 1
+            ? "}" + codec.endOfVersion1()
+            : ",\"%s:{\"version\":%d}}".formatted(METADATA, codec.version());
   }
 
   /** Whether an element is written and read in the same way alone and among others. */

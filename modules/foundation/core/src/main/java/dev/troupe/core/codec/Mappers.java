@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
+import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.CollectionType;
@@ -29,13 +30,23 @@ import org.apiguardian.api.API;
 public final class Mappers {
   private Mappers() {}
 
-  /** Returns a copy that keeps the order of sets, time zones, and the scale of decimals. */
+  /**
+   * Returns a copy that keeps the order of sets, time zones, the scale of decimals and typed keys,
+   * and that writes no helper methods.
+   */
   public static ObjectMapper lossless(ObjectMapper original) {
     var collections =
         new SimpleModule("troupe-collections")
             .addAbstractTypeMapping(Set.class, LinkedHashSet.class)
             .setDeserializerModifier(new Containers());
-    return forScala(original).registerModule(collections);
+    var base = forScala(original).registerModule(collections);
+    return withoutHelpers(base.copy().registerModule(new MapKeys(withoutHelpers(base))));
+  }
+
+  private static ObjectMapper withoutHelpers(ObjectMapper mapper) {
+    var module =
+        new SimpleModule("troupe-helpers").setSerializerModifier(new HelperMethods(mapper));
+    return mapper.copy().registerModule(module);
   }
 
   /**
@@ -56,6 +67,12 @@ public final class Mappers {
     return copy.enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
         .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
         .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
+  }
+
+  /** Returns a context for asking the mapper how it would read something. */
+  static DeserializationContext context(ObjectMapper mapper) {
+    return ((DefaultDeserializationContext) mapper.getDeserializationContext())
+        .createDummyInstance(mapper.getDeserializationConfig());
   }
 
   /** Parses JSON into a tree that has each number as it was written. */

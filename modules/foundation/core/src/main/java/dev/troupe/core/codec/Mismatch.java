@@ -1,5 +1,6 @@
 package dev.troupe.core.codec;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -21,11 +22,11 @@ import java.util.function.Function;
 
 /** How stored JSON differs from the value that this build has read from it. */
 final class Mismatch {
-  /** The fields with a value that this build does not have, as {@code Class.field}. */
-  final SortedSet<String> unknown = new TreeSet<>();
+  /** The field that holds a value, with what it ignores in that value. */
+  private record Place(String label, JsonIgnoreProperties.Value ignorals) {}
 
-  /** The fields for which Jackson has invented a zero. */
-  final SortedSet<String> invented = new TreeSet<>();
+  /** The fields with a value that this build neither has nor ignores, as {@code Class.field}. */
+  final SortedSet<String> unknown = new TreeSet<>();
 
   /** The top-level fields that the JSON lacks. */
   final List<String> absent = new ArrayList<>();
@@ -39,63 +40,73 @@ final class Mismatch {
   private final Codec<?> codec;
   private final Fields fields;
   private final ObjectTree read;
+  private boolean hasUnknownFields;
 
   /**
-   * @throws IllegalArgumentException if the value is wrong even for code that only looks at it
+   * @throws IllegalArgumentException if a field would be invented, or lose a part of its value
    */
   Mismatch(Codec<?> codec, JsonNode stored, Object value) throws IOException {
     this.codec = codec;
     this.fields = new Fields(codec.mapper());
     this.read = new ObjectTree(codec, value);
-    compare("the value", stored, read.root);
+    compare(new Place("the value", JsonIgnoreProperties.Value.empty()), stored, read.root);
   }
 
-  boolean isLossy() {
-    return !unknown.isEmpty() || !invented.isEmpty();
+  boolean hasUnknownFields() {
+    return hasUnknownFields;
   }
 
-  private void compare(String field, JsonNode stored, JsonNode seen) {
+  private void compare(Place field, JsonNode stored, JsonNode seen) {
     if (stored.isObject() && seen.isObject()) {
-      var bean = read.beanAt(seen);
-      bean.ifPresent(it -> compareFields(it, stored, seen));
-      stored.forEachEntry(
-          (name, value) ->
-              compare(bean.map(it -> label(it, name)).orElse(field), value, seen.path(name)));
+      read.beanAt(seen)
+          .ifPresentOrElse(
+              bean -> compareBean(field, bean, stored, seen),
+              () -> stored.forEachEntry((name, value) -> compare(field, value, seen.path(name))));
     } else if (stored.isArray() && seen.isArray()) {
       compareElements(field, stored, seen);
     } else if (stored.isFloatingPointNumber()
         && seen.isIntegralNumber()
         && !stored.canConvertToExactIntegral()) {
       throw new IllegalArgumentException(
-          "%s would change from %s to %s".formatted(field, stored, seen));
-    } else if (!isEmpty(stored) && seen.isNull() || losesPrecision(stored, seen)) {
-      unknown.add(field);
-      invented.add(field);
+          "%s would change from %s to %s".formatted(field.label(), stored, seen));
+    } else if ((!isEmpty(stored) && seen.isNull()) || losesPrecision(stored, seen)) {
+      loses(field);
     }
   }
 
-  private void compareFields(Object bean, JsonNode stored, JsonNode seen) {
-    var known = fields.of(codec.mapper().constructType(bean.getClass()));
+  /** Plain JSON was never compared with its copy, so this build may have written it. */
+  private void loses(Place field) {
+    if (codec.use() != Codec.Use.PLAIN) {
+      throw new IllegalArgumentException(field.label() + " would lose a part of its stored value");
+    }
+  }
+
+  private void compareBean(Place place, Object bean, JsonNode stored, JsonNode seen) {
+    var known = fields.of(bean.getClass()).in(place.ignorals());
     boolean hasDefaults = seen == read.root && codec.initial().isPresent();
     var extra = extras.computeIfAbsent(bean, it -> codec.mapper().createObjectNode());
     stored.forEachEntry(
         (name, value) -> {
-          if (!seen.has(name) && !known.knows(name)) {
-            if (!isEmpty(value)) {
-              extra.set(name, value);
+          if (seen.has(name) || known.knows(name)) {
+            return;
+          } else if (!isEmpty(value)) {
+            extra.set(name, value);
+            hasUnknownFields = true;
+            if (!known.ignoresUnknown()) {
               unknown.add(label(bean, name));
-            } else if (hasDefaults) {
-              emptied.set(name, value);
             }
+          } else if (hasDefaults) {
+            emptied.set(name, value);
           }
         });
     for (Fields.Field field : known.all()) {
+      String label = label(bean, field.name());
       boolean isAbsent = field.names().stream().noneMatch(stored::has);
       boolean isWritten = seen.has(field.name()); // An application may omit default values.
-      if (isAbsent && !extra.isEmpty() && (isWritten || field.type().isPrimitive())) {
+      if (isAbsent && !extra.isEmpty()) {
         throw new IllegalArgumentException(
             "%s is not stored, and the stored field '%s' is unknown. If it was renamed, migrate it; if it was removed, name it in @JsonIgnoreProperties"
-                .formatted(label(bean, field.name()), Texts.cut(extra.fieldNames().next(), 100)));
+                .formatted(label, Texts.cut(extra.fieldNames().next(), 100)));
       } else if (isAbsent
           && isWritten
           && hasDefaults
@@ -106,16 +117,27 @@ final class Mismatch {
           && seen.get(field.name()).asDouble() == 0
           && field.type().isPrimitive()
           && field.names().stream().noneMatch(stored::hasNonNull)) {
-        invented.add(label(bean, field.name()));
+        throw new IllegalArgumentException(
+            label + " would get a value that was never stored; a new field must be optional");
       }
     }
+    stored.forEachEntry(
+        (name, value) -> {
+          if (known.reads(name) || !known.knows(name)) {
+            var ignorals =
+                known
+                    .named(name)
+                    .map(Fields.Field::ignorals)
+                    .orElse(JsonIgnoreProperties.Value.empty());
+            compare(new Place(label(bean, name), ignorals), value, seen.path(name));
+          }
+        });
   }
 
   /** A set may have reordered its elements, so they are paired by their common fields first. */
-  private void compareElements(String field, JsonNode stored, JsonNode seen) {
+  private void compareElements(Place field, JsonNode stored, JsonNode seen) {
     if (seen.size() < stored.size()) {
-      unknown.add(field);
-      invented.add(field);
+      loses(field);
       return;
     }
     var common = namesIn(stored);

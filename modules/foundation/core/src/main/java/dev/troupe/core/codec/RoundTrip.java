@@ -1,19 +1,30 @@
 package dev.troupe.core.codec;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIgnoreType;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonPointer;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SortedMap;
@@ -22,16 +33,28 @@ import java.util.stream.Stream;
 
 /** Compares a value with the copy that was read back from its JSON. */
 final class RoundTrip {
-  private static final ClassValue<List<Method>> ACCESSORS =
+  /** A field of a record or bean, with the class of the object that has it. */
+  private record Member(Class<?> owner, Field field) {}
+
+  private record Key(Object key) {}
+
+  /** Names with a dollar sign are a compiler's, such as those of Kotlin's lazy properties. */
+  private static final ClassValue<List<Member>> MEMBERS =
       new ClassValue<>() {
         @Override
-        protected List<Method> computeValue(Class<?> type) {
-          return Stream.of(type.getRecordComponents())
-              .map(RecordComponent::getAccessor)
-              .filter(it -> !it.isAnnotationPresent(JsonIgnore.class) && it.trySetAccessible())
+        protected List<Member> computeValue(Class<?> type) {
+          return Stream.<Class<?>>iterate(type, Fields::isOfApplication, Class::getSuperclass)
+              .flatMap(it -> Stream.of(it.getDeclaredFields()))
+              .filter(it -> (it.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+              .filter(it -> !it.getName().contains("$") && it.trySetAccessible())
+              .filter(it -> !it.isAnnotationPresent(JsonIgnore.class))
+              .map(it -> new Member(type, it))
               .toList();
         }
       };
+
+  private static final List<Object> EMPTY_OPTIONALS =
+      List.of(OptionalInt.empty(), OptionalLong.empty(), OptionalDouble.empty());
 
   /** The {@link TypeHints} that would remove differences, inner ones first. */
   final Map<String, String> hints = new LinkedHashMap<>();
@@ -39,12 +62,13 @@ final class RoundTrip {
   /** Describes one difference, if there are any. */
   Optional<String> difference = Optional.empty();
 
+  private final Codec<?> codec;
   private final Fields fields;
 
-  /** Whether a loss counts even if the application has configured it. */
-  private final boolean isExact;
+  /** The beans that lead to the current value. Unlike records, they can refer to each other. */
+  private final Set<Object> enclosing = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /** The accessors, keys and indexes that lead to the current value. */
+  /** The members, keys and indexes that lead to the current value. */
   private final Deque<Object> path = new ArrayDeque<>();
 
   /**
@@ -52,7 +76,7 @@ final class RoundTrip {
    */
   RoundTrip(Codec<?> codec, Object written, Object read) throws ReflectiveOperationException {
     this.fields = new Fields(codec.mapper());
-    this.isExact = codec.use() == Codec.Use.EXACT;
+    this.codec = codec;
     compare(written, read);
   }
 
@@ -68,12 +92,16 @@ final class RoundTrip {
 
   private void compare(Object written, Object read) throws ReflectiveOperationException {
     if (written == null || read == null) {
-      if (isExact && written != null) {
+      if (written != null) {
         differs("reads back as null");
+      } else if (!isEmpty(read)) {
+        differs("is null, and reads back with a value");
       }
     } else if (written instanceof Record && written.getClass() == read.getClass()) {
-      for (Method accessor : ACCESSORS.get(written.getClass())) {
-        compare(accessor, accessor.invoke(written), accessor.invoke(read));
+      compareMembers(written, read);
+    } else if (written instanceof JsonNode one && read instanceof JsonNode other) {
+      if (!one.equals(RoundTrip::compareLeaves, other)) {
+        differs("reads back as other JSON");
       }
     } else if (written instanceof Optional<?> one && read instanceof Optional<?> other) {
       compare(one.orElse(null), other.orElse(null));
@@ -81,46 +109,133 @@ final class RoundTrip {
       compare(Arrays.asList(one), Arrays.asList(other));
     } else if (written instanceof Map<?, ?> one && read instanceof Map<?, ?> other) {
       compareOrders(one, other);
-      var copies = other.entrySet().iterator();
-      for (var entry : one.entrySet()) {
-        var copy = copies.hasNext() ? copies.next() : null; // usually saves the lookup
-        Object value =
-            copy != null && copy.getKey().equals(entry.getKey())
-                ? copy.getValue()
-                : other.get(entry.getKey());
-        if (value == null && one.size() == other.size() && !other.containsKey(entry.getKey())) {
-          differs("has keys of " + entry.getKey().getClass() + " that read back differently");
-        }
-        compare(entry.getKey(), entry.getValue(), value);
-      }
+      compareEntries(one, other);
     } else if (written instanceof Collection<?> one && read instanceof Collection<?> other) {
       compareOrders(one, other);
       compareElements(one, other);
-    } else if (written.getClass() != read.getClass() && !written.equals(read)) {
+    } else if (written.getClass() != read.getClass()
+        && (!written.equals(read) || isBean(written.getClass()))) {
       changesClass(written, read);
-    } else if (isExact && !written.equals(read) && isJdkValue(written.getClass())) {
+    } else if (written.getClass() == read.getClass() && isBean(written.getClass())) {
+      if (enclosing.add(written)) {
+        compareMembers(written, read);
+        enclosing.remove(written);
+      }
+    } else if (!written.equals(read) && definesEquality(written.getClass()) && !isFormatted()) {
       differs(
           "has a %s that reads back with another value".formatted(written.getClass().getName()));
     }
   }
 
-  private static boolean isJdkValue(Class<?> type) throws NoSuchMethodException {
-    return type.getClassLoader() == null
+  /** A tree does not keep the classes of its numbers. */
+  private static int compareLeaves(JsonNode one, JsonNode other) {
+    boolean areNumbers = one.isNumber() && other.isNumber();
+    return one.toString().equals(other.toString())
+            || (areNumbers && one.decimalValue().compareTo(other.decimalValue()) == 0)
+        ? 0
+        : 1;
+  }
+
+  private void compareEntries(Map<?, ?> written, Map<?, ?> read)
+      throws ReflectiveOperationException {
+    var copies =
+        new Counterparts<Map.Entry<?, ?>>(codec.mapper(), read.entrySet(), Map.Entry::getKey);
+    for (var entry : written.entrySet()) {
+      Map.Entry<?, ?> copy = copies.of(entry.getKey());
+      if (copy != null && copy.getKey().getClass() == entry.getKey().getClass()) {
+        compare(new Key(entry.getKey()), entry.getValue(), copy.getValue());
+      } else if (written.size() == read.size()) {
+        differs("has keys of " + entry.getKey().getClass() + " that read back differently");
+      } else if (!isEmpty(entry.getValue())) { // The mapper may omit empty values.
+        differs("reads back with fewer entries");
+      }
+    }
+    if (read.size() > written.size()) {
+      differs("reads back with more entries");
+    }
+  }
+
+  private void compareMembers(Object written, Object read) throws ReflectiveOperationException {
+    for (Member member : MEMBERS.get(written.getClass())) {
+      compare(member, member.field().get(written), member.field().get(read));
+    }
+  }
+
+  /** Scala's classes have fields for lazy values, and their collections change their classes. */
+  private boolean isBean(Class<?> type) {
+    try {
+      return Fields.isOfApplication(type)
+          && !scala.Product.class.isAssignableFrom(type)
+          && codec.mapper().getSerializerProviderInstance().findValueSerializer(type)
+              instanceof BeanSerializerBase;
+    } catch (JsonMappingException e) {
+      throw new IllegalArgumentException(type + " cannot be written: " + e, e);
+    }
+  }
+
+  private static boolean definesEquality(Class<?> type) throws NoSuchMethodException {
+    return !scala.Equals.class.isAssignableFrom(type)
         && type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
+  }
+
+  private static boolean isEmpty(Object value) {
+    return switch (value) {
+      case null -> true;
+      case Collection<?> it -> it.isEmpty();
+      case Map<?, ?> it -> it.isEmpty();
+      case Optional<?> it -> it.isEmpty();
+      case JsonNode it -> it.isNull();
+      default -> EMPTY_OPTIONALS.contains(value);
+    };
+  }
+
+  /** Whether the application has declared how precisely the current value is written. */
+  private boolean isFormatted() {
+    return codec.use() != Codec.Use.EXACT
+        && members().flatMap(it -> declared(it).stream()).anyMatch(it -> !it.format().isEmpty());
+  }
+
+  /** Whether the application has declared that the current value is not stored. */
+  private boolean isIgnored() {
+    var ignorals = JsonIgnoreProperties.Value.empty();
+    for (Member member : members().toList()) {
+      var owner = fields.of(member.owner()).in(ignorals);
+      JsonProperty property = member.field().getAnnotation(JsonProperty.class);
+      if (owner.ignored().contains(owner.jsonName(member.field().getName()))
+          || member.field().getType().isAnnotationPresent(JsonIgnoreType.class)
+          || (property != null && property.access() == JsonProperty.Access.WRITE_ONLY)) {
+        return true;
+      }
+      ignorals =
+          declared(member).map(Fields.Field::ignorals).orElse(JsonIgnoreProperties.Value.empty());
+    }
+    return false;
+  }
+
+  private Stream<Member> members() {
+    return path.stream().filter(Member.class::isInstance).map(Member.class::cast);
+  }
+
+  private Optional<Fields.Field> declared(Member member) {
+    return fields.of(member.owner()).ofMember(member.field().getName());
   }
 
   private void compareElements(Collection<?> written, Collection<?> read)
       throws ReflectiveOperationException {
-    if (written instanceof Set && written.equals(read) || written instanceof PriorityQueue) {
-      return; // Their elements need not pair up by position.
-    }
-    var copies = read.iterator();
+    boolean isOrdered = !(written instanceof Set || written instanceof PriorityQueue);
+    var inOrder = read.iterator();
+    var copies = new Counterparts<Object>(codec.mapper(), read, it -> it);
     int index = 0;
     for (Object element : written) {
-      compare(index++, element, copies.hasNext() ? copies.next() : null);
+      Object next = inOrder.hasNext() ? inOrder.next() : null;
+      Object copy = isOrdered ? next : copies.of(element);
+      compare(index++, element, copy == null && element != null ? next : copy);
+    }
+    if (read.size() != written.size()) {
+      differs("reads back with another number of elements");
     }
     boolean isDeclaredCollection =
-        path.peekLast() instanceof Method field && field.getReturnType() != Object.class;
+        path.peekLast() instanceof Member it && it.field().getType() != Object.class;
     if (written instanceof Set && !(read instanceof Set) && !isDeclaredCollection) {
       changesClass(written, read);
     }
@@ -139,11 +254,11 @@ final class RoundTrip {
     TypeHints.ofOrder(order)
         .ifPresentOrElse(
             hint -> {
-              hints.put(pointer(), hint);
+              addHint(hint);
               differs(loss);
             },
             () -> {
-              if (other != null) {
+              if (other != null && !isIgnored()) {
                 throw new IllegalArgumentException(field() + " " + loss);
               }
             });
@@ -161,31 +276,48 @@ final class RoundTrip {
   }
 
   private void changesClass(Object written, Object read) {
-    TypeHints.ofClass(written).ifPresent(hint -> hints.put(pointer(), hint));
+    TypeHints.ofClass(written).ifPresent(this::addHint);
     differs(
         "has a %s that reads back as a %s: declare its type, or add @JsonTypeInfo"
             .formatted(written.getClass().getName(), read.getClass().getName()));
   }
 
+  private void addHint(String hint) {
+    if (!isIgnored()) {
+      hints.put(pointer(), hint);
+    }
+  }
+
   private void differs(String how) {
-    difference = difference.or(() -> Optional.of(field() + " " + how));
+    if (difference.isEmpty() && !isIgnored()) {
+      difference = Optional.of(field() + " " + how);
+    }
   }
 
   /** Names no map key, which may be personal data. */
   private String field() {
-    for (Object step : path.reversed()) {
-      if (step instanceof Method it) {
-        return it.getDeclaringClass().getSimpleName() + "." + it.getName();
-      }
-    }
-    return "the value";
+    return members()
+        .reduce((outer, inner) -> inner)
+        .map(it -> it.owner().getSimpleName() + "." + it.field().getName())
+        .orElse("the value");
   }
 
   private String pointer() {
     var pointer = JsonPointer.empty();
     for (Object step : path) {
       pointer =
-          pointer.appendProperty(step instanceof Method it ? fields.nameOf(it) : step.toString());
+          pointer.appendProperty(
+              switch (step) {
+                case Member it -> fields.of(it.owner()).jsonName(it.field().getName());
+                case Key(String text) -> text;
+                case Key(var key) ->
+                    codec
+                        .mapper()
+                        .<JsonNode>valueToTree(Collections.singletonMap(key, 0))
+                        .fieldNames()
+                        .next();
+                default -> step.toString();
+              });
     }
     return pointer.toString();
   }

@@ -28,6 +28,9 @@ public final class Shape {
 
   public static final String ALIAS = "alias";
 
+  /** Followed by the subtype's version if it has a migration of its own. */
+  public static final String SUBTYPE = "subtype";
+
   /**
    * Beyond this, each type is described once: types that refer to each other have too many paths.
    */
@@ -35,6 +38,7 @@ public final class Shape {
 
   private final ObjectMapper mapper;
   private final Fields fields;
+  private final Migrations migrations;
   private final SortedMap<String, String> paths = new TreeMap<>();
   private final SortedSet<String> constants = new TreeSet<>();
   private final Set<JavaType> enclosing = new LinkedHashSet<>();
@@ -45,6 +49,7 @@ public final class Shape {
   public Shape(Codec<?> codec) {
     this.mapper = codec.mapper();
     this.fields = new Fields(mapper);
+    this.migrations = codec.migrations();
     try {
       describe("", codec.type());
     } catch (IOException e) {
@@ -107,7 +112,9 @@ public final class Shape {
       for (Class<?> subtype : named.stream().flatMap(it -> concrete(it.getType())).toList()) {
         String id = ids.getTypeIdResolver().idFromValueAndType(null, subtype);
         String variant = variant(path, mapper.valueToTree(id));
-        paths.put(variant, "subtype");
+        int version = path.isEmpty() ? migrations.ofClass(subtype).current() : 1;
+        boolean hasOwnVersion = path.isEmpty() && version != migrations.declared().current();
+        paths.put(variant, SUBTYPE + (hasOwnVersion ? " " + version : ""));
         describeFields(variant, mapper.constructType(subtype));
       }
     }
@@ -125,9 +132,7 @@ public final class Shape {
   }
 
   private void describeFields(String path, JavaType type) throws IOException {
-    for (var written : mapper.getSerializationConfig().introspect(type).findProperties()) {
-      paths.put(path + "." + written.getName(), "derived");
-    }
+    fields.of(type).derived().forEach(name -> paths.put(path + "." + name, "derived"));
     fields.of(type).ignored().forEach(name -> paths.put(path + "." + name, IGNORED));
     for (Fields.Field field : fields.of(type).all()) {
       field.names().forEach(name -> paths.put(path + "." + name, ALIAS));

@@ -3,9 +3,10 @@
  * the data of sagas, the states of participants, jobs and values.
  *
  * <p>{@link dev.troupe.core.codec.Codec} writes JSON with the application's Jackson setup, and
- * reads each value back before it is stored. When it reads, it compares the JSON with what this
- * build made of it, so that {@link dev.troupe.core.codec.Decoded} can keep or refuse what another
- * build wrote.
+ * rejects a value that does not read back as it is. Each value carries its version, to which {@link
+ * dev.troupe.core.codec.Migrations} apply. When it reads, it compares the JSON with what this build
+ * made of it, so that {@link dev.troupe.core.codec.Decoded} can keep or refuse what another build
+ * wrote.
  *
  * <p>{@link dev.troupe.core.codec.IncrementalCodec} gives the same results for a large value that
  * changes a little at a time. It caches the elements of maps and collections with their JSON.

@@ -9,7 +9,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,8 +21,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
 /**
- * A test that fails if a change of your records is unsafe to deploy. It keeps the shapes of the
- * types in a file, which you commit.
+ * A test that fails if a change of your records or sagas is unsafe to deploy. It keeps the shapes
+ * of the types, and the steps of each saga's versions, in a file, which you commit.
  */
 @API(status = API.Status.EXPERIMENTAL)
 public final class Compatibility {
@@ -28,6 +30,8 @@ public final class Compatibility {
       "# The shapes of stored and sent types, from Compatibility.check. Commit this file.";
   private static final Pattern TYPE = Pattern.compile("\\[(.+)] (version \\d{1,9})");
   private static final Pattern FIELD = Pattern.compile("(.+) = ([^=]+)");
+  private static final Pattern UNSAFE_IN_A_LINE =
+      Pattern.compile("[=%\\p{Cc}\\p{Zl}\\p{Zp}\\x{FEFF}]|^\\p{Z}|\\p{Z}$");
   private static final String WIDENINGS =
       "(required )?(int (required )?long|Integer Long|set list)";
 
@@ -64,10 +68,28 @@ public final class Compatibility {
         lines.addAll(List.of("", "[%s] %s".formatted(type, shape.get(""))));
         shape.tailMap(" ").forEach((path, kind) -> lines.add(path + " = " + kind));
       }
+      for (var saga : RecordedSteps.declared(system).entrySet()) {
+        int version = saga.getValue().number();
+        List<String> steps = saga.getValue().steps().stream().map(Compatibility::escaped).toList();
+        var before = Optional.ofNullable(recorded.remove(saga.getKey()));
+        hasChanged |= before.isEmpty();
+        before
+            .flatMap(
+                it ->
+                    RecordedSteps.difference(version, List.copyOf(it.tailMap(" ").values()), steps))
+            .ifPresent(problem -> problems.add(sagaOf(saga.getKey()) + ": " + problem));
+        lines.addAll(List.of("", "[%s] version %d".formatted(sagaOf(saga.getKey()), version)));
+        for (int i = 0; i < steps.size(); i++) {
+          lines.add(String.format(Locale.ROOT, "step %02d = %s", i + 1, steps.get(i)));
+        }
+      }
       for (String type : recorded.keySet()) {
         problems.add(
-            type
-                + " is no longer used. If it was renamed, rename its section too; if nothing stores or sends it any more, delete its section");
+            type.startsWith(RecordedSteps.PREFIX)
+                ? "%s: its %s is missing. Keep it until 'troupe saga versions' shows no unfinished saga, and then delete its section"
+                    .formatted(sagaOf(type), recorded.get(type).get(""))
+                : type
+                    + " is no longer used. If it was renamed, rename its section too; if nothing stores or sends it any more, delete its section");
       }
       if (!problems.isEmpty()) {
         throw new AssertionError(
@@ -85,6 +107,17 @@ public final class Compatibility {
     }
   }
 
+  /** Removes the version from the name of a saga's section. */
+  private static String sagaOf(String section) {
+    return section.substring(0, section.lastIndexOf(' '));
+  }
+
+  private static String escaped(String step) {
+    return UNSAFE_IN_A_LINE
+        .matcher(step)
+        .replaceAll(it -> "%" + HexFormat.of().toHexDigits(it.group().charAt(0)));
+  }
+
   private static List<String> compare(
       SortedMap<String, String> before, SortedMap<String, String> now, Codec<?> codec) {
     int version = Integer.parseInt(before.get("").replaceAll("\\D", ""));
@@ -94,6 +127,13 @@ public final class Compatibility {
           : List.of(" no longer reads version " + version + ": restore its migration");
     }
     var problems = new ArrayList<String>();
+    for (String path : List.copyOf(before.keySet())) {
+      int was = subtypeVersion(before.get(path));
+      int is = subtypeVersion(now.get(path));
+      if (was > 0 && is > was) { // Its own migration covers its changes.
+        before.keySet().removeIf(it -> it.equals(path) || it.startsWith(path + "."));
+      }
+    }
     before.forEach(
         (path, was) -> {
           String is = now.get(path);
@@ -130,11 +170,21 @@ public final class Compatibility {
     return problems;
   }
 
+  /** Returns 0 for anything but a subtype. */
+  private static int subtypeVersion(String kind) {
+    if (kind == null || !kind.matches(Shape.SUBTYPE + "( \\d{1,9})?")) {
+      return 0;
+    }
+    return kind.equals(Shape.SUBTYPE) ? 1 : Integer.parseInt(kind.replaceAll("\\D", ""));
+  }
+
   private static Optional<String> change(String was, String is) {
-    if (was.equals(Shape.IGNORED)) {
+    if (was.equals("derived")) {
+      return Optional.empty(); // A helper method is no data.
+    } else if (was.equals(Shape.IGNORED)) {
       return Optional.of(
           " was dropped earlier, and may still be stored: keep it in @JsonIgnoreProperties, and do not reuse its name");
-    } else if (was.matches("constant|subtype")) {
+    } else if (was.equals("constant") || subtypeVersion(was) > 0) {
       return Optional.of(" was removed, but may be stored: keep it, or migrate the type");
     } else if (Shape.ALIAS.equals(is)) {
       return Optional.of(
@@ -164,7 +214,9 @@ public final class Compatibility {
       if (line.isEmpty() || line.startsWith("#")) {
         continue;
       } else if (type.matches()) {
-        shape = types.computeIfAbsent(type.group(1), it -> new TreeMap<>());
+        boolean isSaga = type.group(1).startsWith(RecordedSteps.PREFIX);
+        String section = type.group(1) + (isSaga ? type.group(2).replace("version", "") : "");
+        shape = types.computeIfAbsent(section, it -> new TreeMap<>());
         shape.put("", type.group(2));
       } else if (field.matches() && shape != null) {
         shape.put(field.group(1), field.group(2));

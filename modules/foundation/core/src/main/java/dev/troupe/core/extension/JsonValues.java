@@ -87,7 +87,7 @@ public record JsonValues<T>(Codec<T> codec, Class<T> type) {
   public String replace(List<Decoded<T>> read, T next) {
     var results =
         read.stream()
-            .filter(it -> it.loss().isPresent())
+            .filter(Decoded::hasUnknownFields)
             .map(it -> checked(() -> it.replaceWith(next), RejectedException::byTroupe).json())
             .distinct()
             .toList();
@@ -100,12 +100,17 @@ public record JsonValues<T>(Codec<T> codec, Class<T> type) {
   }
 
   /**
-   * Reads a value that another build may have written.
+   * Reads a value that another build may have written, for code that acts on it.
    *
-   * @throws UnreadableException if it does not fit the type
+   * @throws UnreadableException if it does not fit the type, or has a field that this build lacks
    */
   public T readOfAnyBuild(String json) {
-    return checked(() -> codec.decode(json), UnreadableException::new).value();
+    return checked(() -> exactly(codec.decode(json)), UnreadableException::new).value();
+  }
+
+  private static <T> Decoded<T> exactly(Decoded<T> read) {
+    read.exactValue();
+    return read;
   }
 
   /**
@@ -114,7 +119,7 @@ public record JsonValues<T>(Codec<T> codec, Class<T> type) {
    * @throws UnreadableException if it does not fit the type, or data would be lost or invented
    */
   public String updateOfAnyBuild(String json, UnaryOperator<T> change) {
-    var read = checked(() -> codec.decode(json).writable(), UnreadableException::new);
+    var read = checked(() -> codec.decode(json), UnreadableException::new);
     T next = change.apply(read.value());
     return next == null
         ? write(null)

@@ -37,6 +37,7 @@ public final class KnownKeys {
           "cluster-snapshot-store",
           "cluster-snapshot-store-read-only",
           "cluster-state-store",
+          "codec",
           "coordination",
           "cqrs",
           "data-directory",

@@ -39,9 +39,8 @@ class FingerprintTest {
             MAPPER,
             MAPPER.constructType(value.getClass()),
             Codec.Use.COPIED,
-            Optional.empty(),
-            Optional.empty(),
-            warning -> {})
+            Migrations.NONE,
+            Optional.empty())
         .fingerprint(value);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIdentityInfo;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -35,6 +36,7 @@ class IncrementalCodecTest {
 
   record Item(int number) {
     /** Jackson calls this whenever it writes an item. */
+    @JsonProperty
     public boolean isEven() {
       SERIALIZED.incrementAndGet();
       return number % 2 == 0;
@@ -66,9 +68,10 @@ class IncrementalCodecTest {
               mapper,
               mapper.constructType(initial.getClass()),
               Codec.Use.EXACT,
-              migration,
-              Optional.empty(),
-              warning -> {});
+              migration
+                  .map(it -> Migrations.of(mapper.constructType(initial.getClass()), it))
+                  .orElse(Migrations.NONE),
+              Optional.empty());
       incremental = new IncrementalCodec<>(codec);
       revision = incremental.decode(codec.encode(initial).json(), Optional.empty());
     }

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.core.codec.Codec;
 import dev.troupe.core.extension.JsonValues.UnreadableException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -81,6 +82,10 @@ class JsonValuesTest {
 
   private static String json(String text) {
     return text.replace('\'', '"');
+  }
+
+  private static String version1(String text) {
+    return json(text) + Codec.VERSION_1;
   }
 
   @Test
@@ -187,7 +192,7 @@ class JsonValuesTest {
         @JsonAlias("left") int available, @JsonInclude(JsonInclude.Include.NON_DEFAULT) int sold) {}
 
     assertThat(of(Declared.class).updateOfAnyBuild(json("{'left':5,'fax':'1'}"), it -> it))
-        .isEqualTo(json("{'available':5}"));
+        .isEqualTo(version1("{'available':5}"));
   }
 
   @Test
@@ -215,9 +220,9 @@ class JsonValuesTest {
     var carts = of(Cart.class);
 
     assertThat(carts.updateOfAnyBuild(stored, it -> new Cart(it.lines.reversed())))
-        .isEqualTo(json("{'lines':[%s,%s],'coupon':'X'}".formatted(b, a)));
+        .isEqualTo(version1("{'lines':[%s,%s],'coupon':'X'}".formatted(b, a)));
     assertThat(carts.updateOfAnyBuild(stored, it -> new Cart(it.lines.subList(1, 2))))
-        .isEqualTo(json("{'lines':[%s],'coupon':'X'}".formatted(b)));
+        .isEqualTo(version1("{'lines':[%s],'coupon':'X'}".formatted(b)));
     assertThatThrownBy(
             () -> carts.updateOfAnyBuild(stored, it -> new Cart(List.of(new Line("a", 5)))))
         .isInstanceOf(UnreadableException.class)
@@ -250,7 +255,7 @@ class JsonValuesTest {
     var access =
         JsonValues.of(KIT.system(), Access.class, Optional.of(new Access(List.of("root"))));
     var stocks = JsonValues.of(KIT.system(), Stock.class, Optional.of(new Stock(0)));
-    String emptied = json("{'available':1,'vouchers':[]}");
+    String emptied = version1("{'available':1,'vouchers':[]}");
 
     assertThat(access.read(access.write(new Access(null))).admins).isEmpty();
     assertThat(stocks.updateOfAnyBuild(emptied, it -> it)).isEqualTo(emptied);
@@ -276,8 +281,9 @@ class JsonValuesTest {
 
     assertThat(of(Price.class).read(of(Former.class).write(new Former(5L))))
         .isEqualTo(new Price(5L, "EUR"));
-    assertThat(of(Price.class).read(json("{'amount':5,'currency':'USD'}")).currency)
-        .isEqualTo("USD");
+    assertThat(of(Price.class).read(json("{'amount':5}")).currency).isEqualTo("EUR");
+    assertThatThrownBy(() -> of(Price.class).read(json("{'amount':5,'currency':'USD'}")))
+        .hasMessageContaining("troupe.codec.unmarked-versions");
   }
 
   @Test

@@ -223,7 +223,7 @@ final class RecordBatch<S extends Record> {
               .filter(it -> !it.mayBeModified && it.document.equals(json))
               .map(Cached::state)
               .orElseGet(() -> codec.types.revisions.decode(json.text(), cache.map(Cached::state)));
-      state = revision.decoded().writable().value();
+      state = revision.decoded().value();
       stored = revision;
     } catch (Codec.IncompatibleException e) {
       unreadable = Optional.of(e.getMessage());

@@ -92,7 +92,7 @@ final class RecordCodec<S extends Record> implements StateGroup.OwnMachine<Recor
             it ->
                 types.state.version() == 1
                     && digest(stored) == digest(decode(SNAPSHOTS, encode(it), tree)))
-        .orElseGet(() -> types.state.decode(stored.toString()).writable().value());
+        .orElseGet(() -> types.state.decode(stored.toString()).value());
   }
 
   /** Hashes JSON regardless of its order, which may differ between equal sets and maps. */

@@ -12,6 +12,7 @@ import dev.troupe.core.codec.Codec;
 import dev.troupe.core.codec.Codecs;
 import dev.troupe.core.codec.Decoded;
 import dev.troupe.core.codec.IncrementalCodec;
+import dev.troupe.core.codec.Migrations;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.simulation.sweep.SweepProperties;
 import java.math.BigDecimal;
@@ -103,9 +104,8 @@ class IncrementalStatePropertyTest {
             version1.mapper(),
             version1.type(),
             version1.use(),
-            Optional.of(new ToVersion2()),
-            version1.initial(),
-            version1.warn());
+            Migrations.of(version1.type(), new ToVersion2()),
+            version1.initial());
   }
 
   @AfterAll

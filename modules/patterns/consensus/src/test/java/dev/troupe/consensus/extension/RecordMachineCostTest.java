@@ -3,6 +3,7 @@ package dev.troupe.consensus.extension;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.troupe.consensus.extension.RecordMachine.Command;
 import dev.troupe.consensus.extension.RecordMachine.Query;
 import dev.troupe.consensus.extension.RecordMachine.Result;
@@ -36,6 +37,7 @@ class RecordMachineCostTest {
     }
 
     /** Jackson calls this whenever it writes an account. */
+    @JsonProperty
     public boolean isOverdrawn() {
       SERIALIZED.incrementAndGet();
       return cents < 0;

@@ -136,7 +136,14 @@ public final class JobQueue<T> {
     return Stages.cancellable(
         call ->
             service
-                .ask(once(key, payload), call)
+                .ask(once(key, payload, payloads.write(payload)), call)
+                .thenCompose(
+                    reply ->
+                        reply instanceof Job.Enqueued
+                            ? CompletableFuture.completedStage(reply)
+                            // An earlier release knows a key only by the bytes that it wrote.
+                            : service.ask(
+                                once(key, payload, payloads.withoutVersion(payload)), call))
                 .thenApply(
                     reply -> {
                       if (reply instanceof Job.Enqueued(long job)) {
@@ -195,13 +202,13 @@ public final class JobQueue<T> {
             .behavior());
   }
 
-  private Requests.Once once(String key, T payload) {
+  private Requests.Once once(String key, T payload, String text) {
     if (name == null || key == null || key.isEmpty()) {
       throw RejectedException.byTroupe("The queue's name or the idempotency key is missing");
     }
     try {
       return Requests.Once.of(
-              "job/" + name.length() + "/" + name + "/" + key, timed(request(payload)))
+              "job/" + name.length() + "/" + name + "/" + key, timed(requestOf(text)))
           .identifiedBy(timed(requestOf(Long.toString(payloads.json().fingerprint(payload)))));
     } catch (IllegalArgumentException unencodable) {
       throw RejectedException.byTroupe(unencodable.getMessage());

@@ -12,6 +12,11 @@ record Payloads<T>(JsonValues<T> json) {
     return json.type() == String.class && value instanceof String text ? text : json.write(value);
   }
 
+  /** Returns the text that commit 2bfd4384 wrote. */
+  String withoutVersion(T value) {
+    return json.type() == String.class ? write(value) : write(value).stripTrailing();
+  }
+
   /**
    * Returns the text of a stored value's successor, with the fields that only other builds know.
    */

@@ -1,0 +1,203 @@
+package dev.troupe.core.codec;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.jsontype.TypeDeserializer;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigUtil;
+import dev.troupe.core.settings.SettingsException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.apache.pekko.serialization.jackson.JacksonMigration;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The migrations of a declared type. As in Pekko's serializer, one applies to a whole value, and is
+ * registered for that value's class, which may be a subtype. One that is registered for the
+ * declared type itself covers all subtypes.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Migrations {
+  public static final Migrations NONE = new Migrations(Versions.FIRST, List.of());
+
+  static final String SETTING = "pekko.serialization.jackson.migrations";
+  static final String UNMARKED = "troupe.codec.unmarked-versions";
+
+  /**
+   * The versions of one class.
+   *
+   * @param unmarked the version of the values that have none stored, if the settings state it
+   */
+  record Versions(Class<?> type, Optional<JacksonMigration> migration, OptionalInt unmarked) {
+    static final Versions FIRST = new Versions(Object.class, Optional.empty(), OptionalInt.empty());
+
+    int current() {
+      return migration.map(JacksonMigration::currentVersion).orElse(1);
+    }
+
+    int max() {
+      return migration.map(JacksonMigration::supportedForwardVersion).orElse(1);
+    }
+
+    /** Returns the versions that a value may have if it has none stored. */
+    IntStream ofUnmarked() {
+      return unmarked.isPresent() ? unmarked.stream() : IntStream.rangeClosed(1, current());
+    }
+
+    JsonNode migrate(int stored, JsonNode json) {
+      if (stored > max()) {
+        throw new IllegalArgumentException(
+            "it has version %d, and this build reads up to version %d".formatted(stored, max()));
+      }
+      return stored == current() ? json : migration.orElseThrow().transform(stored, json);
+    }
+  }
+
+  private record Subtype(Versions versions, Predicate<JsonNode> isWrittenAs) {}
+
+  private final Versions declared;
+  private final List<Subtype> subtypes;
+
+  private Migrations(Versions declared, List<Subtype> subtypes) {
+    this.declared = declared;
+    this.subtypes = subtypes;
+  }
+
+  /** Returns the migrations of a type that has this one. */
+  public static Migrations of(JavaType type, JacksonMigration migration) {
+    return new Migrations(
+        new Versions(type.getRawClass(), Optional.of(migration), OptionalInt.empty()), List.of());
+  }
+
+  /**
+   * @throws SettingsException if a migration cannot be created or applied
+   */
+  static Migrations from(Config config, ClassLoader loader, ObjectMapper mapper, JavaType type) {
+    Class<?> raw = type.getRawClass();
+    var own = Optional.of(key(SETTING, raw)).filter(config::hasPath).map(config::getString);
+    var subtypes = new ArrayList<Subtype>();
+    if (!type.isFinal() && raw.getClassLoader() != null) {
+      for (String name : new TreeSet<>(config.getObject(SETTING).keySet())) {
+        Class<?> subtype = load(name, loader).filter(raw::isAssignableFrom).orElse(raw);
+        Optional<TypeDeserializer> ids = subtype == raw ? Optional.empty() : typeIds(mapper, type);
+        if (ids.isPresent() && own.isEmpty()) {
+          subtypes.add(
+              new Subtype(
+                  versions(config, loader, subtype),
+                  recognizing(config, mapper, ids.get(), subtype)));
+        } else if (ids.isPresent() && !own.get().equals(config.getString(key(SETTING, subtype)))) {
+          throw SettingsException.of(
+              config,
+              key(SETTING, subtype),
+              "%s has another migration, and a value has only one version: register the same one for both"
+                  .formatted(raw.getName()));
+        }
+      }
+    }
+    return new Migrations(
+        own.isPresent() ? versions(config, loader, raw) : Versions.FIRST, subtypes);
+  }
+
+  Versions declared() {
+    return declared;
+  }
+
+  Versions ofClass(Class<?> type) {
+    return find(it -> it.versions().type() == type);
+  }
+
+  Versions ofJson(JsonNode json) {
+    return find(it -> it.isWrittenAs().test(json));
+  }
+
+  private Versions find(Predicate<Subtype> matches) {
+    return subtypes.stream().filter(matches).map(Subtype::versions).findFirst().orElse(declared);
+  }
+
+  /** Pekko's settings may name a class that was renamed since. */
+  private static Optional<Class<?>> load(String name, ClassLoader loader) {
+    try {
+      return Optional.of(Class.forName(name, false, loader));
+    } catch (ClassNotFoundException formerName) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<TypeDeserializer> typeIds(ObjectMapper mapper, JavaType type) {
+    try {
+      return Optional.ofNullable(mapper.getDeserializationConfig().findTypeDeserializer(type));
+    } catch (JsonMappingException e) {
+      throw new IllegalArgumentException(type.toCanonical() + " cannot be read: " + e, e);
+    }
+  }
+
+  private static Predicate<JsonNode> recognizing(
+      Config config, ObjectMapper mapper, TypeDeserializer ids, Class<?> type) {
+    if (ids.getTypeInclusion() == null) {
+      throw SettingsException.of(
+          config,
+          key(SETTING, type),
+          "its JSON has no type id: register the migration for the declared supertype too");
+    }
+    return json -> classOf(json, mapper, ids) == type;
+  }
+
+  /** Resolves the type id as reading will, with former names and the default class. */
+  private static @Nullable Class<?> classOf(
+      JsonNode json, ObjectMapper mapper, TypeDeserializer ids) {
+    String id =
+        switch (ids.getTypeInclusion()) {
+          case WRAPPER_OBJECT ->
+              json.propertyStream().map(Map.Entry::getKey).findFirst().orElse("");
+          case WRAPPER_ARRAY -> json.path(0).asText();
+          default -> json.path(ids.getPropertyName()).asText();
+        };
+    try {
+      JavaType found =
+          id.isEmpty() ? null : ids.getTypeIdResolver().typeFromId(Mappers.context(mapper), id);
+      return found == null ? ids.getDefaultImpl() : found.getRawClass();
+    } catch (IOException unknownClass) {
+      return ids.getDefaultImpl();
+    }
+  }
+
+  private static Versions versions(Config config, ClassLoader loader, Class<?> type) {
+    JacksonMigration migration = create(config, key(SETTING, type), loader);
+    String key = key(UNMARKED, type);
+    if (!config.hasPath(key)) {
+      return new Versions(type, Optional.of(migration), OptionalInt.empty());
+    }
+    int version = config.getInt(key);
+    if (version < 1 || version > migration.supportedForwardVersion()) {
+      throw SettingsException.of(
+          config, key, "use a version from 1 to " + migration.supportedForwardVersion());
+    }
+    return new Versions(type, Optional.of(migration), OptionalInt.of(version));
+  }
+
+  private static JacksonMigration create(Config config, String key, ClassLoader loader) {
+    try {
+      var found = Class.forName(config.getString(key), true, loader);
+      var constructor = found.asSubclass(JacksonMigration.class).getDeclaredConstructor();
+      constructor.setAccessible(true);
+      return constructor.newInstance();
+    } catch (ReflectiveOperationException | ClassCastException e) {
+      throw SettingsException.of(
+          config, key, "name a JacksonMigration with a constructor without parameters: " + e);
+    }
+  }
+
+  static String key(String block, Class<?> type) {
+    return block + "." + ConfigUtil.quoteString(type.getName());
+  }
+}
