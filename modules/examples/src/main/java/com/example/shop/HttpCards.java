@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** The blocking client of a payment provider. It needs no retries or threads of its own. */
-record HttpCards(HttpClient client, URI provider) implements Wholesale.Cards {
+record HttpCards(HttpClient client, URI provider) implements Cards {
 
   @Override
   public String charge(String key, long cents) throws IOException, InterruptedException {

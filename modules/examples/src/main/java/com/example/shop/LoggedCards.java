@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 
 /** Stands in for a payment provider. */
-record LoggedCards(Logger log) implements Wholesale.Cards {
+record LoggedCards(Logger log) implements Cards {
 
   @Override
   public String charge(String key, long cents) {

@@ -1,9 +1,8 @@
 package com.example.shop;
 
-
 /** The shop's effect on the outside world. */
 @FunctionalInterface
-interface Mailer {
+public interface Mailer {
 
   /** Sends a mail. It may be sent again with the same id, which lets the receiver drop it. */
   void send(String id, String text);

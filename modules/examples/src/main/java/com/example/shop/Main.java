@@ -1,6 +1,7 @@
 package com.example.shop;
 
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.transactions.Transactions;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -29,17 +30,22 @@ public final class Main {
     var database = JdbcConnectionPool.create("jdbc:h2:mem:sales;DB_CLOSE_DELAY=-1", "", "");
     var shop = new Shop(system, database, mailer);
     String provider = system.settings().config().getString("shop.provider-url");
-    Wholesale.Cards cards =
+    Cards cards =
         provider.isEmpty()
             ? new LoggedCards(log)
             : new HttpCards(HttpClient.newHttpClient(), URI.create(provider));
     var wholesale = new Wholesale(system, cards, mailer);
 
+    var transactions = Transactions.get(system);
+    var baskets = transactions.sagas(Baskets.flow(1, cards, mailer));
+    var subscriptions = transactions.sagas(Subscriptions.flow(1, cards, mailer));
+    var routes = new Routes(shop, new Returns(system, mailer), wholesale, baskets, subscriptions);
+
     String host = system.address().getHost().orElseThrow();
     int port = system.settings().config().getInt("shop.http-port");
     Http.get(system)
         .newServerAt(host, port)
-        .bind(new Routes(shop, new Returns(system, mailer), wholesale).all())
+        .bind(routes.all())
         .whenComplete(
             (bound, failure) -> {
               if (failure == null) {

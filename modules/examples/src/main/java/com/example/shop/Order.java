@@ -13,7 +13,7 @@ public record Order(String id, String customer, String item, int quantity) {
   }
 
   /** Every item costs one dollar. */
-  long cents() {
+  public long cents() {
     return quantity * 100L;
   }
 }

@@ -3,9 +3,9 @@ package com.example.shop;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.Saga;
-import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaService;
 import dev.troupe.transactions.typedsaga.Sagas;
 import java.time.Duration;
@@ -14,12 +14,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Returns of orders. A mail that is rejected parks the saga, or dead-letters the job. */
 final class Returns {
-
-  private static final SagaDefinition RETURN =
-      SagaDefinition.named("return", 1)
-          .pivot(Step.of("carrier", "book"))
-          .step(Step.of("mail", "confirm"))
-          .build();
 
   private final Sagas<String> returns;
 
@@ -35,7 +29,10 @@ final class Returns {
         String.class,
         SagaService.blocking(
             (call, order) -> mailer.send(call.idempotencyKey(), "We will pick up " + order)));
-    returns = transactions.sagas(String.class, RETURN);
+    var flow = new SagaFlow<>("return", 1, String.class);
+    flow.step(Step.of("carrier", "book")).asPivot();
+    flow.step(Step.of("mail", "confirm"));
+    returns = transactions.sagas(flow);
   }
 
   CompletionStage<SagaStatus> request(String order) {

@@ -6,8 +6,8 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.cqrs.ReadModel;
 import dev.troupe.transactions.saga.Saga;
-import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaParticipant;
 import dev.troupe.transactions.typedsaga.Sagas;
 import java.time.Duration;
@@ -24,12 +24,6 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 final class Shop {
 
   static final int INITIAL_STOCK = 100;
-
-  private static final SagaDefinition ORDER =
-      SagaDefinition.named("order", 1)
-          .step(Step.of("stock", "reserve").undoneBy("release"))
-          .pivot(Step.of("payments", "charge"))
-          .build();
 
   private final ClusterSharding sharding;
   private final SagaParticipant<Order, Integer> stock;
@@ -49,7 +43,10 @@ final class Shop {
             .compensation("release", (left, order) -> left + order.quantity())
             .start();
     transactions.service("payments", Order.class, (call, order) -> charge(order));
-    orders = transactions.sagas(Order.class, ORDER);
+    var flow = new SagaFlow<>("order", 1, Order.class);
+    flow.step(Step.of("stock", "reserve").undoneBy("release"));
+    flow.step(Step.of("payments", "charge")).asPivot();
+    orders = transactions.sagas(flow);
 
     transactions
         .outbox("receipts", Charged.class)

@@ -7,25 +7,13 @@ import dev.troupe.transactions.typedsaga.FlowStep;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Sagas;
 import dev.troupe.transactions.typedsaga.Signal;
-import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Orders that are paid by card. A large one waits for an approval, and is refunded without it. */
 final class Wholesale {
-
-  /** A payment provider, which performs each request once per key. */
-  interface Cards {
-    /** Returns the id of the payment. */
-    String charge(String key, long cents) throws IOException, InterruptedException;
-
-    /** Without the id of a payment, it refunds or blocks the charge with {@code chargeKey}. */
-    void refund(String key, String chargeKey, Optional<String> payment)
-        throws IOException, InterruptedException;
-  }
 
   record Receipt(String order, String payment) {}
 

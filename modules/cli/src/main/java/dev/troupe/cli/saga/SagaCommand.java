@@ -56,6 +56,13 @@ public final class SagaCommand extends RemoteCommands {
     return print(node.client().get("/sagas/" + id(saga) + "/history"), SagaTable::history);
   }
 
+  @Command(
+      name = "versions",
+      description = "Counts the unfinished ones per version, and says if no node can run them.")
+  int versions() {
+    return print(node.client().get("/sagas/versions"), SagaTable::versions);
+  }
+
   /** Resumes a parked saga. */
   @Command(
       name = "resume",

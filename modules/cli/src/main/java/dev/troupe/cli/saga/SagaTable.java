@@ -86,6 +86,10 @@ final class SagaTable {
             : "Not all of its events are available. This is the last change of each step.\n");
   }
 
+  static String versions(JsonNode body) {
+    return TextFormat.table(body.path("versions"), "definition", "version", "unfinished", "note");
+  }
+
   private static String line(String name, String value) {
     return String.format(
         Locale.ROOT, "%-12s%s%n", TextFormat.clean(name) + ":", TextFormat.clean(value));

@@ -55,6 +55,20 @@ class SagaCommandTest {
   }
 
   @Test
+  void versionsPrintsTheUnfinishedSagasOfEach() {
+    node.answers(
+        200,
+        """
+        {"versions":[{"definition":"order","version":1,"unfinished":0,"note":""},
+         {"definition":"order","version":2,"unfinished":35,"note":"no node can run this version"}]}""");
+
+    assertThat(node.run("versions")).isZero();
+    assertThat(node.asked()).containsExactly("GET /sagas/versions");
+    assertThat(node.out().lines().toList().getLast())
+        .matches(" *order +2 +35 +no node can run this version");
+  }
+
+  @Test
   void showPrintsEveryStep() {
     node.answers(200, SAGA);
     assertThat(node.run("show", "shop/7")).isZero();

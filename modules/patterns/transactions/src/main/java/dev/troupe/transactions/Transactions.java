@@ -11,9 +11,11 @@ import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.typedsaga.LateSuccessSender;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaParticipant;
+import dev.troupe.transactions.typedsaga.SagaRegistry;
 import dev.troupe.transactions.typedsaga.SagaService;
 import dev.troupe.transactions.typedsaga.Sagas;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -33,10 +35,12 @@ public final class Transactions implements Extension {
   private static final PerSystem<Transactions> INSTANCE = new PerSystem<>(Transactions::new);
 
   private final Placement placement;
+  private final SagaRegistry sagas;
   private NodeCalls calls;
 
   private Transactions(ActorSystem<?> system) {
     this.placement = new Placement(system);
+    this.sagas = new SagaRegistry(placement);
   }
 
   public static Transactions get(ActorSystem<?> system) {
@@ -46,15 +50,29 @@ public final class Transactions implements Extension {
   /**
    * Starts the orchestrator of one kind of saga.
    *
-   * @param older earlier versions of the definition, for the sagas that started with them
+   * @param definition the version of the sagas that this node's callers start
+   * @param others versions that this node runs but does not start: earlier ones that have
+   *     unfinished sagas, and the next one, so that a rollback to this release strands nothing
    */
-  public <T> Sagas<T> sagas(Class<T> data, SagaDefinition definition, SagaDefinition... older) {
-    return Sagas.start(placement, calls(), data, definition, older);
+  public <T> Sagas<T> sagas(Class<T> data, SagaDefinition definition, SagaDefinition... others) {
+    return sagas.start(
+        calls(), data, Stream.concat(Stream.of(definition), Stream.of(others)).toList());
   }
 
-  /** Starts the orchestrator of a flow, with earlier versions from {@link SagaFlow#build}. */
-  public <T> Sagas<T> sagas(SagaFlow<T> flow, SagaDefinition... older) {
-    return sagas(flow.dataType(), flow.build(), older);
+  /** Starts the orchestrator of a flow, with other versions from {@link SagaFlow#build}. */
+  public <T> Sagas<T> sagas(SagaFlow<T> flow, SagaDefinition... others) {
+    return sagas(flow.dataType(), flow.build(), others);
+  }
+
+  /**
+   * Returns a handle to sagas that other members of the cluster run. This node needs neither their
+   * code nor a journal.
+   *
+   * @param version of the sagas that the handle starts. A start is unavailable until a node has
+   *     been deployed that starts this version itself
+   */
+  public <T> Sagas<T> remoteSagas(String name, int version, Class<T> data) {
+    return sagas.remote(name, version, data);
   }
 
   /** Returns a builder for a participant whose state Troupe stores, so each step applies once. */

@@ -1,5 +1,5 @@
 import { $, el } from './dom.js';
-import { note } from './parts.js';
+import { note, warning } from './parts.js';
 import { action, path, request } from './requests.js';
 import { sagaOf, time, totals } from './sagas.js';
 
@@ -71,15 +71,26 @@ function item(saga) {
   return made;
 }
 
+function versionsOf(versions) {
+  const count = it => `${it.unfinished} of ${it.definition} version ${it.version}`;
+  const usual = versions.filter(it => !it.note);
+  return [
+    usual.length ? note(`Unfinished: ${usual.map(count).join(', ')}.`) : '',
+    ...versions.filter(it => it.note).map(it => warning(`Unfinished: ${count(it)}; ${it.note}.`)),
+  ];
+}
+
 export const sagas = {
   async load() {
-    const found = await page(filter);
-    return { ...found, state: filter.state, sagas: await Promise.all(found.sagas.map(withHistory)) };
+    // A node that runs only the low-level orchestrator has no versions, and nor has one during an upgrade.
+    const [found, { versions }] = await Promise.all([page(filter), request('sagas/versions').catch(() => ({ versions: [] }))]);
+    return { ...found, versions, state: filter.state, sagas: await Promise.all(found.sagas.map(withHistory)) };
   },
-  draw: ({ counts, more, state, sagas: all }) => [
+  draw: ({ counts, versions, more, state, sagas: all }) => [
     note(totals(counts) + (more && !state ? ' Choose a state to see them all.' : '')),
+    ...versionsOf(versions),
     el('ul', { class: 'sagas' }, ...all.map(item)),
     more && state ? el('h3', {}, el('button', { 'aria-label': 'Next page', onclick: () => show({ state, after: all.at(-1).id }) }, 'Next page')) : '',
   ],
-  problem: ({ counts }) => counts.parked && `${counts.parked} parked`,
+  problem: ({ counts, versions }) => counts.parked ? `${counts.parked} parked` : versions.some(it => !it.deployed) && 'version missing',
 };

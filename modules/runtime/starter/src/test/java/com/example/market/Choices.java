@@ -125,6 +125,20 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only) {
     return of(seed, List.copyOf(features));
   }
 
+  static Choices flowVersions(long seed) {
+    var swarm = Swarm.of(seed);
+    var variants =
+        Stream.of(
+                Feature.FAST_FAILOVER,
+                Feature.LOW_LIMITS,
+                Feature.THIN_CLIENT,
+                Feature.CRASH_DURING_DEPLOY,
+                Feature.MANUAL_ROLLOUT,
+                Feature.PROVIDER_ERRORS)
+            .filter(it -> swarm.enabled(it.name(), 0.35));
+    return of(seed, Stream.concat(Stream.of(Feature.FLOW_VERSIONS), variants).toList());
+  }
+
   static Choices shipments(long seed) {
     var swarm = Swarm.of(seed);
     var variants =
@@ -180,7 +194,7 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only) {
         features.add(feature);
       }
     }
-    if (!features.contains(Feature.PAYMENTS)) {
+    if (!features.contains(Feature.PAYMENTS) && !features.contains(Feature.FLOW_VERSIONS)) {
       features.add(Feature.CALM);
     }
     return features;

@@ -23,6 +23,8 @@ enum Feature {
   UNEVEN_REPAIR(0),
   /** Bursts of sagas that call a slow provider. No other part, and no other stage, runs. */
   PAYMENTS(0),
+  /** Months of deploys of {@link ShopFlows}. No other part, and no other stage, runs. */
+  FLOW_VERSIONS(0),
 
   // The application and its settings.
   FAST_FAILOVER(0.3),

@@ -65,4 +65,11 @@ class MarketSwarmTest {
   void ledgerOfASlowProviderAgreesWithEverySaga(long seed) {
     Run.check(Choices.payments(seed));
   }
+
+  @SimulationTest(
+      seeds = 5,
+      mustReach = {"a forgotten version number", "a refund of earlier lines", "a second renewal"})
+  void basketsAndSubscriptionsAgreeWithTheLedgerThroughVersions(long seed) {
+    Run.check(Choices.flowVersions(seed));
+  }
 }

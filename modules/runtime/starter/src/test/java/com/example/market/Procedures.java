@@ -39,6 +39,8 @@ final class Procedures {
         this::deployAndRollBack,
         Feature.MONTH_OF_DEPLOYS,
         this::passMonth,
+        Feature.FLOW_VERSIONS,
+        this::changeFlows,
         Feature.MAINTENANCE,
         () -> withBackup(this::maintain),
         Feature.REPLACED_VOTER,
@@ -70,6 +72,11 @@ final class Procedures {
   private void passMonth() {
     var orchestrator = Orchestrator.of(run.sim);
     run.approvals.passMonth(number -> deploy(orchestrator, number));
+  }
+
+  private void changeFlows() {
+    var orchestrator = Orchestrator.of(run.sim);
+    run.shop.passMonths(number -> deploy(orchestrator, number));
   }
 
   private void deploy(Orchestrator orchestrator, int number) {

@@ -54,6 +54,7 @@ public final class Run implements AutoCloseable {
   final Reports reports;
   final Carts carts;
   private final Payments payments;
+  final ShopFlows shop;
   final List<Part<?>> parts;
   final Map<String, Instance> instances = new TreeMap<>();
   private final Set<Feature> features;
@@ -75,13 +76,14 @@ public final class Run implements AutoCloseable {
     reports = new Reports(this);
     carts = new Carts(this);
     payments = new Payments(this);
+    shop = new ShopFlows(this);
     var area =
         Stream.of(Area.values())
             .filter(it -> choices.only().isPresent() && choices.enables(it, 0))
             .findFirst();
     parts =
-        has(Feature.PAYMENTS)
-            ? List.of(payments)
+        hasOnePart()
+            ? List.of(has(Feature.PAYMENTS) ? payments : shop)
             : has(Feature.SHIPMENTS)
                 ? List.of(accounts, jobs, new Shipments(this))
                 : Stream.<Part<?>>of(
@@ -147,8 +149,10 @@ public final class Run implements AutoCloseable {
             .customize(new Incidents(this)::prepare)
             .onStart(started -> sim = started)
             .afterEachStage(any -> audit());
-    if (!has(Feature.PAYMENTS)) {
+    if (!hasOnePart()) {
       check.nodes(4).workload(List.of("probe"), accounts::probe);
+    } else if (has(Feature.THIN_CLIENT)) {
+      check.nodes(4);
     }
     Stream.of(ClusterStage.values())
         .filter(it -> !choices.enables(it, 0.12))
@@ -204,6 +208,10 @@ public final class Run implements AutoCloseable {
 
   boolean has(Feature feature) {
     return features.contains(feature);
+  }
+
+  private boolean hasOnePart() {
+    return has(Feature.PAYMENTS) || has(Feature.FLOW_VERSIONS);
   }
 
   boolean isIn(Feature... stages) {

@@ -39,7 +39,8 @@ final class Settings {
           troupe.outbox { snapshot-every = 20, max-waiting = 500 }
           """);
     }
-    if (run.has(Feature.LOW_LIMITS) && run.has(Feature.APPROVALS)) {
+    if (run.has(Feature.LOW_LIMITS)
+        && (run.has(Feature.APPROVALS) || run.has(Feature.FLOW_VERSIONS))) {
       settings.append(
           "troupe.saga { shards = 3, max-resident-sagas = 2, max-resident-keys = 2 }\n");
     }

@@ -25,6 +25,8 @@
  *       folder.
  *   <li>{@code -Dtest='MarketSwarmTest#ledger*'}: runs only {@code Payments}, against a slow
  *       provider.
+ *   <li>{@code -Dtest='MarketSwarmTest#baskets*'}: runs only {@code ShopFlows}, the flows of the
+ *       example shop, through deploys, rollbacks and a forgotten version number.
  *   <li>{@code -Dtest='MarketSwarmTest#*LongOutage'}: runs {@code Shipments}, whose steps and jobs
  *       call other extensions through an outage of 11 to 21 minutes.
  * </ul>

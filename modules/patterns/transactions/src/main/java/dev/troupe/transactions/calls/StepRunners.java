@@ -91,7 +91,7 @@ final class StepRunners {
   private synchronized Runner runnerOfStep(Invocation it) {
     var limit = settings.limit(((LocalStep.Call) it.step().action().request()).concurrency());
     return steps.computeIfAbsent(
-        new Step(it.saga().definition() + "/" + it.step().name(), limit),
+        new Step(it.saga().definition() + "/" + it.step().action().what(), limit),
         step -> new Runner(system, "saga", step.name(), limit));
   }
 

@@ -181,7 +181,15 @@ final class CoordinatorState {
     allocation.balance(count, eligible);
     var owners =
         IntStream.range(0, count).mapToObj(it -> allocation.ownerOf(it).map(peer -> peer.host));
-    var next = new Table(layout, owners.toList(), isUpgraded(known), allowsRows(known, hosts));
+    boolean hasOnlyThisRelease =
+        known.hasAllowedRows() || hosts.stream().allMatch(it -> it.report.featureLevel() > 0);
+    var next =
+        new Table(
+            layout,
+            owners.toList(),
+            isUpgraded(known),
+            allowsRows(known, hosts),
+            hasOnlyThisRelease);
     if (correctClocks(
             known,
             hosts.stream().filter(it -> it == self || !it.is(MemberStatus.removed())).toList())

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.Identify;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -38,6 +39,7 @@ final class PartitionCoordinator {
 
   record Poll() implements Message {}
 
+  private static final String CATALOG = "catalog";
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /** A member can register the name at any time. */
@@ -51,6 +53,7 @@ final class PartitionCoordinator {
   private final CoordinatorState state;
   private final Map<Long, Address> addresses = new TreeMap<>();
   private List<Integer> layout = List.of();
+  private Behavior<Partitions.ForCatalog> catalog = Behaviors.empty();
   private boolean isPollingOften;
 
   static Behavior<Message> create(String name, Partitions shared, Partitions.Work work) {
@@ -86,12 +89,20 @@ final class PartitionCoordinator {
 
   private Behavior<Message> start(Partitions.Work work) {
     var self = context.getSelf();
+    catalog = work.catalog();
     context.watch(context.spawn(work.layout(it -> self.tell(new Layout(it))), "layout"));
     cluster.ifPresentOrElse(
         it -> it.subscribe(Adapter.toClassic(self), MemberEvent.class, ReachabilityEvent.class),
         () -> poll(0));
     return Behaviors.receive(Message.class)
         .onAnyMessage(this::receive)
+        .onSignal(
+            ChildFailed.class,
+            failed -> failed.getRef().path().name().equals(CATALOG),
+            failed -> {
+              Placement.logFailure(context.getSystem(), "The catalog of " + name, failed.cause());
+              return Behaviors.same();
+            })
         .onSignal(
             ChildFailed.class,
             failed -> {
@@ -116,6 +127,10 @@ final class PartitionCoordinator {
       }
       case Report it -> state.reported(it, shared.ownTime().toEpochMilli());
       case Poll() -> addresses.keySet().forEach(this::poll);
+      case Inbound.Payload(Partitions.ForCatalog it) -> {
+        catalog().tell(it);
+        return Behaviors.same();
+      }
       case Inbound.Payload(var it) -> {
         shared.host.tell(new PartitionHost.Arrived(it));
         return Behaviors.same();
@@ -127,6 +142,18 @@ final class PartitionCoordinator {
     }
     schedulePoll();
     return Behaviors.same();
+  }
+
+  private ActorRef<Partitions.ForCatalog> catalog() {
+    return context
+        .getChild(CATALOG)
+        .map(ActorRef::<Partitions.ForCatalog>unsafeUpcast)
+        .orElseGet(
+            () -> {
+              var child = context.spawn(Placement.stoppingSilently(catalog), CATALOG);
+              context.watch(child);
+              return child;
+            });
   }
 
   private static long uid(Member member) {

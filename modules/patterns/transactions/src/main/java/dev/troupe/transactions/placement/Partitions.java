@@ -16,6 +16,7 @@ import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.ClusterEvent;
 import org.apiguardian.api.API;
 
@@ -34,6 +35,14 @@ public final class Partitions {
      */
     Behavior<?> layout(Consumer<List<Integer>> report);
 
+    /**
+     * Returns the actor for {@link #tellCatalog}. It runs once in the cluster, from its first
+     * message, and starts again with the next if it fails.
+     */
+    default Behavior<ForCatalog> catalog() {
+      return Behaviors.empty();
+    }
+
     Behavior<?> partition(int index);
 
     /** Returns whether a partition starts only with its first message. */
@@ -51,19 +60,24 @@ public final class Partitions {
     int partition();
   }
 
+  /** A message for {@link Work#catalog}. */
+  public interface ForCatalog extends Wire {}
+
   /**
    * The coordinator's decisions.
    *
    * @param hosts the host of each partition; empty while it moves
    * @param isUpgraded whether stored formats may be used that commit 8d105fb8 cannot read
    * @param allowsRows whether every host has feature level 4
+   * @param hasOnlyThisRelease false if the coordinator or a host runs commit 2bfd4384
    */
   record Table(
       List<Integer> layout,
       List<Optional<ActorRef<PartitionHost.Message>>> hosts,
       boolean isUpgraded,
-      boolean allowsRows) {
-    static final Table NONE = new Table(List.of(), List.of(), false, false);
+      boolean allowsRows,
+      boolean hasOnlyThisRelease) {
+    static final Table NONE = new Table(List.of(), List.of(), false, false, false);
 
     Optional<ActorRef<PartitionHost.Message>> hostOf(int partition) {
       return partition < hosts.size() ? hosts.get(partition) : Optional.empty();
@@ -93,6 +107,8 @@ public final class Partitions {
   final CompletableFuture<Done> left = new CompletableFuture<>();
   volatile ActorRef<PartitionHost.Message> host;
 
+  volatile Consumer<Object> toCoordinator;
+
   /** Only the host replaces it. */
   volatile View view = View.INITIAL;
 
@@ -111,6 +127,16 @@ public final class Partitions {
   /** Sends a message at most once. It is buffered while its partition moves. */
   public void tell(Addressed message) {
     host.tell(new PartitionHost.Outgoing(message));
+  }
+
+  /** Sends a message at most once, and only if {@link #hasOnlyThisRelease}. */
+  public void tellCatalog(ForCatalog message) {
+    toCoordinator.accept(message);
+  }
+
+  /** Returns whether every node that may run a partition knows this release's messages. */
+  public boolean hasOnlyThisRelease() {
+    return view.table().hasOnlyThisRelease();
   }
 
   /** Returns what {@link Work#layout} reported. Partitions restart when it changes. */

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -77,7 +76,7 @@ public final class Placement {
   private final boolean isCluster;
   private final boolean isShared;
   private final Map<String, Placed> actors = new ConcurrentSkipListMap<>();
-  private final Map<String, Placed> observed = new TreeMap<>();
+  private final Map<String, Placed> observed = new ConcurrentSkipListMap<>();
   private final Map<String, Boolean> runsOnEachNode = new ConcurrentSkipListMap<>();
   private final Set<String> drains = new ConcurrentSkipListSet<>();
   private final Map<String, Partitions> spread = new ConcurrentSkipListMap<>();
@@ -130,7 +129,8 @@ public final class Placement {
     var partitions = new Partitions(node, ClusterCalendar.of(system, node));
     var work = factory.apply(partitions);
     var coordinator = new AtomicReference<Placed>();
-    var behavior = PartitionHost.create(partitions, work, it -> coordinator.get().tell(it));
+    partitions.toCoordinator = it -> coordinator.get().tell(it);
+    var behavior = PartitionHost.create(partitions, work, partitions.toCoordinator);
     partitions.host =
         system.systemActorOf(Actors.resuming(behavior), Partitions.PREFIX + name, sagaDispatcher());
 
@@ -244,10 +244,18 @@ public final class Placement {
 
   private Optional<Placed> placed(String name) {
     return Optional.ofNullable(actors.get(name))
-        .or(() -> isShared && name.matches(NAME) ? Optional.of(observe(name)) : Optional.empty());
+        .or(() -> Optional.ofNullable(observed.get(name)))
+        .or(() -> isShared && name.matches(NAME) ? Optional.of(observer(name)) : Optional.empty());
   }
 
-  private synchronized Placed observe(String name) {
+  /** Lets this node reach a name on other members, even if it has no journal itself. */
+  public void observe(String name) {
+    if (isCluster) {
+      observer(checked(name));
+    }
+  }
+
+  private synchronized Placed observer(String name) {
     return observed.computeIfAbsent(name, any -> locate("observer-", name, Optional.empty()));
   }
 

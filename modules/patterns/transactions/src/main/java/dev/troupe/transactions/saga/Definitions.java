@@ -3,6 +3,7 @@ package dev.troupe.transactions.saga;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * The saga definitions of a node. A new saga uses the newest version of its definition, and a
@@ -11,6 +12,9 @@ import java.util.TreeMap;
 public final class Definitions {
 
   private final TreeMap<String, TreeMap<Integer, SagaDefinition>> byName = new TreeMap<>();
+
+  /** The version of new sagas, for the names where that is not simply the newest. */
+  private final TreeMap<String, SagaDefinition> chosen = new TreeMap<>();
 
   /**
    * Collects definitions.
@@ -30,8 +34,17 @@ public final class Definitions {
     return all;
   }
 
-  Optional<SagaDefinition> newest(String name) {
-    return Optional.ofNullable(byName.get(name)).map(versions -> versions.lastEntry().getValue());
+  /** Collects definitions, of which new sagas use the first. */
+  @API(status = API.Status.INTERNAL)
+  public static Definitions starting(List<SagaDefinition> definitions) {
+    var all = of(definitions.toArray(SagaDefinition[]::new));
+    all.chosen.put(definitions.getFirst().name(), definitions.getFirst());
+    return all;
+  }
+
+  Optional<SagaDefinition> forNewSagas(String name) {
+    return Optional.ofNullable(byName.get(name))
+        .map(versions -> chosen.getOrDefault(name, versions.lastEntry().getValue()));
   }
 
   Optional<SagaDefinition> newestWithStep(String name, String step) {

@@ -37,6 +37,8 @@ public sealed interface Intervention extends Saga.Input {
     EVICTED,
     NO_SUCH_SAGA,
     NO_SUCH_SIGNAL,
-    NEEDS_DEPLOY
+    NEEDS_DEPLOY,
+    /** The current round has another value of this signal, and a next one may follow. */
+    TOO_EARLY
   }
 }

@@ -4,6 +4,7 @@ import dev.troupe.transactions.saga.Intervention.Reply;
 import dev.troupe.transactions.saga.Intervention.Verdict;
 import dev.troupe.transactions.saga.SagaState.Decision;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Decides what a signal or a cancellation does to a saga. */
@@ -38,28 +39,39 @@ record Interventions(SagaState state, Instant now) {
     }
     StepProgress step = saga.step(signal.step());
     boolean isOpen = step.status() == StepStatus.PENDING || step.status() == StepStatus.DOING;
-    return isOpen && !saga.turned() && !saga.status().ended()
-        ? accept(saga, new Saga.StepDone(saga.id(), step.name(), signal.value(), now))
-        : only(acceptedIf(step.results().equals(signal.value())));
+    if (step.results().equals(signal.value())
+        || Rounds.hasReceived(saga, step.name(), signal.value())) {
+      return only(Verdict.ACCEPTED);
+    } else if (saga.turned() || saga.status().ended()) {
+      return only(Verdict.TOO_LATE);
+    }
+    if (isOpen) {
+      return accept(saga, new Saga.StepDone(saga.id(), step.name(), signal.value(), now));
+    } else if (!Rounds.mayWaitAgain(saga, step.name())) {
+      return only(Verdict.TOO_LATE);
+    }
+    return Rounds.keep(saga, step.name(), signal.value(), now)
+        .map(it -> accept(saga, it))
+        .orElse(only(Verdict.TOO_EARLY));
   }
 
   private Decision<Reply> cancel(Progress saga, String reason, boolean isUpgraded) {
     if (saga.status() != SagaStatus.RUNNING) {
       return only(acceptedIf(saga.turned() && saga.status() != SagaStatus.ABANDONED));
     }
-    var definition =
-        state
-            .definition(saga)
-            .filter(it -> isUpgraded || it.participants().stream().anyMatch(LocalStep::isLocal));
+    var definition = state.definition(saga).filter(it -> isUpgraded || it.hasLocalSteps());
+    var turned = new Saga.SagaTurned(saga.id(), Saga.cut("cancelled: " + reason), now);
     if (definition.isEmpty()) {
-      return only(Verdict.NEEDS_DEPLOY);
+      // One that has not begun has nothing to compensate.
+      var ended = new Saga.SagaEnded(saga.id(), SagaStatus.COMPENSATED, now);
+      return saga.steps().stream().allMatch(it -> it.request().isEmpty())
+          ? new Decision<>(List.of(turned, ended), new Reply(Verdict.ACCEPTED))
+          : only(Verdict.NEEDS_DEPLOY);
     }
     boolean isCommitted =
         saga.steps().stream()
             .anyMatch(it -> it.request().isPresent() && definition.get().place(it.name()) >= 0);
-    return isCommitted
-        ? only(Verdict.TOO_LATE)
-        : accept(saga, new Saga.SagaTurned(saga.id(), Saga.cut("cancelled: " + reason), now));
+    return isCommitted ? only(Verdict.TOO_LATE) : accept(saga, turned);
   }
 
   private Decision<Reply> accept(Progress saga, Saga.Event event) {

@@ -47,6 +47,9 @@ record LateSuccesses(SagaState state, Instant now) {
       return accept(awaited(success));
     }
     Optional<Progress> resident = state.table().find(id);
+    if (resident.filter(it -> Rounds.hasPassed(it, success.step())).isPresent()) {
+      return accept(List.of());
+    }
     if (resident.isPresent() && isCompensation(success, resident.get())) {
       return accept(compensated(success, saga, resident.get()));
     }
@@ -123,8 +126,10 @@ record LateSuccesses(SagaState state, Instant now) {
   private Decision<Reply> deadLetter(RequestKey id, LateSuccess success) {
     String name = id.client().split(":", 2)[0];
     Optional<SagaDefinition> definition = state.definitionWithStep(name, success.step());
-    if (definition
-        .map(it -> it.step(success.step()))
+    String declared = definition.isPresent() ? success.step() : StepNames.declared(success.step());
+    if (state
+        .definitionWithStep(name, declared)
+        .map(it -> Plan.of(it).step(declared))
         .filter(it -> it.leavesNothing() || !it.action().what().equals(success.action()))
         .isPresent()) {
       return Decision.of(new Reply(Verdict.TOO_LATE));
@@ -151,7 +156,7 @@ record LateSuccesses(SagaState state, Instant now) {
     return accept(events);
   }
 
-  private List<Event> events(LateSuccess success, Saga.Standing saga, SagaDefinition definition) {
+  private List<Event> events(LateSuccess success, Saga.Standing saga, Plan definition) {
     Step step = definition.step(success.step());
     Optional<Progress> resident = state.table().find(saga.id());
     if (!step.action().what().equals(success.action())) {
@@ -206,7 +211,7 @@ record LateSuccesses(SagaState state, Instant now) {
    * Returns the events that bring a finished saga back as it was. Even one that is still here needs
    * them, because a replay with a lower {@code max-finished} evicts it.
    */
-  private List<Event> restore(LateSuccess success, Saga.Standing saga, SagaDefinition definition) {
+  private List<Event> restore(LateSuccess success, Saga.Standing saga, Plan definition) {
     List<String> steps = definition.steps();
     Optional<Progress> resident = state.table().find(saga.id());
     Facts data =
@@ -249,7 +254,7 @@ record LateSuccesses(SagaState state, Instant now) {
    * Returns a step of an evicted saga. The earlier stages had succeeded, and of a parallel step
    * nothing is known.
    */
-  private StepProgress presumed(String name, LateSuccess success, SagaDefinition definition) {
+  private StepProgress presumed(String name, LateSuccess success, Plan definition) {
     int stage = definition.place(name) - definition.place(success.step());
     if (stage > 0) {
       return StepProgress.pending(name, now);

@@ -36,6 +36,14 @@ public sealed interface LocalStep extends Function<Known, Facts> {
   /** The prefix of the name of a step that computes how long the next one waits. */
   String TIME = "time:";
 
+  /** The prefix of the name of a step that lists the {@link Elements} for the next one. */
+  String EACH = "each:";
+
+  /**
+   * The prefix of the name of a step that ends one of the {@link Rounds}, before its first step.
+   */
+  String REPEAT = "repeat:";
+
   /** The name of the step whose result is that of the saga. */
   String RESULT = "result:";
 
@@ -95,10 +103,31 @@ public sealed interface LocalStep extends Function<Known, Facts> {
       return "condition for " + label(step.substring(CONDITION.length()));
     } else if (step.startsWith(TIME)) {
       return "time for " + label(step.substring(TIME.length()));
+    } else if (step.startsWith(EACH)) {
+      return "elements for " + step.substring(EACH.length());
+    } else if (step.startsWith(REPEAT)) {
+      return "repeat from " + label(step.replaceFirst("^repeat:(if:|time:|each:)?", ""));
+    } else if (step.startsWith("next:" + SIGNAL)) {
+      return label(step.substring("next:".length())) + " for the next round";
     } else if (step.startsWith(SIGNAL)) {
-      return step.substring(SIGNAL.length()) + " signal";
+      // In a later round, the name of a condition or a time ends with the round's number.
+      return step.substring(SIGNAL.length()).replaceFirst("(#\\d+)?$", " signal$1");
     }
     return step.equals(RESULT) ? "result" : step;
+  }
+
+  /** Returns whether the flow has added this step itself, with that prefix. */
+  static boolean is(String prefix, Step step) {
+    return step.name().startsWith(prefix)
+        && step.action().request() instanceof Call it
+        && it.isCondition();
+  }
+
+  /** Returns whether its sagas replace steps as they run, which commit 2bfd4384 cannot replay. */
+  static boolean changesSteps(SagaDefinition definition) {
+    return definition.stages().stream()
+        .flatMap(it -> it.steps().stream())
+        .anyMatch(it -> is(EACH, it) || is(REPEAT, it));
   }
 
   static boolean isLocal(String participant) {

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  */
 final class Planner {
 
-  private final SagaDefinition definition;
+  private final Plan definition;
   private final String client;
   private final Predicate<Request> isCall;
   private final Instant now;
@@ -36,12 +36,7 @@ final class Planner {
    * @param sequence the last sequence number used
    * @param isCall whether a request goes to {@link StepCalls}, and so is certain to end
    */
-  Planner(
-      SagaDefinition definition,
-      String client,
-      long sequence,
-      Predicate<Request> isCall,
-      Instant now) {
+  Planner(Plan definition, String client, long sequence, Predicate<Request> isCall, Instant now) {
     this.isCall = isCall;
     this.definition = definition;
     this.client = client;
@@ -73,7 +68,7 @@ final class Planner {
   /** Starts each stage when the previous one has succeeded. */
   private List<Event> forward(Progress saga) {
     for (int i = 0; i < definition.stages().size(); i++) {
-      List<StepProgress> steps = saga.of(definition.stages().get(i));
+      List<StepProgress> steps = definition.progress(saga, definition.stages().get(i));
       if (!steps.stream().allMatch(step -> step.status() == StepStatus.DONE)) {
         return stage(saga, steps, i - definition.pivot());
       }
@@ -123,7 +118,7 @@ final class Planner {
     }
     for (Stage stage : definition.stages().reversed()) {
       List<StepProgress> steps =
-          saga.of(stage).stream()
+          definition.progress(saga, stage).stream()
               .filter(step -> definition.step(step.name()).undo().isPresent())
               .filter(step -> !isSkipped(saga, step) && !step.isLate())
               .toList();
@@ -155,7 +150,7 @@ final class Planner {
   }
 
   private boolean isSkipped(Progress saga, StepProgress step) {
-    int index = saga.steps().indexOf(step);
+    int index = definition.indexOf(step.name());
     return index > 0
         && saga.steps().get(index - 1).results().equals(LocalStep.SKIPPED)
         && definition.step(saga.steps().get(index - 1).name()).action().request()
@@ -213,8 +208,8 @@ final class Planner {
                     "the request for '%s' could not be built: %s".formatted(action.what(), e))));
   }
 
-  private static Facts resultBefore(Progress saga, Step step) {
-    return saga.steps().get(saga.steps().indexOf(saga.step(step.name())) - 1).results();
+  private Facts resultBefore(Progress saga, Step step) {
+    return saga.steps().get(definition.indexOf(step.name()) - 1).results();
   }
 
   private Event overdue(Progress saga) {

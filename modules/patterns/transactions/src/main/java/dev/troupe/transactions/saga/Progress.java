@@ -10,6 +10,7 @@ import dev.troupe.transactions.saga.Saga.SagaResumed;
 import dev.troupe.transactions.saga.Saga.SagaStarted;
 import dev.troupe.transactions.saga.Saga.SagaTurned;
 import dev.troupe.transactions.saga.Saga.Standing;
+import dev.troupe.transactions.saga.Saga.StepDone;
 import dev.troupe.transactions.saga.Saga.StepEvent;
 import dev.troupe.transactions.saga.Saga.Summary;
 import java.time.Duration;
@@ -64,6 +65,7 @@ public record Progress(
       case SagaStarted e -> of(e);
       case StepEvent e when turned ->
           withEach(s -> s.name().equals(e.step()) ? s.applyBackward(e) : s);
+      case StepDone e when changesSteps(e) -> with(stepsAfter(e), pastDeadline);
       case StepEvent e -> withEach(s -> s.name().equals(e.step()) ? s.apply(e) : s);
       case DeadlinePassed e -> with(steps, true);
       case SagaTurned e -> to(SagaStatus.COMPENSATING, true, e.reason(), at);
@@ -79,6 +81,22 @@ public record Progress(
           withEach(s -> e.again().contains(s.name()) ? s.again(at) : s)
               .to(turned ? SagaStatus.COMPENSATING : SagaStatus.RUNNING, turned, note, at);
     };
+  }
+
+  /** Returns whether the event adds or removes steps, which commit 2bfd4384 would overlook. */
+  static boolean changesSteps(Event event) {
+    return event instanceof StepDone it
+        && (Elements.areListedBy(it) || Rounds.isEndedBy(it) || Rounds.keepsSignal(it));
+  }
+
+  private List<StepProgress> stepsAfter(StepDone event) {
+    var done = withEach(s -> s.name().equals(event.step()) ? s.apply(event) : s).steps();
+    if (Elements.areListedBy(event)) {
+      return Elements.expand(done, event);
+    } else if (Rounds.isEndedBy(event)) {
+      return Rounds.afterRound(done, event);
+    }
+    return findStep(event.step()).isPresent() ? done : Rounds.withKeptSignal(done, event);
   }
 
   private Progress withEach(UnaryOperator<StepProgress> change) {
@@ -170,16 +188,25 @@ public record Progress(
   }
 
   StepProgress step(String name) {
-    for (StepProgress step : steps) {
-      if (step.name().equals(name)) {
-        return step;
-      }
-    }
-    throw new NoSuchElementException("saga %s has no step '%s'".formatted(id, name));
+    return findStep(name)
+        .orElseThrow(
+            () -> new NoSuchElementException("saga %s has no step '%s'".formatted(id, name)));
   }
 
-  List<StepProgress> of(Stage stage) {
-    return stage.steps().stream().map(step -> step(step.name())).toList();
+  /** Returns empty for a step of an earlier round. */
+  Optional<StepProgress> findStep(String name) {
+    for (StepProgress step : steps) {
+      if (step.name().equals(name)) {
+        return Optional.of(step);
+      }
+    }
+    return Optional.empty();
+  }
+
+  List<String> stepNames() {
+    var names = new ArrayList<String>(steps.size());
+    steps.forEach(it -> names.add(it.name()));
+    return names;
   }
 
   /** Returns the steps whose replies are awaited. */
@@ -218,7 +245,7 @@ public record Progress(
         deadline,
         pastDeadline,
         facts,
-        steps.stream().map(StepProgress::standing).toList());
+        steps.stream().filter(it -> !Rounds.isKeptSignal(it)).map(StepProgress::standing).toList());
   }
 
   Summary summary() {

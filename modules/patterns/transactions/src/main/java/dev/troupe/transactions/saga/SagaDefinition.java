@@ -4,10 +4,8 @@ import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -109,38 +107,11 @@ public record SagaDefinition(
     return stepsOf(stages).map(Step::participant).distinct().sorted().toList();
   }
 
-  /** Returns the index of the pivot stage, or the number of stages if there is no pivot. */
-  int pivot() {
-    return pivot(stages);
-  }
-
-  /**
-   * Returns the position of a step: negative before the pivot, 0 for the pivot, positive after it.
-   */
-  int place(String step) {
-    return IntStream.range(0, stages.size())
-            .filter(i -> stages.get(i).steps().stream().anyMatch(s -> s.name().equals(step)))
-            .findFirst()
-            .orElseThrow(() -> new NoSuchElementException("no step '%s'".formatted(step)))
-        - pivot();
-  }
-
-  Step step(String name) {
-    for (Stage stage : stages) {
-      for (Step step : stage.steps()) {
-        if (step.name().equals(name)) {
-          return step;
-        }
-      }
-    }
-    throw new NoSuchElementException("no step '%s'".formatted(name));
-  }
-
   private static Stream<Step> stepsOf(List<Stage> stages) {
     return stages.stream().flatMap(stage -> stage.steps().stream());
   }
 
-  private static int pivot(List<Stage> stages) {
+  static int pivot(List<Stage> stages) {
     int index = 0;
     while (index < stages.size() && !stages.get(index).pivot()) {
       index++;

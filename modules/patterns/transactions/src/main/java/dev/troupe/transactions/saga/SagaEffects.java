@@ -113,7 +113,10 @@ final class SagaEffects {
         case CompensationDecided e -> requests.add(e.request().key());
         case StepRetried e -> state.table().requestOf(e).ifPresent(it -> requests.add(it.key()));
         case SagaResumed e -> requests.addAll(state.table().awaited(e.saga()));
-        case SagaStarted e -> awaitDeadline(state, e.saga(), now);
+        case SagaStarted e -> {
+          reportIfStranded(state, e.saga());
+          awaitDeadline(state, e.saga(), now);
+        }
         case SagaParked e -> waiting.notifyOf(state.table(), e.saga());
         case SagaAbandoned e -> end(state, e.saga());
         case SagaEnded e -> end(state, e.saga());
@@ -136,7 +139,9 @@ final class SagaEffects {
     Optional<Progress> saga = state.table().find(end.saga());
     saga.ifPresent(sent::withdrawEnded);
     if (end instanceof Saga.StepDone
-        && saga.filter(it -> it.step(end.step()).isLateWhileCompensating()).isPresent()) {
+        && saga.flatMap(it -> it.findStep(end.step()))
+            .filter(StepProgress::isLateWhileCompensating)
+            .isPresent()) {
       trace.succeededLate(end);
     }
     var wait = state.table().requestOf(end).filter(it -> it.waitsUntil().isPresent());
@@ -176,14 +181,7 @@ final class SagaEffects {
    */
   boolean resend(SagaState state, RequestKey saga, Instant now) {
     Optional<Progress> found = state.table().find(saga);
-    var stranded = found.filter(state::awaitsDefinition);
-    if (stranded.isPresent()) {
-      String reason =
-          "version %d of its definition is missing in this build, or has other steps"
-              .formatted(stranded.get().version());
-      state.table().setbacks().add(stranded.get(), new Setback(Setback.Kind.NO_DEFINITION, reason));
-      trace.waiting(stranded.get(), reason);
-      measure(state);
+    if (reportIfStranded(state, saga)) {
       return false;
     }
     List<RequestKey> awaited = state.table().awaited(saga);
@@ -191,6 +189,20 @@ final class SagaEffects {
     awaitDeadline(state, saga, now);
     return !awaited.isEmpty()
         && found.filter(s -> s.status() != SagaStatus.PARKED && !s.isWaiting()).isPresent();
+  }
+
+  /** Returns whether the saga waits for a build that has its version. */
+  private boolean reportIfStranded(SagaState state, RequestKey saga) {
+    var stranded = state.table().find(saga).filter(state::awaitsDefinition);
+    if (stranded.isPresent()) {
+      String reason =
+          "version %d of its definition is missing in this build, or has other steps"
+              .formatted(stranded.get().version());
+      state.table().setbacks().add(stranded.get(), new Setback(Setback.Kind.NO_DEFINITION, reason));
+      trace.waiting(stranded.get(), reason);
+      measure(state);
+    }
+    return stranded.isPresent();
   }
 
   /** Sends or resends a request, unless its saga is parked. */

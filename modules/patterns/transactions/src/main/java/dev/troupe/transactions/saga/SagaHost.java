@@ -6,6 +6,7 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.transactions.placement.Partitions;
 import dev.troupe.transactions.placement.Placement;
 import java.time.Duration;
+import java.util.List;
 import org.apiguardian.api.API;
 
 /**
@@ -34,6 +35,15 @@ public interface SagaHost extends NodeContext {
   Placement placement();
 
   FailureReporter failures();
+
+  /** Returns whether this build is known to contradict a recorded version. */
+  boolean isRefused();
+
+  /** Returns the versions of the definition that this build can run. */
+  List<Integer> runnableVersions();
+
+  /** Sets one shard's part of the gauges of unfinished sagas. */
+  void versions(int shard, List<Census.Version> counts);
 
   /** Sets one shard's part of the gauge of dead letters. */
   void deadLetters(int shard, long count);

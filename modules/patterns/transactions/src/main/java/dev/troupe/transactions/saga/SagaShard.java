@@ -1,5 +1,6 @@
 package dev.troupe.transactions.saga;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -24,6 +25,7 @@ import dev.troupe.transactions.saga.scheduling.Recovery;
 import dev.troupe.transactions.saga.scheduling.SagaTimers;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -59,12 +61,31 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     }
   }
 
-  sealed interface Message {}
+  sealed interface Message
+      permits ToShard,
+          Routed,
+          Offered,
+          Drain,
+          Continue,
+          Replied,
+          Called,
+          ServiceReplied,
+          AttemptTimedOut,
+          RetryDue,
+          DeliveryDue,
+          SetBack,
+          ResendDue,
+          DeadlineDue,
+          Recovered,
+          PermitExpired,
+          TimerElapsed,
+          Census.Request {}
 
   /**
    * A command from a {@link SpreadOrchestrator}.
    *
    * @param layouts the length of the sender's layout. A shard with another one drops the message
+   * @param choice that of a start. Commit 2bfd4384 ignores it
    */
   record ToShard(
       int partition,
@@ -82,7 +103,8 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
             @Type(Intervention.Cancel.class),
             @Type(Intervention.RecordSuccess.class)
           })
-          Saga.Input content)
+          Saga.Input content,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Choice> choice)
       implements Partitions.Addressed, Message {
 
     /** Returns this message for the next shard that may have the saga; empty at the last. */
@@ -91,7 +113,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
       return shards.stream()
           .skip(shards.indexOf(partition) + 1)
           .findFirst()
-          .map(it -> new ToShard(it, layouts, content));
+          .map(it -> new ToShard(it, layouts, content, choice));
     }
   }
 
@@ -157,6 +179,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   private final WaitingSagas waiting;
   private final ItemStore<SagaState> store;
+  private final ShardCensus census;
   private final List<Integer> layout;
   private final Instant began;
   private final long beganNanos;
@@ -213,6 +236,13 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     int maxResident = host.map(SagaHost::maxResident).orElse(0);
     this.store =
         new ItemStore<>(this, context, scheduler, Effect(), waiting, Continue::new, maxResident);
+    this.census =
+        new ShardCensus(
+            spec,
+            store,
+            waiting,
+            Effect(),
+            (next, delay) -> scheduler.startSingleTimer("census", new Continue(next), delay));
     this.began = spec.node().wall().now();
     this.beganNanos = spec.node().monotonic().nanos();
   }
@@ -245,6 +275,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
                 PostStop.instance(),
                 state -> {
                   it.deadLetters(spec.shard(), 0);
+                  it.versions(spec.shard(), List.of());
                   effects.withdrawCalls();
                 }));
     return onChildTerminated(signals, state -> {}, this::failWithChild)
@@ -276,6 +307,8 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
       case Routed(var command) -> handleCommand(state, command, now);
       case ToShard it -> it.layouts() == layout.size() ? receive(state, it) : Effect().none();
       case Continue(var next) -> next.apply(state);
+      case Census.Request it ->
+          Effect().reply(it.replyTo(), new Census(Collections.max(layout), census.versions(state)));
       case Drain(var drained) -> {
         effects.drain(drained);
         yield persistAndRun(List.of());
@@ -360,8 +393,16 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
           Optional<ToShard> next = isKnown ? Optional.empty() : message.next(layout);
           return next.isPresent()
               ? Effect().none().thenRun(() -> host.orElseThrow().partitions().tell(next.get()))
-              : handleCommand(state, message.content(), now());
+              : handleHere(state, message);
         });
+  }
+
+  private Effect<Wire, SagaState> handleHere(SagaState state, ToShard message) {
+    return switch (message.content()) {
+      case Start it -> start(state, it, message.choice());
+      case SpreadOrchestrator.Run it -> startAndAwait(state, it.start(), message.choice());
+      default -> handleCommand(state, message.content(), now());
+    };
   }
 
   /** Only a command that can change a stored saga brings it back into the heap. */
@@ -381,8 +422,14 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
         : store.activate(state, saga, again);
   }
 
-  private Effect<Wire, SagaState> startAndAwait(SagaState state, Start command) {
-    var decision = state.start(command, now());
+  private Effect<Wire, SagaState> start(SagaState state, Start command, Optional<Choice> choice) {
+    effects.stopAwaiting(command);
+    return answer(state.start(command, choice, now()), command.replyTo());
+  }
+
+  private Effect<Wire, SagaState> startAndAwait(
+      SagaState state, Start command, Optional<Choice> choice) {
+    var decision = state.start(command, choice, now());
     var await = new AwaitEnd(command.id(), command.replyTo().unsafeUpcast());
     return decision.events().isEmpty()
         ? answer(decision, command.replyTo())
@@ -408,6 +455,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   /** Pages are a format that commit 8d105fb8 cannot read. */
   private void maintain(SagaState state) {
+    census.changed();
     if (state.table().pages().size() > 0
         || state.table().rows().inUse()
         || host.filter(it -> it.partitions().isUpgraded()).isPresent()) {
@@ -445,11 +493,8 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   private Effect<Wire, SagaState> handleCommand(SagaState state, Saga.Input command, Instant now) {
     return switch (command) {
-      case Start c -> {
-        effects.stopAwaiting(c);
-        yield answer(state.start(c, now), c.replyTo());
-      }
-      case SpreadOrchestrator.Run c -> startAndAwait(state, c.start());
+      case Start c -> start(state, c, Optional.empty());
+      case SpreadOrchestrator.Run c -> startAndAwait(state, c.start(), Optional.empty());
       case Intervention c ->
           answer(
               new Interventions(state, now).decide(c, host.orElseThrow().partitions().isUpgraded()),

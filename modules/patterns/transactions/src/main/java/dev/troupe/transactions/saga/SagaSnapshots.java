@@ -4,6 +4,8 @@ import dev.troupe.core.Wire;
 import dev.troupe.transactions.passivation.Pages;
 import dev.troupe.transactions.passivation.RowState;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The snapshots of a shard besides {@link SagaSnapshot}. They are stored under this class's name.
@@ -11,8 +13,17 @@ import java.util.List;
 final class SagaSnapshots {
   private SagaSnapshots() {}
 
-  /** Commit 8d105fb8 cannot read this, and so cannot miss the passivated sagas. */
-  record WithPages(SagaSnapshot resident, Pages.Rewritten pages) implements Wire {}
+  /**
+   * Commit 8d105fb8 cannot read this, and so cannot miss the passivated sagas.
+   *
+   * @param versions see {@link VersionCounts#snapshot}; commit 2bfd4384 ignores and omits it
+   */
+  record WithPages(SagaSnapshot resident, Pages.Rewritten pages, SortedMap<Integer, Long> versions)
+      implements Wire {
+    WithPages {
+      versions = versions == null ? new TreeMap<>() : versions;
+    }
+  }
 
   /**
    * A build without rows cannot read this, and so cannot miss them.
@@ -24,7 +35,8 @@ final class SagaSnapshots {
 
   static Wire of(SagaState state) {
     SagaTable table = state.table();
-    var rest = new WithPages(state.snapshot(), table.pages().snapshot());
+    var rest =
+        new WithPages(state.snapshot(), table.pages().snapshot(), table.versions().snapshot());
     if (table.rows().inUse()) {
       return new RowSnapshot(
           rest, table.rows(), SagaFormat.bytes(table.recent().all()), table.recent().epochs());
@@ -38,7 +50,11 @@ final class SagaSnapshots {
         empty.table().restore(it.rows(), SagaFormat.summaries(it.recent()), it.epochs());
         yield restore(it.rest(), empty);
       }
-      case WithPages it -> empty.restore(it.resident()).apply(it.pages());
+      case WithPages it -> {
+        SagaState state = empty.restore(it.resident()).apply(it.pages());
+        state.table().versions().restore(it.versions(), state.table().stored());
+        yield state;
+      }
       default -> empty.restore((SagaSnapshot) snapshot);
     };
   }

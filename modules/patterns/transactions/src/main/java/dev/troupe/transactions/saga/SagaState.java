@@ -64,6 +64,7 @@ final class SagaState {
 
   private final SagaSettings settings;
   private final Definitions definitions;
+  private final PlanCache plans;
   private final String client;
   private final Optional<SagaHost> host;
   private final FinishedSagas finished;
@@ -79,6 +80,7 @@ final class SagaState {
       SagaSettings settings, Definitions definitions, String client, Optional<SagaHost> host) {
     this.settings = settings;
     this.definitions = definitions;
+    this.plans = new PlanCache(definitions);
     this.client = client;
     this.host = host;
     this.finished = new FinishedSagas(settings.sessions(), host);
@@ -102,6 +104,13 @@ final class SagaState {
   }
 
   Decision<StartReply> start(Start command, Instant now) {
+    return start(command, Optional.empty(), now);
+  }
+
+  /**
+   * @param choice empty for the version that this build starts
+   */
+  Decision<StartReply> start(Start command, Optional<Choice> choice, Instant now) {
     RequestKey id = command.id();
     Optional<Progress> known = table.find(id);
     if (known.isPresent()) {
@@ -115,7 +124,7 @@ final class SagaState {
       case Sessions.Expired<Integer>() -> Decision.of(new StartExpired(id));
       case Sessions.Full<Integer>() ->
           Decision.of(overloaded(id, "sessions.max-clients", settings.sessions().maxClients()));
-      case Sessions.Unseen<Integer>() -> begin(command, now);
+      case Sessions.Unseen<Integer>() -> begin(command, choice, now);
     };
   }
 
@@ -142,27 +151,47 @@ final class SagaState {
         : new Conflict(first.id(), first.definition(), first.facts());
   }
 
-  private Decision<StartReply> begin(Start command, Instant now) {
+  private Decision<StartReply> begin(Start command, Optional<Choice> choice, Instant now) {
     RequestKey id = command.id();
-    Optional<SagaDefinition> newest = definitions.newest(command.definition());
-    if (newest.isEmpty()) {
+    Optional<Outline> outline = outline(command.definition(), choice);
+    if (outline.isEmpty()) {
       return Decision.of(new NoSuchDefinition(id, command.definition()));
     }
     if (load() >= settings.mostRunning()) {
       return Decision.of(overloaded(id, "max-running", settings.mostRunning()));
     }
-    SagaDefinition definition = newest.get();
+    Outline definition = outline.get();
     var started =
         new SagaStarted(
             id,
-            definition.name(),
+            command.definition(),
             definition.version(),
             command.facts(),
             definition.steps(),
             definition.deadline().map(SagaTimers::bounded).map(now::plus),
             now);
-    return new Decision<>(
-        followed(started, Progress.of(started), now), new Started(id, definition.version()));
+    var signal = choice.flatMap(Choice::signal);
+    Event last =
+        signal.<Event>map(it -> new Saga.StepDone(id, it.step(), it.value(), now)).orElse(started);
+    var events = new ArrayList<Event>(signal.isPresent() ? List.of(started) : List.of());
+    events.addAll(followed(last, Progress.of(started), now));
+    return new Decision<>(events, new Started(id, definition.version()));
+  }
+
+  /** A saga of a version that this build lacks is stored, and waits for a build that has it. */
+  private Optional<Outline> outline(String name, Optional<Choice> choice) {
+    if (choice.isEmpty()) {
+      return definitions
+          .forNewSagas(name)
+          .filter(any -> host.filter(SagaHost::isRefused).isEmpty())
+          .map(Outline::of);
+    }
+    Outline chosen = choice.get().outline();
+    return definitions
+        .find(name, chosen.version())
+        .map(Outline::of)
+        .filter(own -> own.steps().equals(chosen.steps()))
+        .or(() -> Optional.of(chosen));
   }
 
   /** Waiting sagas count only if they come faster than they can be passivated. */
@@ -333,7 +362,7 @@ final class SagaState {
   }
 
   private Decision<OperatorReply> resumed(Progress saga, Resume command, Instant now) {
-    Optional<SagaDefinition> definition = definition(saga);
+    Optional<Plan> definition = definition(saga);
     if (definition.isEmpty()) {
       return Decision.of(new NotRegistered(saga.id(), saga.definition(), saga.version()));
     }
@@ -379,16 +408,20 @@ final class SagaState {
     return events;
   }
 
-  private Planner planner(SagaDefinition definition, Instant now) {
+  private Planner planner(Plan definition, Instant now) {
     return new Planner(definition, client, table.sequence(), this::isCall, now);
   }
 
-  Optional<SagaDefinition> definition(Progress saga) {
-    return definitions.find(saga.definition(), saga.version()).filter(it -> fits(it, saga));
+  Optional<Plan> definition(Progress saga) {
+    return plans.find(saga).filter(it -> fits(it, saga));
   }
 
-  Optional<SagaDefinition> definition(Saga.Standing evicted) {
-    return definitions.find(evicted.definition(), evicted.version());
+  /** Returns empty also if the saga's steps cannot be known from its definition. */
+  Optional<Plan> definition(Saga.Standing evicted) {
+    return definitions
+        .find(evicted.definition(), evicted.version())
+        .filter(it -> !LocalStep.changesSteps(it))
+        .map(Plan::of);
   }
 
   Optional<SagaDefinition> definitionWithStep(String name, String step) {
@@ -400,7 +433,7 @@ final class SagaState {
   }
 
   /** Detects a definition that was edited without a new version, so that the saga cannot go on. */
-  private boolean fits(SagaDefinition definition, Progress saga) {
+  private boolean fits(Plan definition, Progress saga) {
     var steps = saga.steps().iterator();
     for (Stage stage : definition.stages()) {
       for (Step step : stage.steps()) {
@@ -409,7 +442,12 @@ final class SagaState {
         }
       }
     }
-    return !steps.hasNext();
+    while (steps.hasNext()) {
+      if (!Rounds.isKeptSignal(steps.next())) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private boolean fits(Step step, StepProgress progress) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The sagas of a shard: all unfinished ones and the most recently finished. Mutable. */
@@ -43,6 +44,7 @@ final class SagaTable {
   private final FinishedSagas finished;
   private final Pages pages = new Pages();
   private final RecentSagas recent = new RecentSagas();
+  private final VersionCounts versions = new VersionCounts();
 
   /** Those of {@link #ended} that have keys, and so can move to rows. */
   private final SequencedSet<String> endedKeys = new LinkedHashSet<>();
@@ -69,6 +71,7 @@ final class SagaTable {
 
   void activate(Progress saga) {
     pages.activated(saga.id().client());
+    versions.addStored(saga, -1);
     enter(saga);
     setbacks.update(saga);
   }
@@ -76,9 +79,24 @@ final class SagaTable {
   void passivate(Pages.Rewritten event) {
     pages.apply(event);
     for (String key : event.passivated()) {
-      leave(sagas.remove(RequestKey.of(key)));
+      Progress saga = sagas.remove(RequestKey.of(key));
+      leave(saga);
+      versions.addStored(saga, 1);
       setbacks.waiting().remove(key);
     }
+  }
+
+  VersionCounts versions() {
+    return versions;
+  }
+
+  /** Returns the number of unfinished sagas outside the heap. */
+  long stored() {
+    return pages.items() + rows.items();
+  }
+
+  SortedMap<Integer, Long> unfinishedByVersion() {
+    return versions.unfinished(stored());
   }
 
   RowState rows() {
@@ -109,6 +127,7 @@ final class SagaTable {
       var id = RequestKey.of(key);
       Optional<Progress> saga = find(id);
       remove(id);
+      saga.ifPresent(it -> versions.addStored(it, 1));
       setbacks.waiting().remove(key);
       saga.filter(it -> it.status().ended())
           .map(Progress::summary)
@@ -145,16 +164,17 @@ final class SagaTable {
   /** Adds a saga from its row, unless a later saga with its key is here. */
   void add(Item item) {
     var id = RequestKey.of(item.key());
+    Optional<Progress> stored = SagaFormat.saga(item);
+    stored.ifPresent(it -> versions.addStored(it, -1));
     if (find(id).filter(it -> !it.status().ended()).isEmpty()) {
       remove(id);
-      SagaFormat.saga(item)
-          .ifPresentOrElse(
-              saga -> {
-                enter(saga);
-                setbacks.update(saga);
-                noteIfEnded(saga);
-              },
-              () -> finished.put(item.key(), SagaFormat.outcome(item)));
+      stored.ifPresentOrElse(
+          saga -> {
+            enter(saga);
+            setbacks.update(saga);
+            noteIfEnded(saga);
+          },
+          () -> finished.put(item.key(), SagaFormat.outcome(item)));
     }
   }
 
@@ -217,6 +237,7 @@ final class SagaTable {
   private void enter(Progress saga) {
     sagas.put(saga.id(), saga);
     counts.merge(saga.status(), 1L, Long::sum);
+    versions.addResident(saga, 1);
     for (StepProgress step : saga.steps()) {
       sequence = Math.max(sequence, step.request().map(r -> r.key().sequence()).orElse(0L));
     }
@@ -225,6 +246,7 @@ final class SagaTable {
 
   private void leave(Progress saga) {
     counts.computeIfPresent(saga.status(), (status, n) -> n == 1 ? null : n - 1);
+    versions.addResident(saga, -1);
     saga.awaitingReply().forEach(step -> awaited.remove(number(step)));
   }
 
@@ -249,7 +271,9 @@ final class SagaTable {
 
   /** Returns the latest request of the event's step. */
   Optional<Request> requestOf(Saga.StepEvent event) {
-    return find(event.saga()).flatMap(it -> it.step(event.step()).request());
+    return find(event.saga())
+        .flatMap(it -> it.findStep(event.step()))
+        .flatMap(StepProgress::request);
   }
 
   /** Returns the keys of the pending requests of a saga. */
@@ -291,8 +315,8 @@ final class SagaTable {
    */
   Page list(ListSagas query, List<Progress> passivated) {
     var count = new TreeMap<SagaStatus, Long>();
-    if (pages.items() + rows.items() > 0) {
-      count.put(SagaStatus.RUNNING, pages.items() + rows.items());
+    if (stored() > 0) {
+      count.put(SagaStatus.RUNNING, stored());
     }
     var summaries = passivated.stream().map(Progress::summary).toList();
     return ListAggregator.merged(

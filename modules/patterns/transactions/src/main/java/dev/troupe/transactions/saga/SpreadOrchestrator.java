@@ -1,11 +1,12 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.placement.Partitions;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.ObjIntConsumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -18,6 +19,13 @@ public record SpreadOrchestrator(SagaHost host, SagaSettings settings, Definitio
 
   /** A start that, if it is new, is answered as {@link Saga.AwaitEnd} is. It saves a round trip. */
   public record Run(Saga.Start start) implements Saga.Input {}
+
+  /**
+   * A start from a handle, on its way to a host.
+   *
+   * @param awaits whether it becomes a {@link Run}
+   */
+  public record Begin(Saga.Start start, Choice choice, boolean awaits) implements Wire {}
 
   static RequestKey idOf(Saga.Input command) {
     return switch (command) {
@@ -49,6 +57,11 @@ public record SpreadOrchestrator(SagaHost host, SagaSettings settings, Definitio
     return SagaShard.create(new SagaShard.Spec(host, settings, definitions, index));
   }
 
+  @Override
+  public Behavior<Partitions.ForCatalog> catalog() {
+    return DefinitionCatalog.create(host.id());
+  }
+
   /** A shard has timers. */
   @Override
   public boolean isLazy() {
@@ -62,16 +75,33 @@ public record SpreadOrchestrator(SagaHost host, SagaSettings settings, Definitio
 
   @Override
   public void route(ActorContext<?> context, Object message) {
-    List<Integer> layout = host.partitions().layout();
-    ObjIntConsumer<Saga.Input> send =
-        (command, shard) ->
-            host.partitions().tell(new SagaShard.ToShard(shard, layout.size(), command));
-    if (message instanceof Saga.ListSagas query) {
-      context.watch(
-          context.spawnAnonymous(
-              ListAggregator.create(Collections.max(layout), send::accept, query)));
-    } else {
-      send.accept((Saga.Input) message, shardsOf((Saga.Input) message, layout).getFirst());
+    Partitions partitions = host.partitions();
+    switch (message) {
+      case DefinitionCatalog.Consult it when partitions.hasOnlyThisRelease() ->
+          partitions.tellCatalog(new DefinitionCatalog.Forwarded(it));
+      case DefinitionCatalog.Consult it ->
+          it.replyTo().tell(new DefinitionCatalog.Found(false, List.of()));
+      case Census.Request it when partitions.hasOnlyThisRelease() -> partitions.tell(it);
+      case Census.Request it -> it.replyTo().tell(new Census(0, List.of()));
+      case Saga.ListSagas query ->
+          context.watch(
+              context.spawnAnonymous(
+                  ListAggregator.create(
+                      Collections.max(partitions.layout()),
+                      (each, shard) -> send(shard, each, Optional.empty()),
+                      query)));
+      case Begin it ->
+          send(it.awaits() ? new Run(it.start()) : it.start(), Optional.of(it.choice()));
+      default -> send((Saga.Input) message, Optional.empty());
     }
+  }
+
+  private void send(Saga.Input command, Optional<Choice> choice) {
+    send(shardsOf(command, host.partitions().layout()).getFirst(), command, choice);
+  }
+
+  private void send(int shard, Saga.Input command, Optional<Choice> choice) {
+    int layouts = host.partitions().layout().size();
+    host.partitions().tell(new SagaShard.ToShard(shard, layouts, command, choice));
   }
 }

@@ -62,6 +62,10 @@ public record Step(
       return retry.timeout();
     }
 
+    Action withRequest(Function<Known, Facts> other) {
+      return new Action(what, other, retry);
+    }
+
     boolean hasDefaultRetry() {
       return retry == DEFAULT_RETRY;
     }

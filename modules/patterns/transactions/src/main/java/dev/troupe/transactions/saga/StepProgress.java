@@ -46,6 +46,10 @@ public record StepProgress(
         name, StepStatus.PENDING, Optional.empty(), 0, false, Facts.NONE, "", since, false);
   }
 
+  static StepProgress done(String name, Facts results, Instant since) {
+    return pending(name, since).answered(StepStatus.DONE, false, results, "", since);
+  }
+
   /** Returns whether the action was refused or has an unknown outcome. */
   boolean failed() {
     return status == StepStatus.REFUSED || status == StepStatus.UNKNOWN;

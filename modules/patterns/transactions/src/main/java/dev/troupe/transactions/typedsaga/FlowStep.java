@@ -2,7 +2,6 @@ package dev.troupe.transactions.typedsaga;
 
 import static dev.troupe.transactions.saga.LocalStep.CONDITION;
 
-import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.Facts;
@@ -10,6 +9,8 @@ import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Step;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +18,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.japi.function.Procedure2;
 import org.apiguardian.api.API;
 
@@ -36,6 +36,7 @@ public final class FlowStep<T, R> {
   private Step step;
   private Predicate<SagaContext<T>> condition;
   private Function<SagaContext<T>, Facts> time;
+  private Step listing;
   private boolean isPivot;
   private boolean runsWithPrevious;
 
@@ -52,6 +53,25 @@ public final class FlowStep<T, R> {
   }
 
   /**
+   * Runs the step once for each element of a list, one after the other, and compensates those that
+   * have run in reverse order. Each has its own idempotency key. A function gets its element from
+   * {@link SagaContext#element}, and a participant gets it in place of the saga's data.
+   *
+   * @param elements called like a step when the saga reaches this one, and stored. More than 4 kB
+   *     of JSON, or more than 200 elements in one saga, refuse the step. The result for an element
+   *     has up to 512 bytes
+   */
+  public <E> FlowStep<T, R> forEach(
+      Class<E> element, Function<SagaContext<T>, List<? extends E>> elements) {
+    require(
+        !waits() && !name().equals(LocalStep.RESULT), "waits or returns, and so runs only once");
+    listing =
+        flow.hidden(
+            LocalStep.EACH + name(), element, it -> it.listing(element, elements.apply(it)));
+    return this;
+  }
+
+  /**
    * Sets the compensation of a function. It has the step's retry policy and timeout, and starts
    * only when the step's call has ended.
    *
@@ -62,7 +82,7 @@ public final class FlowStep<T, R> {
   public FlowStep<T, R> compensatedBy(Procedure2<SagaContext<T>, Optional<R>> compensation) {
     return compensation(
         it -> {
-          compensation.apply(it, it.find(this));
+          compensation.apply(it, it.ownResult(type));
           return CompletableFuture.completedStage(CallOutcome.done(Facts.NONE));
         });
   }
@@ -71,7 +91,10 @@ public final class FlowStep<T, R> {
   public FlowStep<T, R> undoneBy(
       BiFunction<SagaContext<T>, Optional<R>, CompletionStage<?>> compensation) {
     return compensation(
-        it -> compensation.apply(it, it.find(this)).thenApply(any -> CallOutcome.done(Facts.NONE)));
+        it ->
+            compensation
+                .apply(it, it.ownResult(type))
+                .thenApply(any -> CallOutcome.done(Facts.NONE)));
   }
 
   private FlowStep<T, R> compensation(SagaFlow.Code<T> code) {
@@ -148,8 +171,8 @@ public final class FlowStep<T, R> {
   /** Returns the step for a stage with others. */
   Step parallel() {
     require(
-        condition == null && !isPivot && !step.participant().equals(LocalStep.WAITS),
-        "cannot run together with others, because it waits, is the pivot or has a condition: run it before or after them");
+        condition == null && !isPivot && !waits() && !isForEach(),
+        "cannot run together with others, because it waits, is the pivot, or has a condition or elements: run it before or after them");
     return step;
   }
 
@@ -163,23 +186,30 @@ public final class FlowStep<T, R> {
     return step.name();
   }
 
-  /**
-   * A condition and a computed time are steps too, so they are evaluated outside the orchestrator,
-   * and their results stored.
-   */
+  Class<R> type() {
+    return type;
+  }
+
+  boolean waits() {
+    return step.participant().equals(LocalStep.WAITS);
+  }
+
+  boolean isPivot() {
+    return isPivot;
+  }
+
+  boolean isForEach() {
+    return listing != null;
+  }
+
+  /** Returns the name of the first step that this one adds to the definition. */
+  String firstName() {
+    return preceding().stream().map(Step::name).findFirst().orElse(name());
+  }
+
   void addTo(SagaDefinition.Builder definition) {
-    var holds = condition;
-    if (holds != null) {
-      definition.step(preceding(CONDITION, it -> holds.test(it) ? Facts.NONE : LocalStep.SKIPPED));
-    }
-    if (time != null) {
-      Step computation = preceding(LocalStep.TIME, time);
-      var action =
-          new Step.Action(
-              computation.name(), computation.action().request(), step.action().retry());
-      definition.step(
-          new Step(computation.name(), LocalStep.CALLS, action, Optional.empty(), true));
-    }
+    require(!isPivot || !isForEach(), "runs for each element: make the next step the pivot");
+    preceding().forEach(definition::step);
     if (isPivot) {
       definition.pivot(step);
     } else {
@@ -187,22 +217,31 @@ public final class FlowStep<T, R> {
     }
   }
 
-  /** Returns a step that, if it is skipped, makes the next one be skipped too. */
-  private Step preceding(String prefix, Function<SagaContext<T>, Facts> function) {
-    var code =
-        flow.code(
-            it -> CompletableFuture.completedStage(CallOutcome.done(function.apply(it))),
-            true,
-            Void.class);
-    return Step.of(prefix + name(), LocalStep.CALLS, prefix + name(), code).leavingNothing();
+  /**
+   * A condition, a computed time and a list are steps too, so they are evaluated outside the
+   * orchestrator, and their results stored.
+   */
+  private List<Step> preceding() {
+    var steps = new ArrayList<Step>();
+    var holds = condition;
+    if (holds != null) {
+      steps.add(
+          flow.hidden(
+              CONDITION + name(),
+              Void.class,
+              it -> holds.test(it) ? Facts.NONE : LocalStep.SKIPPED));
+    }
+    if (time != null) {
+      steps.add(withOwnRetries(flow.hidden(LocalStep.TIME + name(), Void.class, time)));
+    }
+    if (listing != null) {
+      steps.add(listing);
+    }
+    return steps;
   }
 
-  /** Ignores a signal that arrived before its step was skipped. */
-  Optional<R> result(ActorSystem<?> system, Function<String, Facts> results) {
-    return results
-        .apply(name())
-        .find(Sagas.DATA)
-        .filter(any -> !results.apply(CONDITION + name()).equals(LocalStep.SKIPPED))
-        .map(json -> JsonValues.of(system, type).readOfAnyBuild(json));
+  private Step withOwnRetries(Step other) {
+    var action = new Step.Action(other.name(), other.action().request(), step.action().retry());
+    return new Step(other.name(), LocalStep.CALLS, action, Optional.empty(), true);
   }
 }

@@ -3,11 +3,16 @@ package dev.troupe.transactions.typedsaga;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.RejectedException;
 import dev.troupe.transactions.saga.CallOutcome;
+import dev.troupe.transactions.saga.Elements;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Known;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.StepCalls;
+import dev.troupe.transactions.saga.StepNames;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -66,9 +71,82 @@ public final class SagaContext<T> {
 
   /**
    * Returns the result of an earlier step; empty if it was skipped, or its signal did not arrive.
+   * That of a repeated step is from the current round, or from the last.
    */
   public <R> Optional<R> find(FlowStep<T, R> step) {
-    return step.result(system, known::of);
+    return results().of(step);
+  }
+
+  /** Returns the results of an earlier step with {@link FlowStep#forEach}, in order. */
+  public <R> List<R> getAll(FlowStep<T, R> step) {
+    return results().ofElements(step);
+  }
+
+  /**
+   * Returns the element for which this step, or its compensation, is called.
+   *
+   * @param type as passed to {@link FlowStep#forEach}
+   * @throws NoSuchElementException in any other step
+   */
+  public <E> E element(Class<E> type) {
+    String step = invocation.step().name();
+    return Elements.of(step, known)
+        .map(JsonValues.of(system, type)::readOfAnyBuild)
+        .orElseThrow(
+            () ->
+                new NoSuchElementException(
+                    "The step '%s' has no element: call forEach on it".formatted(step)));
+  }
+
+  /** Returns the round of this step, from 1; see {@link SagaFlow#repeatFrom}. */
+  public long round() {
+    return StepNames.round(invocation.step().name());
+  }
+
+  /** Returns the result of the step that is being compensated. */
+  <R> Optional<R> ownResult(Class<R> type) {
+    return results().named(invocation.step().name(), type);
+  }
+
+  private StepResults results() {
+    return new StepResults(system, known.results());
+  }
+
+  /**
+   * Returns the result of the step that lists these elements.
+   *
+   * @throws RejectedException if they exceed a limit
+   */
+  <E> Facts listing(Class<E> type, List<? extends E> elements) {
+    long total =
+        elements.size()
+            + known.results().keySet().stream()
+                .filter(it -> Elements.of(it, known).isPresent())
+                .count();
+    if (total > Elements.MAX_PER_SAGA) {
+      throw new RejectedException(
+          "the saga would have %d elements: use at most %d, or a saga for each part"
+              .formatted(total, Elements.MAX_PER_SAGA));
+    }
+    var values = JsonValues.of(system, type);
+    List<String> json = elements.stream().map(values::write).toList();
+    try {
+      return Elements.result(json);
+    } catch (IllegalArgumentException tooLarge) {
+      throw new RejectedException(
+          "the elements have more than %d bytes of JSON: list their ids"
+              .formatted(Facts.MOST_BYTES));
+    }
+  }
+
+  private <R> Facts stored(Class<R> type, R result) {
+    String json = JsonValues.of(system, type).write(result);
+    if (json.getBytes(StandardCharsets.UTF_8).length > Elements.MAX_RESULT_BYTES
+        && Elements.of(invocation.step().name(), known).isPresent()) {
+      throw new IllegalArgumentException(
+          "an element's result has at most %d bytes of JSON".formatted(Elements.MAX_RESULT_BYTES));
+    }
+    return Facts.of(Sagas.DATA, json);
   }
 
   <R> CallOutcome outcome(Class<R> type, R result) {
@@ -78,7 +156,7 @@ public final class SagaContext<T> {
     String problem =
         "'%s' has succeeded, but its result cannot be stored. Resuming calls it again: %s";
     return Callbacks.call(
-        () -> CallOutcome.done(Facts.of(Sagas.DATA, JsonValues.of(system, type).write(result))),
+        () -> CallOutcome.done(stored(type, result)),
         e ->
             CallOutcome.of(
                 CallOutcome.Kind.UNSTORABLE,

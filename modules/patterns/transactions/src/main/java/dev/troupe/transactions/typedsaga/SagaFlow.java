@@ -2,6 +2,7 @@ package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.transactions.saga.CallOutcome;
+import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.LocalStep.Wait;
 import dev.troupe.transactions.saga.SagaDefinition;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.apache.pekko.japi.function.Procedure;
 import org.apiguardian.api.API;
 
@@ -40,15 +42,19 @@ public final class SagaFlow<T> {
     CompletionStage<CallOutcome> call(SagaContext<T> context) throws Exception;
   }
 
+  private static final Pattern RESERVED_NAMES =
+      Pattern.compile("[#\\[]|^(each|repeat|next|previous):");
+
   private final String name;
   private final int version;
   private final Class<T> data;
   private final List<FlowStep<T, ?>> steps = new ArrayList<>();
+  private final List<Repetition<T>> repetitions = new ArrayList<>();
   private Optional<Duration> deadline = Optional.empty();
 
   /**
-   * @param version increase it when you add, remove, rename or reorder steps, conditions or
-   *     computed times
+   * @param version increase it when you add, remove, rename or reorder steps, conditions, computed
+   *     times, lists or repetitions
    */
   public SagaFlow(String name, int version, Class<T> data) {
     this.name = name;
@@ -172,8 +178,8 @@ public final class SagaFlow<T> {
    * Runs these steps at the same time, and compensates them at the same time. The next step starts
    * when all have succeeded. They must not use each other's results.
    *
-   * @param together consecutive steps of this flow, in their order. None may wait, be the pivot or
-   *     have a condition
+   * @param together consecutive steps of this flow, in their order. None may wait, be the pivot, or
+   *     have a condition or elements
    * @throws IllegalArgumentException if they are not consecutive, or one is in another group
    */
   @SafeVarargs
@@ -196,6 +202,34 @@ public final class SagaFlow<T> {
     return this;
   }
 
+  /**
+   * Runs the steps from this one to the latest again while a condition holds, which is evaluated
+   * after each round. A step has another idempotency key in each {@linkplain SagaContext#round
+   * round}. A saga keeps only its current round, so <b>earlier rounds are never compensated</b>.
+   *
+   * <p>A wait takes one signal per round. One that arrives after the wait has timed out counts for
+   * the next round, or after the last for the steps that follow. A further one is not accepted
+   * before the next round, for which {@link Sagas#signal} waits up to a minute. A value that equals
+   * one of the last 100 is taken for its retry, so give each signal an id if it can come again.
+   *
+   * @param first an earlier step that is in no other repetition. The steps must include a sleep or
+   *     a wait, and not the pivot
+   */
+  public SagaFlow<T> repeatFrom(FlowStep<T, ?> first, Predicate<SagaContext<T>> condition) {
+    int from = steps.indexOf(first);
+    if (from < 0) {
+      throw new IllegalArgumentException(
+          "The step '%s' belongs to another flow".formatted(first.name()));
+    }
+    var added = new Repetition<>(List.copyOf(steps.subList(from, steps.size())), condition);
+    added.require(!steps.getLast().name().equals(LocalStep.RESULT), "call returns after it");
+    added.require(
+        repetitions.stream().allMatch(it -> Collections.disjoint(it.steps(), added.steps())),
+        "begin after the previous repetition");
+    repetitions.add(added);
+    return this;
+  }
+
   /** Adds the last step, which computes the saga's result; see {@link Sagas#result}. */
   public <R> FlowStep<T, R> returns(Class<R> result, Function<SagaContext<T>, R> function) {
     return call(LocalStep.RESULT, result, function.andThen(CompletableFuture::completedStage))
@@ -203,7 +237,8 @@ public final class SagaFlow<T> {
   }
 
   /**
-   * Returns the definition. A condition and a computed time each count as a step.
+   * Returns the definition. A condition, a computed time, a list and a repetition each count as a
+   * step.
    *
    * @throws IllegalArgumentException if it is invalid
    */
@@ -223,8 +258,28 @@ public final class SagaFlow<T> {
       } else {
         definition.together(stage.stream().map(FlowStep::parallel).toArray(Step[]::new));
       }
+      for (Repetition<T> it : repetitions) {
+        if (stage.contains(it.steps().getLast())) {
+          it.require(
+              stage.getLast() == it.steps().getLast(), "end after the steps that run together");
+          definition.step(it.end(this));
+        }
+      }
     }
-    return definition.build();
+    return withDistinctNames(definition.build());
+  }
+
+  /** The names of rounds and elements must not be those of other steps. */
+  private SagaDefinition withDistinctNames(SagaDefinition definition) {
+    for (FlowStep<T, ?> step :
+        LocalStep.changesSteps(definition) ? steps : List.<FlowStep<T, ?>>of()) {
+      if (RESERVED_NAMES.matcher(step.name()).find()) {
+        throw new IllegalArgumentException(
+            "The step '%s' is in a flow with forEach or repeatFrom: use a name without '#' and '[' that does not begin with 'each:', 'repeat:', 'next:' or 'previous:'"
+                .formatted(step.name()));
+      }
+    }
+    return definition;
   }
 
   /** Returns the class of the saga's data. */
@@ -244,6 +299,12 @@ public final class SagaFlow<T> {
     }
     var wait = new Wait(time, isRequired, result);
     return add(result, Step.of(step, LocalStep.WAITS, "wait", wait).leavingNothing());
+  }
+
+  /** Returns a step without an effect. If it is skipped, so is the next. */
+  Step hidden(String step, Class<?> result, Function<SagaContext<T>, Facts> function) {
+    Code<T> code = it -> CompletableFuture.completedStage(CallOutcome.done(function.apply(it)));
+    return Step.of(step, LocalStep.CALLS, step, code(code, true, result)).leavingNothing();
   }
 
   LocalStep.Call code(Code<T> function, boolean isCondition, Class<?> result) {

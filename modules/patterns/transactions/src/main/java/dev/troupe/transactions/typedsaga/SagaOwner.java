@@ -13,10 +13,12 @@ import dev.troupe.core.node.WallClock;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.transactions.placement.Partitions;
 import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.saga.Census;
 import dev.troupe.transactions.saga.SagaHost;
 import dev.troupe.transactions.saga.StepCalls;
 import dev.troupe.transactions.saga.scheduling.SagaTimers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -35,11 +37,17 @@ record SagaOwner(
     Duration finishedTtl,
     int maxFailing,
     int maxResident,
-    Map<Integer, Long> deadLettersByShard)
+    VersionCheck check,
+    Map<Integer, Long> deadLettersByShard,
+    Map<Integer, List<Census.Version>> versionsByShard)
     implements Delegated, Discovery, SagaHost {
 
   static SagaOwner of(
-      Placement placement, Partitions partitions, StepCalls calls, String definition) {
+      Placement placement,
+      Partitions partitions,
+      StepCalls calls,
+      String definition,
+      VersionCheck check) {
     var system = placement.system();
     var keys = new Keys(system.settings().config());
     return new SagaOwner(
@@ -52,6 +60,8 @@ record SagaOwner(
         SagaTimers.bounded(keys.idempotencyTtl("troupe.saga.finished-ttl", Duration.ZERO)),
         keys.integer("troupe.saga.max-failing", 0, 1_000_000),
         keys.integer("troupe.saga.max-resident-sagas", 2, 100_000_000),
+        check,
+        new TreeMap<>(),
         new TreeMap<>());
   }
 
@@ -79,6 +89,44 @@ record SagaOwner(
   @Override
   public boolean isKey(RequestKey saga) {
     return saga.sequence() == 1 && saga.client().startsWith(failures.name() + ":");
+  }
+
+  @Override
+  public boolean isRefused() {
+    return check.isRefused();
+  }
+
+  @Override
+  public List<Integer> runnableVersions() {
+    return check.runnableVersions();
+  }
+
+  @Override
+  public synchronized void versions(int shard, List<Census.Version> counts) {
+    var before = Census.sum(versionsByShard.values());
+    versionsByShard.put(shard, counts);
+    var after = Census.sum(versionsByShard.values());
+    for (var it : before) {
+      if (after.stream().noneMatch(kept -> kept.version() == it.version())) {
+        measure(new Census.Version(it.version(), 0, 0, false));
+      }
+    }
+    after.stream().filter(it -> !before.contains(it)).forEach(this::measure);
+  }
+
+  private void measure(Census.Version it) {
+    failures
+        .monitoring()
+        .measure(
+            "saga-version",
+            "definition",
+            failures.name(),
+            "version",
+            it.version(),
+            "unfinished",
+            it.unfinished(),
+            "stranded",
+            it.stranded());
   }
 
   @Override

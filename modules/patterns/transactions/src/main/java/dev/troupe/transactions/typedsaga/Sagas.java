@@ -1,9 +1,7 @@
 package dev.troupe.transactions.typedsaga;
 
-import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.core.Wire;
 import dev.troupe.core.extension.DeadLetters;
-import dev.troupe.core.extension.Handles;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
@@ -11,30 +9,24 @@ import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.text.Texts;
-import dev.troupe.transactions.calls.NodeCalls;
 import dev.troupe.transactions.placement.Placement;
-import dev.troupe.transactions.saga.Definitions;
+import dev.troupe.transactions.saga.Census;
+import dev.troupe.transactions.saga.Choice;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Intervention;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Saga;
-import dev.troupe.transactions.saga.SagaDefinition;
-import dev.troupe.transactions.saga.SagaSettings;
 import dev.troupe.transactions.saga.SagaStatus;
-import dev.troupe.transactions.saga.SpreadOrchestrator;
-import dev.troupe.transactions.saga.Stage;
-import dev.troupe.transactions.saga.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.pattern.Patterns;
 import org.apiguardian.api.API;
 
@@ -49,59 +41,16 @@ public final class Sagas<T> {
   /** The entry of a saga's {@link Facts} that holds its data. */
   static final String DATA = LocalStep.JSON;
 
+  private static final Duration CENSUS_TIMEOUT = Duration.ofSeconds(5);
+
   private final String name;
-  private final JsonValues<T> json;
   private final Placement placement;
-  private final PendingStarts starts;
-  private final ActorRef<Saga.Command> orchestrator;
+  private final SagaStarts<T> starts;
 
-  private Sagas(
-      String name, JsonValues<T> json, Placement placement, ActorRef<Saga.Command> orchestrator) {
+  Sagas(String name, JsonValues<T> json, Placement placement, SagaStarts.Version version) {
     this.name = name;
-    this.json = json;
     this.placement = placement;
-    this.starts = PendingStarts.of(name, placement.system());
-    this.orchestrator = orchestrator;
-    Handles.register(placement.system(), name, this);
-  }
-
-  @API(status = API.Status.INTERNAL)
-  public static <T> Sagas<T> start(
-      Placement placement,
-      NodeCalls calls,
-      Class<T> data,
-      SagaDefinition newest,
-      SagaDefinition... older) {
-    var system = placement.system();
-    String name = "saga-" + newest.name();
-    var all = Stream.concat(Stream.of(newest), Stream.of(older)).toArray(SagaDefinition[]::new);
-    var config = system.settings().config();
-    var participants = Stream.of(all).flatMap(it -> it.participants().stream()).toList();
-    for (String it : participants) {
-      var here = ConfigValueFactory.fromAnyRef(name);
-      config = config.withFallback(here.atPath("troupe.saga.owners." + it));
-    }
-    Stream.of(all).forEach(it -> registerResults(system, it));
-    var settings = SagaSettings.from(config);
-    var definitions = Definitions.of(all);
-    ActorRef<Saga.Command> actor =
-        placement.spread(
-            name,
-            it ->
-                new SpreadOrchestrator(
-                    SagaOwner.of(placement, it, calls, newest.name()), settings, definitions));
-    return new Sagas<>(newest.name(), JsonValues.of(system, data), placement, actor);
-  }
-
-  /** Makes the types of results and signals known to the compatibility test. */
-  private static void registerResults(ActorSystem<?> system, SagaDefinition definition) {
-    for (Stage stage : definition.stages()) {
-      for (Step step : stage.steps()) {
-        if (step.action().request() instanceof LocalStep it && it.result() != Void.class) {
-          JsonValues.of(system, it.result());
-        }
-      }
-    }
+    this.starts = new SagaStarts<>(placement, name, json, version);
   }
 
   private <R> CompletionStage<R> call(Function<Resender, CompletionStage<R>> requests) {
@@ -116,10 +65,12 @@ public final class Sagas<T> {
    */
   public CompletionStage<Saga.Standing> run(String key, T data, Duration timeout) {
     var deadline = Deadline.in(placement.system(), Resender.bounded(timeout));
-    boolean awaits = placement.isUpgraded("saga-" + name) && starts.areFew();
+    var request =
+        new SagaStarts.Request<>(key, data, Optional.empty(), deadline, starts.mayAwait());
     return call(
         it ->
-            start(it, key, data, deadline, awaits)
+            starts
+                .start(it, request)
                 .thenCompose(
                     reply ->
                         reply instanceof Saga.Standing saga && hasOutcome(saga)
@@ -132,64 +83,38 @@ public final class Sagas<T> {
    *
    * @return completes when the saga is persisted. Fails with {@link RejectedException} if key or
    *     data are invalid or the key belongs to other data, with {@link UnavailableException} if too
-   *     many sagas run or are starting, and with {@link OutcomeUnknownException} after a minute
+   *     many sagas run or are starting or this build contradicts a recorded version, and with
+   *     {@link OutcomeUnknownException} after a minute
    */
   public CompletionStage<Done> start(String key, T data) {
+    return call(it -> start(it, key, data, Optional.empty()).thenApply(reply -> Done.done()));
+  }
+
+  /**
+   * Starts a saga unless its key is known, and sends it a signal: for a webhook that may arrive
+   * before the start. A new saga is stored together with the signal.
+   *
+   * @param data the same as in any other start with this key
+   * @return fails like {@link #start} and {@link #signal}
+   */
+  public <V> CompletionStage<Signal.Delivery> startWithSignal(
+      String key, T data, Signal<V> signal, V value) {
     return call(
-        it ->
-            start(it, key, data, Deadline.in(placement.system(), Resender.TIMEOUT), false)
-                .thenApply(reply -> Done.done()));
+        actor -> {
+          var facts = facts(JsonValues.of(placement.system(), signal.type()), value);
+          return start(actor, key, data, Optional.of(new Choice.FirstSignal(signal.step(), facts)))
+              .thenCompose(reply -> signal(actor, key, signal, facts));
+        });
   }
 
   private CompletionStage<Wire> start(
-      Resender actor, String key, T data, Deadline deadline, boolean awaits) {
-    var firstAttempt = Deadline.in(placement.system(), Resender.INTERVAL);
-    var facts = facts(json, data);
-    var id = id(key);
-    Supplier<CompletionStage<Wire>> send =
-        () ->
-            actor.ask(
-                replyTo -> {
-                  var start = new Saga.Start(id, name, facts, replyTo.narrow());
-                  return awaits ? new SpreadOrchestrator.Run(start) : start;
-                },
-                Optional.of(it -> it instanceof SpreadOrchestrator.Run run ? run.start() : it),
-                deadline.left(),
-                () -> unknown(key, "may have started: its orchestrator did not reply in time"));
-    return starts
-        .admit(actor.call(), send)
-        .thenApply(
-            reply ->
-                reply instanceof Saga.StartReply it ? checked(it, key, data, firstAttempt) : reply);
-  }
-
-  private boolean isSame(T first, T data) {
-    return first.equals(data) || json.fingerprint(first) == json.fingerprint(data);
+      Resender actor, String key, T data, Optional<Choice.FirstSignal> signal) {
+    var deadline = Deadline.in(placement.system(), Resender.TIMEOUT);
+    return starts.start(actor, new SagaStarts.Request<>(key, data, signal, deadline, false));
   }
 
   private static boolean hasOutcome(Saga.Standing saga) {
     return saga.status().ended() || saga.status() == SagaStatus.PARKED;
-  }
-
-  private Saga.StartReply checked(
-      Saga.StartReply reply, String key, T data, Deadline firstAttempt) {
-    return switch (reply) {
-      case Saga.Started it -> it;
-      case Saga.AlreadyStarted it -> it;
-      // Equal sets and maps can have different JSON.
-      case Saga.Conflict it
-          when it.facts().find(DATA).filter(first -> isSame(json.read(first), data)).isPresent() ->
-          it;
-      case Saga.Conflict it ->
-          throw RejectedException.byTroupe(about(key, "exists with other data: use another key"));
-      case Saga.StartExpired it -> throw unknown(key, "finished too long ago to be known");
-      case Saga.NoSuchDefinition it ->
-          throw RejectedException.byTroupe(about(key, "has no definition"));
-      case Saga.Overloaded it when firstAttempt.hasPassed() ->
-          throw unknown(key, "may yet start, but the orchestrator is at " + it.limit());
-      case Saga.Overloaded it ->
-          throw new UnavailableException(about(key, "was not started: reached " + it.limit()));
-    };
   }
 
   private CompletionStage<Saga.Standing> await(Resender actor, String key, Deadline deadline) {
@@ -241,34 +166,33 @@ public final class Sagas<T> {
    * @return empty unless the step has succeeded
    */
   public <R> Optional<R> result(Saga.Standing saga, FlowStep<T, R> step) {
-    return step.result(
-        placement.system(),
-        wanted ->
-            saga.steps().stream()
-                .filter(it -> it.name().equals(wanted))
-                .map(Saga.StepStanding::results)
-                .findFirst()
-                .orElse(Facts.NONE));
+    var results = new TreeMap<String, Facts>();
+    saga.steps().forEach(it -> results.put(it.name(), it.results()));
+    return new StepResults(placement.system(), results).of(step);
   }
 
   /**
    * Sends a signal to a saga, which stores it until it reaches its wait. Only the first value
-   * counts.
+   * counts, but see {@link SagaFlow#repeatFrom}.
    *
    * @return fails with {@link RejectedException} if there is no such saga or its version has no
    *     such signal, and with {@link OutcomeUnknownException} after a minute
    */
   public <V> CompletionStage<Signal.Delivery> signal(String key, Signal<V> signal, V value) {
     return call(
-        actor -> {
-          var id = id(key);
-          var facts = facts(JsonValues.of(placement.system(), signal.type()), value);
-          return intervene(
-              actor,
-              key,
-              "the signal '%s'".formatted(signal.name()),
-              it -> new Intervention.Signal(id, signal.step(), facts, it));
-        });
+        it ->
+            signal(
+                it, key, signal, facts(JsonValues.of(placement.system(), signal.type()), value)));
+  }
+
+  private CompletionStage<Signal.Delivery> signal(
+      Resender actor, String key, Signal<?> signal, Facts value) {
+    var id = id(key);
+    return intervene(
+        actor,
+        key,
+        "the signal '%s'".formatted(signal.name()),
+        it -> new Intervention.Signal(id, signal.step(), value, it));
   }
 
   /**
@@ -295,8 +219,8 @@ public final class Sagas<T> {
       Function<ActorRef<Intervention.Reply>, Intervention> command) {
     var firstAttempt = Deadline.in(placement.system(), Resender.INTERVAL);
     String late = "may have received %s: its orchestrator did not reply in time".formatted(what);
-    return actor
-        .ask(command, Resender.TIMEOUT, () -> unknown(key, late))
+    var deadline = Deadline.in(placement.system(), Resender.TIMEOUT);
+    return askUntilItsTurn(actor, command, deadline, () -> unknown(key, late))
         .thenApply(
             reply ->
                 switch (reply.verdict()) {
@@ -309,6 +233,11 @@ public final class Sagas<T> {
                   case NO_SUCH_SIGNAL ->
                       throw RejectedException.byTroupe(
                           about(key, "has a version that does not wait for " + what));
+                  case TOO_EARLY ->
+                      throw unknown(
+                          key,
+                          "has not yet accepted %s, because its current round has another value. Send it again later"
+                              .formatted(what));
                   case NEEDS_DEPLOY -> {
                     String text =
                         about(
@@ -321,6 +250,24 @@ public final class Sagas<T> {
                 });
   }
 
+  private CompletionStage<Intervention.Reply> askUntilItsTurn(
+      Resender actor,
+      Function<ActorRef<Intervention.Reply>, Intervention> command,
+      Deadline deadline,
+      Supplier<RuntimeException> onTimeout) {
+    return actor
+        .ask(command, deadline.left(), onTimeout)
+        .thenCompose(
+            reply ->
+                reply.verdict() == Intervention.Verdict.TOO_EARLY
+                        && deadline.left().compareTo(Resender.INTERVAL.multipliedBy(2)) > 0
+                    ? Patterns.after(
+                        Resender.INTERVAL,
+                        placement.system(),
+                        () -> askUntilItsTurn(actor, command, deadline, onTimeout))
+                    : CompletableFuture.completedStage(reply));
+  }
+
   /**
    * Returns the sagas that are parked or wait for a deploy, with their keys as ids. Dropping one
    * abandons it, without compensation.
@@ -331,13 +278,42 @@ public final class Sagas<T> {
 
   /** Returns the orchestrator's actor, with which an operator lists, resumes and abandons sagas. */
   public ActorRef<Saga.Command> orchestrator() {
-    return orchestrator;
+    return placement
+        .<Saga.Command>find("saga-" + name)
+        .orElseGet(() -> placement.system().deadLetters());
   }
 
   /** Returns a saga's events, if the journal still has them: see {@link SagaEvents#read}. */
   @API(status = API.Status.INTERNAL)
   public static CompletionStage<List<Saga.Event>> history(Sagas<?> sagas, RequestKey id) {
     return sagas.call(any -> SagaEvents.read(sagas.placement, "saga-" + sagas.name, id));
+  }
+
+  /** Returns the unfinished sagas per version; empty while a node runs an earlier release. */
+  @API(status = API.Status.INTERNAL)
+  public static CompletionStage<Optional<List<Census.Version>>> versions(Sagas<?> sagas) {
+    return sagas.call(
+        actor ->
+            sagas
+                .census(actor, 0)
+                .thenCompose(
+                    first -> {
+                      var all = CompletableFuture.completedStage(first.versions());
+                      for (int shard = 1; shard < first.shards(); shard++) {
+                        all =
+                            all.thenCombine(
+                                sagas.census(actor, shard),
+                                (sum, next) -> Census.sum(List.of(sum, next.versions())));
+                      }
+                      return all.thenApply(it -> Optional.of(it).filter(any -> first.shards() > 0));
+                    }));
+  }
+
+  private CompletionStage<Census> census(Resender actor, int shard) {
+    return actor.ask(
+        it -> new Census.Request(shard, it),
+        CENSUS_TIMEOUT,
+        () -> new UnavailableException("A shard of the saga '%s' did not reply".formatted(name)));
   }
 
   /** Includes the definition, so that participants can tell sagas of different kinds apart. */
@@ -367,6 +343,10 @@ public final class Sagas<T> {
   }
 
   private String about(String key, String what) {
+    return about(name, key, what);
+  }
+
+  static String about(String name, String key, String what) {
     return "The saga '%s' with the key '%s' %s".formatted(name, key, what);
   }
 }

@@ -57,7 +57,7 @@ class ShardedShopTest {
           var system = context.getSystem();
           Shop.stock(system);
           Shop.orders(system);
-          Transactions.get(system).sagas(Order.class, Shop.ORDER);
+          Shop.sagas(system);
           views.put(node, Shop.sales(system, database));
           outboxes.put(node, Shop.receipts(system, (id, sold) -> mail(node, id, sold.cents())));
           return Behaviors.empty();

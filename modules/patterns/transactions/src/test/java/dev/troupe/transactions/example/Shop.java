@@ -5,10 +5,11 @@ import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.cqrs.ReadModel;
 import dev.troupe.transactions.outbox.Outbox;
 import dev.troupe.transactions.saga.Saga;
-import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaParticipant;
+import dev.troupe.transactions.typedsaga.Sagas;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -26,15 +27,15 @@ final class Shop {
 
   record Order(String id, String customer, String item, int quantity, long cents) {}
 
-  static final SagaDefinition ORDER =
-      SagaDefinition.named("order", 1)
-          .deadline(Duration.ofMinutes(5))
-          .step(Step.of("stock", "reserve").undoneBy("release"))
-          .pivot(Step.of("orders", "confirm")) // cannot be compensated
-          .build();
+  static Sagas<Order> sagas(ActorSystem<?> system) {
+    var flow = new SagaFlow<>("order", 1, Order.class).deadline(Duration.ofMinutes(5));
+    flow.step(Step.of("stock", "reserve").undoneBy("release"));
+    flow.step(Step.of("orders", "confirm")).asPivot(); // cannot be compensated
+    return Transactions.get(system).sagas(flow);
+  }
 
   static CompletionStage<SagaStatus> place(ActorSystem<?> system, Order order) {
-    var orders = Transactions.get(system).sagas(Order.class, ORDER);
+    var orders = sagas(system);
     return orders.run(order.id(), order, Duration.ofMinutes(2)).thenApply(Saga.Standing::status);
   }
 

@@ -14,7 +14,6 @@ import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.resilience.Guard;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.SimulationBuilder;
-import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.example.Shop.Order;
 import dev.troupe.transactions.outbox.Outbox;
 import java.util.List;
@@ -53,7 +52,7 @@ class SingletonFailuresTest {
                     context -> {
                       Shop.stock(context.getSystem());
                       Shop.orders(context.getSystem());
-                      Transactions.get(context.getSystem()).sagas(Order.class, Shop.ORDER);
+                      Shop.sagas(context.getSystem());
                       outbox(context.getSystem());
                       return Behaviors.empty();
                     }));

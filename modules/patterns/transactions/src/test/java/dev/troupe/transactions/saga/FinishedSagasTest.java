@@ -47,6 +47,19 @@ class FinishedSagasTest {
     }
 
     @Override
+    public boolean isRefused() {
+      return false;
+    }
+
+    @Override
+    public List<Integer> runnableVersions() {
+      return List.of(1);
+    }
+
+    @Override
+    public void versions(int shard, List<Census.Version> counts) {}
+
+    @Override
     public void deadLetters(int shard, long count) {}
   }
 

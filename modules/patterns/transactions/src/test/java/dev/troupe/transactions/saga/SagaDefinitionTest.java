@@ -88,7 +88,7 @@ class SagaDefinitionTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Definitions.of(Plans.order(1), Plans.order(1)))
         .withMessageContaining("version 1");
-    assertThat(Definitions.of(Plans.order(2), Plans.order(1)).newest("order").orElseThrow())
+    assertThat(Definitions.of(Plans.order(2), Plans.order(1)).forNewSagas("order").orElseThrow())
         .extracting(SagaDefinition::version)
         .isEqualTo(2);
   }

@@ -149,7 +149,7 @@ class SagaModelTest {
           stagesBefore(e.step())
               .forEach(
                   stage ->
-                      assertThat(before.of(stage))
+                      assertThat(Plan.of(definition).progress(before, stage))
                           .as("%s: %s is requested too early", what, e.step())
                           .allMatch(step -> step.status() == StepStatus.DONE));
           newKey(e.request(), before);
@@ -168,7 +168,7 @@ class SagaModelTest {
               .isIn(StepStatus.DONE, StepStatus.UNKNOWN);
           definition.stages().stream()
               .filter(Stage::pivot)
-              .flatMap(stage -> before.of(stage).stream())
+              .flatMap(stage -> Plan.of(definition).progress(before, stage).stream())
               .forEach(
                   pivot ->
                       assertThat(pivot.attempts() == 0 || pivot.status() == StepStatus.REFUSED)
@@ -177,7 +177,7 @@ class SagaModelTest {
           stagesAfter(e.step())
               .forEach(
                   stage ->
-                      assertThat(undoable(before.of(stage)))
+                      assertThat(undoable(Plan.of(definition).progress(before, stage)))
                           .as("%s: %s is undone too early", what, e.step())
                           .allMatch(Run::leftNothing));
           newKey(e.request(), before);
@@ -207,7 +207,7 @@ class SagaModelTest {
 
     private List<StepProgress> undoable(List<StepProgress> steps) {
       return steps.stream()
-          .filter(step -> definition.step(step.name()).undo().isPresent())
+          .filter(step -> Plan.of(definition).step(step.name()).undo().isPresent())
           .toList();
     }
 

@@ -128,7 +128,7 @@ final class Shop implements AutoCloseable {
         assertThat(deed.doKeys).as(what).hasSizeLessThanOrEqualTo(1);
         assertThat(deed.undoKeys).as(what).hasSizeLessThanOrEqualTo(1);
       }
-      boolean undoable = ORDER.step(step.name()).undo().isPresent();
+      boolean undoable = Plan.of(ORDER).step(step.name()).undo().isPresent();
       switch (saga.status()) {
         case COMPLETED -> assertThat(deed.isInEffect()).as(what).isTrue();
         case COMPENSATED ->

@@ -7,6 +7,7 @@ import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.management.api.RequestFailed;
+import dev.troupe.management.application.SagaBodies.VersionBody;
 import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.Saga.Page;
@@ -36,6 +37,8 @@ public final class Orchestrators {
   private static final RequestFailed NO_REPLY =
       new RequestFailed(
           504, "the orchestrator did not reply in time: show the saga before you repeat a change");
+  private static final RequestFailed DURING_AN_UPGRADE =
+      new RequestFailed(503, "versions are counted once all nodes run this release of Troupe");
   private static final Comparator<Summary> BY_ID =
       Comparator.comparing((Summary saga) -> saga.id().client())
           .thenComparing(saga -> saga.id().sequence());
@@ -84,6 +87,22 @@ public final class Orchestrators {
     owners.ifPresent(
         it -> it.nodes().forEach(owner -> pages.add(actors.ask(Saga.KEY, owner, WHO, list))));
     return ActorClient.all(pages).thenApply(all -> merged(all, limit));
+  }
+
+  /** Returns the versions of all definitions that this node has started. */
+  CompletionStage<List<VersionBody>> versions() {
+    if (started.isEmpty()) {
+      return notFound("this node has started no sagas through the extension: use a node that has");
+    }
+    var all = new ArrayList<CompletionStage<List<VersionBody>>>();
+    started.forEach(
+        (name, handle) ->
+            all.add(
+                Sagas.versions(handle)
+                    .thenApply(found -> found.orElseThrow(() -> DURING_AN_UPGRADE))
+                    .thenApply(
+                        found -> found.stream().map(it -> VersionBody.of(name, it)).toList())));
+    return ActorClient.all(all).thenApply(it -> it.stream().flatMap(List::stream).toList());
   }
 
   private static Page merged(List<Page> pages, int limit) {

@@ -2,6 +2,7 @@ package dev.troupe.management.application;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.troupe.transactions.saga.Census;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Saga.Page;
@@ -99,6 +100,35 @@ final class SagaBodies {
   }
 
   record Overview(Map<SagaStatus, Long> counts, boolean more, List<SagaBody> sagas) {}
+
+  record Versions(List<VersionBody> versions) {}
+
+  /**
+   * @param stranded those of the unfinished sagas whose node cannot run this version
+   * @param deployed whether any node can run it
+   */
+  record VersionBody(
+      String definition,
+      int version,
+      long unfinished,
+      long stranded,
+      boolean deployed,
+      String note) {
+
+    static VersionBody of(String definition, Census.Version it) {
+      return new VersionBody(
+          definition, it.version(), it.unfinished(), it.stranded(), it.isDeployed(), note(it));
+    }
+
+    private static String note(Census.Version it) {
+      if (it.version() == Census.UNCOUNTED) {
+        return "stored by an earlier release, and still being counted";
+      } else if (!it.isDeployed()) {
+        return "no node can run this version: deploy a build that has it";
+      }
+      return it.stranded() > 0 ? it.stranded() + " wait until their nodes have this version" : "";
+    }
+  }
 
   record Changed(String saga, String state, String see) {}
 

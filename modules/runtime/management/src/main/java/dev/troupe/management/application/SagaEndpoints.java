@@ -15,6 +15,7 @@ import dev.troupe.management.application.SagaBodies.Overview;
 import dev.troupe.management.application.SagaBodies.PageBody;
 import dev.troupe.management.application.SagaBodies.SagaBody;
 import dev.troupe.management.application.SagaBodies.SummaryBody;
+import dev.troupe.management.application.SagaBodies.Versions;
 import dev.troupe.management.application.SagaBodies.WithReason;
 import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.transactions.saga.Saga;
@@ -52,6 +53,7 @@ public final class SagaEndpoints {
   private static final List<Endpoint<SagaEndpoints>> FOR_OPERATORS =
       List.of(
           Endpoint.get(Overview.class, "/sagas/overview?limit=20", SagaEndpoints::overview),
+          Endpoint.get(Versions.class, "/sagas/versions", SagaEndpoints::versions),
           Endpoint.get(SagaHistory.class, ONE + "/history", SagaEndpoints::history),
           Endpoint.admin(
               Endpoint.post(
@@ -113,6 +115,10 @@ public final class SagaEndpoints {
                 .exceptionallyCompose(timeout -> get(id));
     return reply.thenApply(
         it -> it instanceof Standing saga ? Response.ok(SagaBody.of(saga)) : unknown(id));
+  }
+
+  private CompletionStage<Response> versions(RequestParams params) {
+    return sagas.versions().thenApply(Versions::new).thenApply(Response::ok);
   }
 
   private CompletionStage<Response> history(RequestParams params) {

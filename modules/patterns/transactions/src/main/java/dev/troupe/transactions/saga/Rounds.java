@@ -1,0 +1,171 @@
+package dev.troupe.transactions.saga;
+
+import dev.troupe.core.Bytes;
+import dev.troupe.transactions.saga.Saga.StepDone;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * Repetition. A last step decides whether there is another round, and its result replaces the steps
+ * of this round with those of the next. So a saga has the same size in every round.
+ *
+ * <p>Two things about a signal outlast a round, as results after the last step: a value that
+ * arrives after its wait has timed out, and hashes of the earlier values, by which a retry is
+ * recognized.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Rounds {
+  private static final String ENTRY = "troupe:repeats";
+  private static final String HASHES = "hashes";
+  private static final int MAX_HASHES = 100;
+  private static final String NEXT = "next:";
+  private static final String PREVIOUS = "previous:";
+
+  private Rounds() {}
+
+  /** Returns the result of the step that ends a round. */
+  public static Facts result(boolean repeats) {
+    return Facts.of(ENTRY, Boolean.toString(repeats));
+  }
+
+  static boolean isEndedBy(StepDone event) {
+    return event.step().startsWith(LocalStep.REPEAT) && event.results().has(ENTRY);
+  }
+
+  static boolean keepsSignal(StepDone event) {
+    return event.step().startsWith(NEXT + LocalStep.SIGNAL);
+  }
+
+  /** Returns whether this is a value of a signal, and no step of the definition. */
+  static boolean isKeptSignal(StepProgress step) {
+    return step.status() == StepStatus.DONE
+        && step.request().isEmpty()
+        && (step.name().startsWith(NEXT + LocalStep.SIGNAL)
+            || step.name().startsWith(PREVIOUS + LocalStep.SIGNAL));
+  }
+
+  /** Returns whether the saga has this value for the next round, or had it in a recent one. */
+  static boolean hasReceived(Progress saga, String wait, Facts value) {
+    return saga.findStep(NEXT + wait).filter(it -> it.results().equals(value)).isPresent()
+        || saga.findStep(PREVIOUS + wait)
+            .filter(it -> hashesIn(it).contains(hash(value)))
+            .isPresent();
+  }
+
+  private static List<String> hashesIn(StepProgress previous) {
+    return List.of(previous.results().text(HASHES).split(" ", -1));
+  }
+
+  private static String hash(Facts value) {
+    return HexFormat.of().formatHex(Bytes.of(value.text(LocalStep.JSON)).sha256(), 0, 8);
+  }
+
+  /** Returns whether the wait belongs to a round after which there may be another. */
+  static boolean mayWaitAgain(Progress saga, String wait) {
+    List<String> names = saga.stepNames();
+    int at = names.indexOf(wait);
+    return saga.steps().stream()
+        .skip(at)
+        .filter(it -> it.name().startsWith(LocalStep.REPEAT) && it.status() != StepStatus.DONE)
+        .anyMatch(it -> names.subList(0, at + 1).contains(firstOfRound(it.name())));
+  }
+
+  /**
+   * Returns the event that keeps a signal for the next round. Only one that finds the wait without
+   * a value is kept, because it can then be delivered even if there is no next round.
+   */
+  static Optional<StepDone> keep(Progress saga, String wait, Facts value, Instant now) {
+    return saga.step(wait).results().has(LocalStep.JSON) || saga.findStep(NEXT + wait).isPresent()
+        ? Optional.empty()
+        : Optional.of(new StepDone(saga.id(), NEXT + wait, value, now));
+  }
+
+  /** Returns whether the step has succeeded, and was dropped with its round. */
+  static boolean hasPassed(Progress saga, String step) {
+    List<String> names = saga.stepNames();
+    return !names.contains(step)
+        && names.stream()
+            .anyMatch(
+                it ->
+                    it.startsWith(LocalStep.REPEAT) && StepNames.round(it) > StepNames.round(step));
+  }
+
+  /** The step that ends a round is named after the first. */
+  static String firstOfRound(String last) {
+    String declared = StepNames.declared(last).substring(LocalStep.REPEAT.length());
+    return StepNames.inRound(declared, StepNames.round(last));
+  }
+
+  static List<StepProgress> withKeptSignal(List<StepProgress> steps, StepDone event) {
+    var all = new ArrayList<>(steps);
+    all.add(StepProgress.done(event.step(), event.results(), event.at()));
+    return List.copyOf(all);
+  }
+
+  static List<StepProgress> afterRound(List<StepProgress> steps, StepDone end) {
+    var names = steps.stream().map(StepProgress::name).toList();
+    int from = names.indexOf(firstOfRound(end.step()));
+    int to = names.indexOf(end.step()) + 1;
+    boolean repeats = end.results().equals(result(true));
+    var all = new ArrayList<>(steps.subList(0, from));
+    var rest = new ArrayList<>(steps.subList(to, steps.size()));
+    for (StepProgress step : steps.subList(from, to)) {
+      if (step.name().startsWith(LocalStep.SIGNAL)) {
+        String condition =
+            StepNames.inRound(LocalStep.CONDITION + step.name(), StepNames.round(end.step()));
+        boolean isSkipped =
+            steps.stream()
+                .anyMatch(
+                    it -> it.name().equals(condition) && it.results().equals(LocalStep.SKIPPED));
+        // A value that no step has seen stays for the next round.
+        boolean keepsValue = step.results().has(LocalStep.JSON) && (isSkipped || !repeats);
+        all.add(keepsValue ? step : waitAfterRound(step, repeats, rest, end.at()));
+      } else if (!repeats) {
+        all.add(step);
+      } else if (StepNames.element(step.name()).isEmpty()
+          && !names.contains(LocalStep.EACH + step.name())) {
+        all.addAll(inNextRound(step.name(), end.at()));
+      }
+    }
+    all.addAll(rest);
+    return List.copyOf(all);
+  }
+
+  /** The step for the elements of a list returns with the one that lists them. */
+  private static List<StepProgress> inNextRound(String step, Instant at) {
+    String name = StepNames.inRound(StepNames.declared(step), StepNames.round(step) + 1);
+    return name.startsWith(LocalStep.EACH)
+        ? List.of(
+            StepProgress.pending(name, at),
+            StepProgress.pending(name.substring(LocalStep.EACH.length()), at))
+        : List.of(StepProgress.pending(name, at));
+  }
+
+  /** After the last round, a wait that has timed out still gets the value that was kept for it. */
+  private static StepProgress waitAfterRound(
+      StepProgress wait, boolean repeats, List<StepProgress> rest, Instant at) {
+    String name = wait.name();
+    if (wait.results().has(LocalStep.JSON)) {
+      var earlier = rest.stream().filter(it -> it.name().equals(PREVIOUS + name)).findAny();
+      String hashes =
+          Stream.concat(
+                  Stream.of(hash(wait.results())),
+                  earlier.stream().flatMap(it -> hashesIn(it).stream()))
+              .limit(MAX_HASHES)
+              .collect(Collectors.joining(" "));
+      earlier.ifPresent(rest::remove);
+      rest.add(StepProgress.done(PREVIOUS + name, Facts.of(HASHES, hashes), at));
+    }
+    Optional<StepProgress> next =
+        rest.stream().filter(it -> it.name().equals(NEXT + name)).findAny();
+    next.ifPresent(rest::remove);
+    return next.map(it -> StepProgress.done(name, it.results(), at))
+        .orElse(repeats ? StepProgress.pending(name, at) : wait);
+  }
+}

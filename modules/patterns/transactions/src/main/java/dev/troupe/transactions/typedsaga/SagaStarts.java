@@ -1,0 +1,163 @@
+package dev.troupe.transactions.typedsaga;
+
+import dev.troupe.core.Wire;
+import dev.troupe.core.actor.Actors;
+import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.resilience.deadline.Deadline;
+import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.saga.Choice;
+import dev.troupe.transactions.saga.Facts;
+import dev.troupe.transactions.saga.LocalStep;
+import dev.troupe.transactions.saga.Outline;
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.SpreadOrchestrator.Begin;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Sends the starts of one handle, each with the version that the handle has chosen. Thread-safe.
+ */
+final class SagaStarts<T> {
+  interface Version {
+    /**
+     * Completes empty if the journal has not replied yet, and fails with {@link
+     * UnavailableException} if no saga may start.
+     */
+    CompletionStage<Optional<Outline>> outline();
+  }
+
+  /**
+   * @param awaits whether the reply to a new start may be the saga's outcome
+   */
+  record Request<T>(
+      String key, T data, Optional<Choice.FirstSignal> signal, Deadline deadline, boolean awaits) {}
+
+  private final Placement placement;
+  private final String name;
+  private final JsonValues<T> json;
+  private final Version version;
+  private final PendingStarts pending;
+
+  SagaStarts(Placement placement, String name, JsonValues<T> json, Version version) {
+    this.placement = placement;
+    this.name = name;
+    this.json = json;
+    this.version = version;
+    this.pending = PendingStarts.of(name, placement.system());
+  }
+
+  boolean mayAwait() {
+    return placement.isUpgraded("saga-" + name) && pending.areFew();
+  }
+
+  /** Completes with a successful {@link Saga.StartReply}, or with the saga's state. */
+  CompletionStage<Wire> start(Resender actor, Request<T> request) {
+    Facts facts = Sagas.facts(json, request.data());
+    RequestKey id = Sagas.checkedId(name + ":", request.key());
+    return pending.admit(
+        actor.call(),
+        () ->
+            outlineBefore(request.deadline())
+                .thenCompose(it -> send(actor, request, id, facts, choice(it, request))));
+  }
+
+  private CompletionStage<Outline> outlineBefore(Deadline deadline) {
+    var outline = new CompletableFuture<Outline>();
+    askFor(outline);
+    if (!outline.isDone()) {
+      var timeout =
+          Actors.schedule(
+              placement.system(),
+              Resender.bounded(deadline.left()),
+              () -> outline.completeExceptionally(noCatalog(name)));
+      outline.whenComplete((any, failure) -> timeout.cancel());
+    }
+    return outline;
+  }
+
+  /** All callers share an attempt, which may time out long before this caller does. */
+  private void askFor(CompletableFuture<Outline> outline) {
+    version
+        .outline()
+        .whenComplete(
+            (found, failure) -> {
+              if (failure != null) {
+                outline.completeExceptionally(failure);
+              } else if (found.isPresent()) {
+                outline.complete(found.get());
+              } else if (!outline.isDone()) {
+                Actors.schedule(placement.system(), Resender.INTERVAL, () -> askFor(outline));
+              }
+            });
+  }
+
+  static UnavailableException noCatalog(String name) {
+    return new UnavailableException(
+        "This call has started no saga '%s': its orchestrator did not reply in time. Check that a node runs it, and that the journal is available"
+            .formatted(name));
+  }
+
+  private Choice choice(Outline outline, Request<T> request) {
+    var unknown = request.signal().filter(it -> !outline.steps().contains(it.step()));
+    if (unknown.isPresent()) {
+      String problem =
+          "was not started: version %d does not wait for the %s"
+              .formatted(outline.version(), LocalStep.label(unknown.get().step()));
+      throw RejectedException.byTroupe(Sagas.about(name, request.key(), problem));
+    }
+    return new Choice(outline, request.signal());
+  }
+
+  private CompletionStage<Wire> send(
+      Resender actor, Request<T> request, RequestKey id, Facts facts, Choice choice) {
+    var firstAttempt = Deadline.in(placement.system(), Resender.INTERVAL);
+    return actor
+        .<Wire>ask(
+            it -> new Begin(new Saga.Start(id, name, facts, it.narrow()), choice, request.awaits()),
+            Optional.of(it -> new Begin(((Begin) it).start(), choice, false)),
+            request.deadline().left(),
+            () -> unknown(request, "may have started: its orchestrator did not reply in time"))
+        .thenApply(
+            reply ->
+                reply instanceof Saga.StartReply it ? checked(it, request, firstAttempt) : reply);
+  }
+
+  private Saga.StartReply checked(
+      Saga.StartReply reply, Request<T> request, Deadline firstAttempt) {
+    String key = request.key();
+    return switch (reply) {
+      case Saga.Started it -> it;
+      case Saga.AlreadyStarted it -> it;
+      // Equal sets and maps can have different JSON.
+      case Saga.Conflict it
+          when it.facts().find(Sagas.DATA).filter(first -> isSame(first, request)).isPresent() ->
+          it;
+      case Saga.Conflict it ->
+          throw RejectedException.byTroupe(
+              Sagas.about(name, key, "exists with other data: use another key"));
+      case Saga.StartExpired it -> throw unknown(request, "finished too long ago to be known");
+      case Saga.NoSuchDefinition it ->
+          throw RejectedException.byTroupe(Sagas.about(name, key, "has no definition"));
+      case Saga.Overloaded it when firstAttempt.hasPassed() ->
+          throw unknown(request, "may yet start, but the orchestrator is at " + it.limit());
+      case Saga.Overloaded it ->
+          throw new UnavailableException(
+              Sagas.about(name, key, "was not started: reached " + it.limit()));
+    };
+  }
+
+  private boolean isSame(String stored, Request<T> request) {
+    T first = json.read(stored);
+    return first.equals(request.data())
+        || json.fingerprint(first) == json.fingerprint(request.data());
+  }
+
+  private OutcomeUnknownException unknown(Request<T> request, String what) {
+    return new OutcomeUnknownException(Sagas.about(name, request.key(), what));
+  }
+}
