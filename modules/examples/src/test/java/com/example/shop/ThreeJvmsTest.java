@@ -47,6 +47,9 @@ class ThreeJvmsTest {
 
       send(1, "PUT", "/wholesale/w1?customer=ada&item=rope&quantity=30");
 
+      send(1, "PUT", "/baskets/b1?customer=ada&item=tent&item=rope");
+      send(1, "PUT", "/subscriptions/s1?start=2100-01-01");
+
       cluster.kill("127.0.0.1");
 
       assertEquals("COMPLETED", order(2, "o3", 4));
@@ -56,6 +59,13 @@ class ThreeJvmsTest {
       retry(() -> send(3, "GET", "/wholesale/w1"), it -> it.startsWith("RUNNING waits"));
       assertEquals("ACCEPTED", send(2, "POST", "/wholesale/w1/approve"));
       retry(() -> send(3, "GET", "/wholesale/w1"), it -> it.startsWith("COMPLETED payment-"));
+
+      assertEquals("ACCEPTED", send(2, "POST", "/baskets/b1/confirm"));
+      retry(() -> send(3, "GET", "/baskets/b1"), "COMPLETED"::equals);
+      assertEquals("99", send(3, "GET", "/stock/tent"));
+      retry(() -> send(3, "GET", "/subscriptions/s1"), it -> it.contains("until 2100-01-15"));
+      assertEquals("ACCEPTED", send(2, "DELETE", "/subscriptions/s1"));
+      retry(() -> send(3, "GET", "/subscriptions/s1"), "COMPLETED"::equals);
 
       assertEquals("COMPLETED", send(2, "PUT", "/returns/o1"));
       port = management;

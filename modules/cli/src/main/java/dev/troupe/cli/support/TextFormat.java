@@ -30,9 +30,12 @@ public final class TextFormat {
     return lines.append(indent).append(line).append('\n').toString();
   }
 
-  /** Replaces control characters in untrusted text, which could otherwise control the terminal. */
+  /**
+   * Replaces control characters in untrusted text, which could otherwise control the terminal. It
+   * drops the tab that ends the JSON of a stored value.
+   */
   public static String clean(String text) {
-    return text.replaceAll("[\\p{Cc}\\p{Cs}]", "\uFFFD");
+    return text.replaceFirst("\t\\z", "").replaceAll("[\\p{Cc}\\p{Cs}]", "\uFFFD");
   }
 
   /** Aligns the columns of rows of equal length. */

@@ -24,7 +24,7 @@ class SagaCommandTest {
       """
       {"id":"shop/7","definition":"order","version":1,"state":"parked","note":"ship: no answer",
        "started":"2026-11-21T03:00:00.5Z","since":"2026-11-21T03:01:00.123456Z",
-       "deadline":"2026-11-21T03:05:00Z","past_deadline":false,"facts":{"item":"anvil"},
+       "deadline":"2026-11-21T03:05:00Z","past_deadline":false,"facts":{"item":"anvil\\t"},
        "steps":[{"step":"reserve","at":"stock","state":"done","attempts":1,
                  "since":"2026-11-21T03:00:01Z","note":""},
                 {"step":"ship","at":"shipping","state":"unknown","attempts":10,

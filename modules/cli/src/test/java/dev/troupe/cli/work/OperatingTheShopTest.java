@@ -179,6 +179,7 @@ class OperatingTheShopTest {
       sees(browser, "sagas", "waiting");
       sees(browser, "sagas", "condition for approval signal");
       sees(browser, "sagas", "earlier, confirm was refused");
+      sees(browser, "sagas", "1 of wholesale version 1");
       look(browser, "waiting", 1200, false);
       act(browser, "Cancel wholesale:large-1/1");
       sees(browser, "sagas", "1 compensated");
@@ -209,6 +210,7 @@ class OperatingTheShopTest {
       assertThat(as("read", node, "jobs list")).containsPattern("pickups +1 +1 ");
       assertThat(as("read", node, "outbox show receipts --json")).contains("\"deadLetters\" : 1");
     }
+    assertThat(troupe("saga versions")).containsPattern("return +1 +1\\n");
     assertThat(troupe("jobs list --after pickups")).startsWith("0").doesNotContain("pickups");
     assertThat(troupe("jobs show pickups")).contains("dead", ODD_KEY);
     assertThat(as("read", 1, "jobs drop pickups", job)).startsWith("1 troupe: 403");

@@ -20,6 +20,7 @@ public final class Meters {
   public static final List<String> ALERTING_EVENTS =
       List.of(
           "saga-parked",
+          "saga-version-refused",
           "replica-damaged",
           "replica-diverged",
           "state-unreadable",

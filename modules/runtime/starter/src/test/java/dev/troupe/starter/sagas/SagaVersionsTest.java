@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.core.extension.Compatibility;
 import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.simulation.Release;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
@@ -135,6 +136,13 @@ class SagaVersionsTest {
     return call("n1", Sagas::versions).orElseThrow();
   }
 
+  private List<String> gauges(String name) {
+    return Monitoring.get(systems.get("n1")).meters().all().stream()
+        .filter(it -> it.metric.name().equals(name))
+        .map(it -> it.tagValues + " " + it.value())
+        .toList();
+  }
+
   @Test
   void sagaRunsItsCallersVersionAndWaitsForANodeThatHasIt() {
     start(3, SagaVersionsTest::onlyFirst);
@@ -164,6 +172,10 @@ class SagaVersionsTest {
     deploy("n1", SagaVersionsTest::onlyFirst);
     assertThat(versions())
         .containsExactly(new Census.Version(1, 5, 0, true), new Census.Version(2, 35, 35, false));
+    assertThat(gauges("troupe.sagas.unfinished"))
+        .containsExactly("[order, 1] 5.0", "[order, 2] 35.0");
+    assertThat(gauges("troupe.sagas.stranded"))
+        .containsExactly("[order, 1] 0.0", "[order, 2] 35.0");
     deploy("n1", SagaVersionsTest::knowsSecond);
 
     assertThat(approve("n1", 0, 40)).allMatch(it -> it.status() == SagaStatus.COMPLETED);
