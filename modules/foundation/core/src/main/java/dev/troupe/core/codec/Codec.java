@@ -83,6 +83,13 @@ public record Codec<T>(
     }
   }
 
+  /** Returns the JSON that commit 2bfd4384 wrote, by which its idempotency keys know a request. */
+  public String asInEarlierReleases(T value) {
+    return encode(value, writer().withAttribute(HelperMethods.INCLUDED, true))
+        .json()
+        .stripTrailing();
+  }
+
   private Decoded<T> encode(T value, ObjectWriter writer) {
     try {
       String json = Texts.whole("a string", writer.writeValueAsString(value));

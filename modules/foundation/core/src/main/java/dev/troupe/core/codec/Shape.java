@@ -28,6 +28,12 @@ public final class Shape {
 
   public static final String ALIAS = "alias";
 
+  /** The result of a method, which is stored but not read. */
+  public static final String DERIVED = "derived";
+
+  /** The result of a method that only earlier releases have stored. */
+  public static final String HELPER = "helper";
+
   /** Followed by the subtype's version if it has a migration of its own. */
   public static final String SUBTYPE = "subtype";
 
@@ -132,7 +138,12 @@ public final class Shape {
   }
 
   private void describeFields(String path, JavaType type) throws IOException {
-    fields.of(type).derived().forEach(name -> paths.put(path + "." + name, "derived"));
+    for (var written : mapper.getSerializationConfig().introspect(type).findProperties()) {
+      if (fields.of(type).derived().contains(written.getName())) {
+        paths.put(
+            path + "." + written.getName(), written.isExplicitlyIncluded() ? DERIVED : HELPER);
+      }
+    }
     fields.of(type).ignored().forEach(name -> paths.put(path + "." + name, IGNORED));
     for (Fields.Field field : fields.of(type).all()) {
       field.names().forEach(name -> paths.put(path + "." + name, ALIAS));

@@ -59,8 +59,8 @@ public final class Compatibility {
         if (type.matches("(java\\.[\\w.]+[<,>]*)+")) {
           continue;
         }
-        var shape = new Shape(codec).paths();
         var before = recorded.remove(type);
+        var shape = withStoredHelpers(new Shape(codec).paths(), before);
         hasChanged |= !shape.equals(before);
         if (before != null) {
           compare(before, shape, codec).forEach(problem -> problems.add(type + problem));
@@ -105,6 +105,23 @@ public final class Compatibility {
       throw new UncheckedIOException(
           "Cannot use %s as a UTF-8 text file: %s".formatted(file, e), e);
     }
+  }
+
+  /**
+   * A helper method counts only if the file shows that an earlier release has stored its result.
+   */
+  private static SortedMap<String, String> withStoredHelpers(
+      SortedMap<String, String> shape, SortedMap<String, String> before) {
+    var kept = new TreeMap<String, String>();
+    shape.forEach(
+        (path, kind) -> {
+          if (!kind.equals(Shape.HELPER)) {
+            kept.put(path, kind);
+          } else if (before != null && Shape.DERIVED.equals(before.get(path))) {
+            kept.put(path, Shape.DERIVED);
+          }
+        });
+    return kept;
   }
 
   /** Removes the version from the name of a saga's section. */
@@ -179,9 +196,7 @@ public final class Compatibility {
   }
 
   private static Optional<String> change(String was, String is) {
-    if (was.equals("derived")) {
-      return Optional.empty(); // A helper method is no data.
-    } else if (was.equals(Shape.IGNORED)) {
+    if (was.equals(Shape.IGNORED)) {
       return Optional.of(
           " was dropped earlier, and may still be stored: keep it in @JsonIgnoreProperties, and do not reuse its name");
     } else if (was.equals("constant") || subtypeVersion(was) > 0) {

@@ -74,6 +74,12 @@ public record JsonValues<T>(Codec<T> codec, Class<T> type) {
     }
   }
 
+  /** Returns whether stored JSON, which any build may have written, stands for this value. */
+  public boolean isSame(String stored, T value) {
+    T first = read(stored);
+    return first.equals(value) || fingerprint(first) == fingerprint(value);
+  }
+
   /** Like {@link #read}, for a value that may be {@linkplain #replace replaced}. */
   public Decoded<T> decode(String json) {
     return checked(() -> codec.decode(json), RejectedException::byTroupe);

@@ -111,6 +111,9 @@ class OrdinaryClassesTest {
     }
 
     assertThat(of(Line.class).write(new Line(500))).startsWith("{\"cents\":500,\"euros\":5}");
+    assertThat(of(Line.class).codec().asInEarlierReleases(new Line(0)))
+        .contains("\"free\":true")
+        .endsWith("}");
     assertThat(of(Line.class).readOfAnyBuild("{\"cents\":0,\"free\":true}").isFree()).isTrue();
   }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +29,11 @@ class CompatibilityTest {
   @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
   sealed interface Payment {}
 
-  record Card(long number) implements Payment {}
+  record Card(long number) implements Payment {
+    public boolean isTest() {
+      return number == 0;
+    }
+  }
 
   record Line(int count, List<Line> parts) {}
 
@@ -59,6 +64,15 @@ class CompatibilityTest {
         Files.writeString(file, current.replace(now, before).replace("\n", "\r\n")));
   }
 
+  @Test
+  void helperMethodIsRecordedOnlyIfAnEarlierReleaseHasStoredIt() throws IOException {
+    assertThat(current).doesNotContain(".test");
+    earlier("number = required long", "number = required int\n.payment|Card.test = derived");
+    Compatibility.check(KIT.system(), file);
+
+    assertThat(file).content().contains("required long", "Card.test = derived");
+  }
+
   @ParameterizedTest
   @CsvSource({
     ".coupon = String, ''",
@@ -84,6 +98,8 @@ class CompatibilityTest {
     "EXPRESS, FAST, Order.shipping|FAST was removed",
     "|Card, |Cash, Order.payment|Cash was removed",
     ".coupon = String, .coupon = ignored, do not reuse its name",
+    "'.coupon = String', '.coupon = String\n.free = derived', Order.free was removed or renamed",
+    ".lines[].count = required int, .lines[].count = derived, changed from derived",
     "version 1, version 2, no longer reads version 2",
     "$Order, $Purchase, Purchase is no longer used",
     ".coupon = String, <<<<<<< HEAD, invalid line"

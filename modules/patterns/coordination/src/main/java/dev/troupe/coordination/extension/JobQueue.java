@@ -143,7 +143,7 @@ public final class JobQueue<T> {
                             ? CompletableFuture.completedStage(reply)
                             // An earlier release knows a key only by the bytes that it wrote.
                             : service.ask(
-                                once(key, payload, payloads.withoutVersion(payload)), call))
+                                once(key, payload, payloads.asInEarlierReleases(payload)), call))
                 .thenApply(
                     reply -> {
                       if (reply instanceof Job.Enqueued(long job)) {

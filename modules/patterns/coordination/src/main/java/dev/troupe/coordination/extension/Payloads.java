@@ -13,8 +13,8 @@ record Payloads<T>(JsonValues<T> json) {
   }
 
   /** Returns the text that commit 2bfd4384 wrote. */
-  String withoutVersion(T value) {
-    return json.type() == String.class ? write(value) : write(value).stripTrailing();
+  String asInEarlierReleases(T value) {
+    return json.type() == String.class ? write(value) : json.codec().asInEarlierReleases(value);
   }
 
   /**

@@ -39,7 +39,7 @@ record Interventions(SagaState state, Instant now) {
     }
     StepProgress step = saga.step(signal.step());
     boolean isOpen = step.status() == StepStatus.PENDING || step.status() == StepStatus.DOING;
-    if (step.results().equals(signal.value())
+    if (jsonOf(step.results()).equals(jsonOf(signal.value()))
         || Rounds.hasReceived(saga, step.name(), signal.value())) {
       return only(Verdict.ACCEPTED);
     } else if (saga.turned() || saga.status().ended()) {
@@ -53,6 +53,11 @@ record Interventions(SagaState state, Instant now) {
     return Rounds.keep(saga, step.name(), signal.value(), now)
         .map(it -> accept(saga, it))
         .orElse(only(Verdict.TOO_EARLY));
+  }
+
+  /** A caller of an earlier release does not mark the version. */
+  private static Optional<String> jsonOf(Facts value) {
+    return value.find(LocalStep.JSON).map(String::stripTrailing);
   }
 
   private Decision<Reply> cancel(Progress saga, String reason, boolean isUpgraded) {

@@ -1,10 +1,8 @@
 package dev.troupe.transactions.saga;
 
-import dev.troupe.core.Bytes;
 import dev.troupe.transactions.saga.Saga.StepDone;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -50,20 +48,24 @@ public final class Rounds {
             || step.name().startsWith(PREVIOUS + LocalStep.SIGNAL));
   }
 
-  /** Returns whether the saga has this value for the next round, or had it in a recent one. */
+  /** Returns whether a repeated wait has this value, will have it, or had it in a recent round. */
   static boolean hasReceived(Progress saga, String wait, Facts value) {
-    return saga.findStep(NEXT + wait).filter(it -> it.results().equals(value)).isPresent()
-        || saga.findStep(PREVIOUS + wait)
-            .filter(it -> hashesIn(it).contains(hash(value)))
-            .isPresent();
+    var previous = saga.findStep(PREVIOUS + wait);
+    if (previous.isEmpty() && !mayWaitAgain(saga, wait)) {
+      return false;
+    }
+    var latest =
+        Stream.of(wait, NEXT + wait)
+            .flatMap(it -> saga.findStep(it).stream())
+            .map(StepProgress::results)
+            .filter(it -> it.has(LocalStep.JSON))
+            .map(DataDigest::ofContent);
+    return Stream.concat(latest, previous.stream().flatMap(it -> hashesIn(it).stream()))
+        .anyMatch(DataDigest.ofContent(value)::equals);
   }
 
   private static List<String> hashesIn(StepProgress previous) {
     return List.of(previous.results().text(HASHES).split(" ", -1));
-  }
-
-  private static String hash(Facts value) {
-    return HexFormat.of().formatHex(Bytes.of(value.text(LocalStep.JSON)).sha256(), 0, 8);
   }
 
   /** Returns whether the wait belongs to a round after which there may be another. */
@@ -155,7 +157,7 @@ public final class Rounds {
       var earlier = rest.stream().filter(it -> it.name().equals(PREVIOUS + name)).findAny();
       String hashes =
           Stream.concat(
-                  Stream.of(hash(wait.results())),
+                  Stream.of(DataDigest.ofContent(wait.results())),
                   earlier.stream().flatMap(it -> hashesIn(it).stream()))
               .limit(MAX_HASHES)
               .collect(Collectors.joining(" "));

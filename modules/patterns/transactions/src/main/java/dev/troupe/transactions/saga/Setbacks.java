@@ -2,6 +2,7 @@ package dev.troupe.transactions.saga;
 
 import dev.troupe.core.idempotent.RequestKey;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
@@ -68,6 +69,13 @@ final class Setbacks {
    */
   SequencedSet<String> waiting() {
     return waiting;
+  }
+
+  /** Returns the sagas whose version this build lacks, or has with other steps. */
+  List<RequestKey> withoutDefinition() {
+    return deadLetters.stream()
+        .filter(it -> of(it).filter(why -> why.kind() == Setback.Kind.NO_DEFINITION).isPresent())
+        .toList();
   }
 
   boolean contains(RequestKey saga) {

@@ -1,12 +1,14 @@
 package dev.troupe.transactions.saga;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.passivation.ItemStore;
 import dev.troupe.transactions.passivation.Passivation.Continuation;
 import dev.troupe.transactions.passivation.Passivation.Item;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EffectFactories;
@@ -43,12 +45,19 @@ final class ShardCensus {
     var runnable = spec.host().orElseThrow().runnableVersions();
     var counts = state.table().unfinishedByVersion();
     runnable.forEach(it -> counts.putIfAbsent(it, 0L));
+    var edited = new TreeMap<Integer, Long>();
+    for (RequestKey id : state.table().setbacks().withoutDefinition()) {
+      state.table().find(id).ifPresent(it -> edited.merge(it.version(), 1L, Long::sum));
+    }
     return counts.entrySet().stream()
         .map(
             it -> {
               boolean canRun = runnable.contains(it.getKey()) || it.getKey() == Census.UNCOUNTED;
               return new Census.Version(
-                  it.getKey(), it.getValue(), canRun ? 0 : it.getValue(), canRun);
+                  it.getKey(),
+                  it.getValue(),
+                  canRun ? edited.getOrDefault(it.getKey(), 0L) : it.getValue(),
+                  canRun);
             })
         .toList();
   }

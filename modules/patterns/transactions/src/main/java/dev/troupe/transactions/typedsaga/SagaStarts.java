@@ -135,7 +135,10 @@ final class SagaStarts<T> {
       case Saga.AlreadyStarted it -> it;
       // Equal sets and maps can have different JSON.
       case Saga.Conflict it
-          when it.facts().find(Sagas.DATA).filter(first -> isSame(first, request)).isPresent() ->
+          when it.facts()
+              .find(Sagas.DATA)
+              .filter(first -> json.isSame(first, request.data()))
+              .isPresent() ->
           it;
       case Saga.Conflict it ->
           throw RejectedException.byTroupe(
@@ -149,12 +152,6 @@ final class SagaStarts<T> {
           throw new UnavailableException(
               Sagas.about(name, key, "was not started: reached " + it.limit()));
     };
-  }
-
-  private boolean isSame(String stored, Request<T> request) {
-    T first = json.read(stored);
-    return first.equals(request.data())
-        || json.fingerprint(first) == json.fingerprint(request.data());
   }
 
   private OutcomeUnknownException unknown(Request<T> request, String what) {

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.OutcomeUnknownException;
@@ -103,7 +104,7 @@ public final class Sagas<T> {
         actor -> {
           var facts = facts(JsonValues.of(placement.system(), signal.type()), value);
           return start(actor, key, data, Optional.of(new Choice.FirstSignal(signal.step(), facts)))
-              .thenCompose(reply -> signal(actor, key, signal, facts));
+              .thenCompose(reply -> signal(actor, key, signal, value));
         });
   }
 
@@ -179,20 +180,45 @@ public final class Sagas<T> {
    *     such signal, and with {@link OutcomeUnknownException} after a minute
    */
   public <V> CompletionStage<Signal.Delivery> signal(String key, Signal<V> signal, V value) {
-    return call(
-        it ->
-            signal(
-                it, key, signal, facts(JsonValues.of(placement.system(), signal.type()), value)));
+    return call(it -> signal(it, key, signal, value));
   }
 
-  private CompletionStage<Signal.Delivery> signal(
-      Resender actor, String key, Signal<?> signal, Facts value) {
+  private <V> CompletionStage<Signal.Delivery> signal(
+      Resender actor, String key, Signal<V> signal, V value) {
     var id = id(key);
+    var json = JsonValues.of(placement.system(), signal.type());
+    var facts = facts(json, value);
     return intervene(
-        actor,
-        key,
-        "the signal '%s'".formatted(signal.name()),
-        it -> new Intervention.Signal(id, signal.step(), value, it));
+            actor,
+            key,
+            "the signal '%s'".formatted(signal.name()),
+            it -> new Intervention.Signal(id, signal.step(), facts, it))
+        .thenCompose(
+            reply ->
+                reply != Signal.Delivery.IGNORED
+                    ? CompletableFuture.completedStage(reply)
+                    // A shard compares texts, but another build writes the same value differently.
+                    : find(actor, id)
+                        .thenApply(
+                            saga ->
+                                saga.flatMap(it -> resultOf(signal.step(), it))
+                                    .filter(first -> json.isSame(first, value))
+                                    .map(any -> Signal.Delivery.ACCEPTED)
+                                    .orElse(reply))
+                        .exceptionallyCompose(
+                            failure ->
+                                CompletableFuture.failedStage(
+                                    unknown(
+                                        key,
+                                        "may have accepted this signal earlier: "
+                                            + Callbacks.cause(failure).getMessage()))));
+  }
+
+  private static Optional<String> resultOf(String step, Saga.Standing saga) {
+    return saga.steps().stream()
+        .filter(it -> it.name().equals(step))
+        .findFirst()
+        .flatMap(it -> it.results().find(DATA));
   }
 
   /**
@@ -292,28 +318,7 @@ public final class Sagas<T> {
   /** Returns the unfinished sagas per version; empty while a node runs an earlier release. */
   @API(status = API.Status.INTERNAL)
   public static CompletionStage<Optional<List<Census.Version>>> versions(Sagas<?> sagas) {
-    return sagas.call(
-        actor ->
-            sagas
-                .census(actor, 0)
-                .thenCompose(
-                    first -> {
-                      var all = CompletableFuture.completedStage(first.versions());
-                      for (int shard = 1; shard < first.shards(); shard++) {
-                        all =
-                            all.thenCombine(
-                                sagas.census(actor, shard),
-                                (sum, next) -> Census.sum(List.of(sum, next.versions())));
-                      }
-                      return all.thenApply(it -> Optional.of(it).filter(any -> first.shards() > 0));
-                    }));
-  }
-
-  private CompletionStage<Census> census(Resender actor, int shard) {
-    return actor.ask(
-        it -> new Census.Request(shard, it),
-        CENSUS_TIMEOUT,
-        () -> new UnavailableException("A shard of the saga '%s' did not reply".formatted(name)));
+    return sagas.call(it -> Censuses.take(it, CENSUS_TIMEOUT));
   }
 
   /** Includes the definition, so that participants can tell sagas of different kinds apart. */

@@ -4,15 +4,17 @@ import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.RecordedSteps;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.saga.Census;
 import dev.troupe.transactions.saga.DefinitionCatalog.Consult;
 import dev.troupe.transactions.saga.DefinitionCatalog.Found;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Outline;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaDefinition;
-import dev.troupe.transactions.saga.SagaStatus;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +22,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 
 /**
  * Compares this build's versions of a definition with those in the journal, and records the one
@@ -119,7 +120,8 @@ final class VersionCheck implements SagaStarts.Version {
         .thenCompose(
             found ->
                 found.isInUse() && found.version(started.version()).isEmpty()
-                    ? proposal(actor).thenCompose(it -> consult(actor, Optional.of(it)))
+                    ? proposal(actor, Optional.empty())
+                        .thenCompose(it -> consult(actor, Optional.of(it)))
                     : CompletableFuture.completedStage(found));
   }
 
@@ -128,25 +130,32 @@ final class VersionCheck implements SagaStarts.Version {
   }
 
   /**
-   * Earlier releases recorded nothing. If they have left unfinished sagas of the version, the
-   * latest saga shows its steps.
+   * Earlier releases recorded nothing. If they have left unfinished sagas of the version, those
+   * show its steps.
    */
-  private CompletionStage<Outline> proposal(Resender actor) {
-    return sagas(actor, Optional.of(SagaStatus.RUNNING))
+  private CompletionStage<Outline> proposal(Resender actor, Optional<RequestKey> after) {
+    return Censuses.take(actor, Resender.TIMEOUT)
         .thenCompose(
-            running ->
-                running.isEmpty()
+            counts ->
+                counts.orElseThrow(this::noReply).stream().noneMatch(this::mayHaveOwnVersion)
                     ? CompletableFuture.completedStage(started)
-                    : sagas(actor, Optional.empty())
-                        .thenCompose(any -> outlineOfLatest(actor, running, any)));
+                    : page(actor, after).thenCompose(it -> proposalFrom(actor, it)));
   }
 
-  private CompletionStage<Outline> outlineOfLatest(
-      Resender actor, List<Saga.Summary> running, List<Saga.Summary> others) {
-    var latest =
-        Stream.concat(running.stream(), others.stream())
-            .max(Comparator.comparing(Saga.Summary::started))
-            .orElseThrow();
+  private boolean mayHaveOwnVersion(Census.Version counted) {
+    return counted.unfinished() > 0
+        && (counted.version() == started.version() || counted.version() == Census.UNCOUNTED);
+  }
+
+  private CompletionStage<Outline> proposalFrom(Resender actor, Saga.Page page) {
+    var own = page.sagas().stream().filter(it -> it.version() == started.version()).toList();
+    if (own.stream().allMatch(it -> it.status().ended())) {
+      return page.more()
+          ? proposal(actor, Optional.of(page.sagas().getLast().id()))
+          : CompletableFuture.completedStage(started);
+    }
+    // If the version was edited in the past, its latest saga has the steps that were in use.
+    var latest = Collections.max(own, Comparator.comparing(Saga.Summary::started));
     return Sagas.find(actor, latest.id())
         .thenApply(
             saga ->
@@ -156,14 +165,11 @@ final class VersionCheck implements SagaStarts.Version {
                     .orElse(started));
   }
 
-  private CompletionStage<List<Saga.Summary>> sagas(Resender actor, Optional<SagaStatus> status) {
-    return actor
-        .<Saga.Page>ask(
-            it -> new Saga.ListSagas(status, Optional.empty(), Saga.MOST_PER_PAGE, it),
-            Resender.TIMEOUT,
-            this::noReply)
-        .thenApply(
-            page -> page.sagas().stream().filter(it -> it.version() == started.version()).toList());
+  private CompletionStage<Saga.Page> page(Resender actor, Optional<RequestKey> after) {
+    return actor.ask(
+        it -> new Saga.ListSagas(Optional.empty(), after, Saga.MOST_PER_PAGE, it),
+        Resender.TIMEOUT,
+        this::noReply);
   }
 
   private Found compare(Found found) {

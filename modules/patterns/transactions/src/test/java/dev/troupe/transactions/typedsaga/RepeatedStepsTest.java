@@ -19,6 +19,8 @@ import dev.troupe.transactions.saga.Step;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Steps for each element of a list, and steps that are repeated. */
 class RepeatedStepsTest extends OneNodeOfSagas {
@@ -195,6 +197,30 @@ class RepeatedStepsTest extends OneNodeOfSagas {
     assertThat(after(ofMinutes(15), 0).status()).isEqualTo(COMPLETED);
     assertThat(calls).filteredOn("done"::equals).hasSize(4);
     assertThat(SagasTest.call(sim, it -> sagas.deadLetterQueue().list(10))).isEqualTo(List.of());
+  }
+
+  record Payment(String id) {}
+
+  record NotedPayment(String id, String note) {}
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void signalThatAnotherBuildRetriesIsAcceptedAndCountsOnce(boolean repeats) {
+    var first = new Signal<>("paid", Payment.class);
+    var second = new Signal<>("paid", NotedPayment.class);
+    var paid = flow.await(first, ofDays(1));
+    flow.step("book", it -> calls.add(it.get(paid).id())).leavingNothing();
+    if (repeats) {
+      flow.repeatFrom(paid, it -> true);
+    }
+    start(1);
+    SagasTest.call(sim, it -> sagas.signal("0", first, new Payment("p1")));
+    sim.runFor(ofSeconds(1));
+
+    assertThat(SagasTest.call(sim, it -> sagas.signal("0", second, new NotedPayment("p1", null))))
+        .isEqualTo(ACCEPTED);
+    sim.runFor(ofSeconds(1));
+    assertThat(calls).containsExactly("p1");
   }
 
   @Test

@@ -59,7 +59,7 @@ final class Shop implements AutoCloseable {
     sim =
         Simulation.seeded(seed)
             .config(
-                "include required(classpath(\"troupe.conf\"))\ntroupe.voters = %1$s, troupe.cluster-journal.nodes = %1$s\nshop.closed = off\n%2$s"
+                "include required(classpath(\"troupe.conf\"))\ntroupe.voters = %1$s, troupe.cluster-journal.nodes = %1$s\nshop { closed = off, thanks = off }\n%2$s"
                     .formatted(voters, settings))
             .allowFailure(JournalFailureException.class)
             .nodes(
@@ -97,6 +97,9 @@ final class Shop implements AutoCloseable {
     flow.run("ship", it -> shipping.apply(it.data()))
         .retried(RetryPolicy.DEFAULT.withMaxAttempts(1), ofMinutes(5))
         .asPivot();
+    if (system.settings().config().getBoolean("shop.thanks")) {
+      flow.step("thank", it -> {});
+    }
     return Transactions.get(system).sagas(flow);
   }
 

@@ -303,6 +303,17 @@ class StoredSagasTest {
     }
   }
 
+  @Test
+  void firstUpgradedBuildIsComparedWithTheSagasOfTheRelease() {
+    String backup = restoring(Path.of("src/test/backups/sagas-version-5.gz").toAbsolutePath());
+    try (var shop = new Shop(1, 1, backup + "\nshop.thanks = on")) {
+      assertThatThrownBy(() -> shop.place(300, 301)).hasMessageContaining("the new step 'thank'");
+
+      shop.restartAfter(ofSeconds(1), "shop.thanks = off");
+      shop.finish();
+    }
+  }
+
   private static void sync(Shop shop) {
     shop.await(
         it ->
