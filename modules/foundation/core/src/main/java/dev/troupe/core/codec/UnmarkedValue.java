@@ -73,7 +73,7 @@ final class UnmarkedValue {
           .propertyStream()
           .allMatch(it -> agreeOn(it.getValue(), one.path(it.getKey()), other.path(it.getKey())));
     }
-    return stored.isArray() && one.size() == other.size()
+    return (stored.isArray() && one.size() == other.size())
         ? IntStream.range(0, one.size())
             .allMatch(i -> agreeOn(stored.path(i), one.path(i), other.path(i)))
         : one.equals(other);

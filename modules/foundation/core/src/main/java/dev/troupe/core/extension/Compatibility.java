@@ -108,7 +108,8 @@ public final class Compatibility {
   }
 
   /**
-   * A helper method counts only if the file shows that an earlier release has stored its result.
+   * A helper method counts only if an earlier release may have stored its result: not if it was
+   * added since the type was recorded.
    */
   private static SortedMap<String, String> withStoredHelpers(
       SortedMap<String, String> shape, SortedMap<String, String> before) {
@@ -117,7 +118,7 @@ public final class Compatibility {
         (path, kind) -> {
           if (!kind.equals(Shape.HELPER)) {
             kept.put(path, kind);
-          } else if (before != null && Shape.DERIVED.equals(before.get(path))) {
+          } else if (before == null || Shape.DERIVED.equals(before.get(path))) {
             kept.put(path, Shape.DERIVED);
           }
         });

@@ -65,12 +65,11 @@ class CompatibilityTest {
   }
 
   @Test
-  void helperMethodIsRecordedOnlyIfAnEarlierReleaseHasStoredIt() throws IOException {
-    assertThat(current).doesNotContain(".test");
-    earlier("number = required long", "number = required int\n.payment|Card.test = derived");
+  void newHelperMethodIsNoChange() throws IOException {
+    String without = earlier(".payment|Card.test = derived\n", "");
     Compatibility.check(KIT.system(), file);
 
-    assertThat(file).content().contains("required long", "Card.test = derived");
+    assertThat(file).hasContent(without);
   }
 
   @ParameterizedTest

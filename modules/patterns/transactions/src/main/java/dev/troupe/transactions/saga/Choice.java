@@ -11,5 +11,5 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record Choice(Outline outline, Optional<FirstSignal> signal) {
-  public record FirstSignal(String step, Facts value) {}
+  public record FirstSignal(String step, Facts value, long fingerprint) {}
 }

@@ -4,13 +4,9 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.troupe.core.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HexFormat;
 import java.util.TreeSet;
 import java.util.zip.CRC32;
 
@@ -63,44 +59,6 @@ final class DataDigest {
   static boolean contradicts(long digest, Facts data) {
     long other = of(data);
     return digest >>> 32 == other >>> 32 && digest != other;
-  }
-
-  /**
-   * Returns a hash by which a retried signal is recognized. It ignores what another build or JVM
-   * may write differently: null and empty fields, and the order of fields and elements. It is
-   * stored.
-   */
-  static String ofContent(Facts value) {
-    String json = value.text(LocalStep.JSON);
-    try (JsonParser parser = JSON.createParser(json)) {
-      parser.nextToken();
-      return hash(canonical(parser));
-    } catch (IOException beyondTheParsersLimits) {
-      return hash(json);
-    }
-  }
-
-  private static String hash(String text) {
-    return HexFormat.of().formatHex(Bytes.of(text).sha256(), 0, 8);
-  }
-
-  /** Returns an empty text for null, and for a container without values. */
-  private static String canonical(JsonParser parser) throws IOException {
-    if (!parser.currentToken().isStructStart()) {
-      return parser.hasToken(JsonToken.VALUE_NULL)
-          ? ""
-          : parser.getTextLength() + ":" + parser.getText();
-    }
-    var entries = new ArrayList<String>();
-    while (!parser.nextValue().isStructEnd()) {
-      String name = parser.currentName();
-      String content = canonical(parser);
-      if (!content.isEmpty()) {
-        entries.add(name + "=" + content);
-      }
-    }
-    Collections.sort(entries);
-    return entries.isEmpty() ? "" : entries.toString();
   }
 
   private static String pathOf(JsonStreamContext place) {

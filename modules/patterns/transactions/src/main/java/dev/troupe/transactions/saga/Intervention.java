@@ -13,8 +13,12 @@ public sealed interface Intervention extends Saga.Input {
 
   ActorRef<Reply> replyTo();
 
-  /** Completes a step that waits for a signal, also before the saga has reached it. */
-  record Signal(RequestKey id, String step, Facts value, ActorRef<Reply> replyTo)
+  /**
+   * Completes a step that waits for a signal, also before the saga has reached it.
+   *
+   * @param fingerprint of the value, the same in every build; 0 from commit 2bfd4384
+   */
+  record Signal(RequestKey id, String step, Facts value, long fingerprint, ActorRef<Reply> replyTo)
       implements Intervention {}
 
   /** Compensates a saga that has not requested its pivot. */

@@ -4,6 +4,7 @@ import dev.troupe.transactions.saga.Intervention.Reply;
 import dev.troupe.transactions.saga.Intervention.Verdict;
 import dev.troupe.transactions.saga.SagaState.Decision;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,19 +41,28 @@ record Interventions(SagaState state, Instant now) {
     StepProgress step = saga.step(signal.step());
     boolean isOpen = step.status() == StepStatus.PENDING || step.status() == StepStatus.DOING;
     if (jsonOf(step.results()).equals(jsonOf(signal.value()))
-        || Rounds.hasReceived(saga, step.name(), signal.value())) {
+        || Rounds.hasReceived(saga, step.name(), signal.fingerprint())) {
       return only(Verdict.ACCEPTED);
     } else if (saga.turned() || saga.status().ended()) {
       return only(Verdict.TOO_LATE);
     }
     if (isOpen) {
-      return accept(saga, new Saga.StepDone(saga.id(), step.name(), signal.value(), now));
+      var done = new Saga.StepDone(saga.id(), step.name(), signal.value(), now);
+      return accept(signalled(saga, step.name(), signal.fingerprint(), done));
     } else if (!Rounds.mayWaitAgain(saga, step.name())) {
       return only(Verdict.TOO_LATE);
     }
     return Rounds.keep(saga, step.name(), signal.value(), now)
-        .map(it -> accept(saga, it))
+        .map(it -> accept(signalled(saga, step.name(), signal.fingerprint(), it)))
         .orElse(only(Verdict.TOO_EARLY));
+  }
+
+  /** Returns the events that store a signal, and their consequences. */
+  List<Saga.Event> signalled(Progress saga, String wait, long fingerprint, Saga.StepDone stored) {
+    var received = Rounds.received(saga, wait, fingerprint, now);
+    var events = new ArrayList<Saga.Event>(received.stream().toList());
+    events.addAll(state.followed(stored, received.map(saga::apply).orElse(saga), now));
+    return events;
   }
 
   /** A caller of an earlier release does not mark the version. */
@@ -76,11 +86,11 @@ record Interventions(SagaState state, Instant now) {
     boolean isCommitted =
         saga.steps().stream()
             .anyMatch(it -> it.request().isPresent() && definition.get().place(it.name()) >= 0);
-    return isCommitted ? only(Verdict.TOO_LATE) : accept(saga, turned);
+    return isCommitted ? only(Verdict.TOO_LATE) : accept(state.followed(turned, saga, now));
   }
 
-  private Decision<Reply> accept(Progress saga, Saga.Event event) {
-    return new Decision<>(state.followed(event, saga, now), new Reply(Verdict.ACCEPTED));
+  private static Decision<Reply> accept(List<Saga.Event> events) {
+    return new Decision<>(events, new Reply(Verdict.ACCEPTED));
   }
 
   private static Verdict acceptedIf(boolean hasTakenEffect) {

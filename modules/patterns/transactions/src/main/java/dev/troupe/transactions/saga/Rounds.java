@@ -14,14 +14,14 @@ import org.apiguardian.api.API;
  * of this round with those of the next. So a saga has the same size in every round.
  *
  * <p>Two things about a signal outlast a round, as results after the last step: a value that
- * arrives after its wait has timed out, and hashes of the earlier values, by which a retry is
- * recognized.
+ * arrives after its wait has timed out, and the fingerprints of the latest values, by which a retry
+ * is recognized.
  */
 @API(status = API.Status.INTERNAL)
 public final class Rounds {
   private static final String ENTRY = "troupe:repeats";
-  private static final String HASHES = "hashes";
-  private static final int MAX_HASHES = 100;
+  private static final String FINGERPRINTS = "fingerprints";
+  private static final int MAX_FINGERPRINTS = 100;
   private static final String NEXT = "next:";
   private static final String PREVIOUS = "previous:";
 
@@ -37,7 +37,12 @@ public final class Rounds {
   }
 
   static boolean keepsSignal(StepDone event) {
-    return event.step().startsWith(NEXT + LocalStep.SIGNAL);
+    return event.step().startsWith(NEXT + LocalStep.SIGNAL) || listsFingerprints(event);
+  }
+
+  /** Returns whether the event serves only to recognize retries. */
+  public static boolean listsFingerprints(Saga.Event event) {
+    return event instanceof StepDone it && it.step().startsWith(PREVIOUS + LocalStep.SIGNAL);
   }
 
   /** Returns whether this is a value of a signal, and no step of the definition. */
@@ -48,24 +53,27 @@ public final class Rounds {
             || step.name().startsWith(PREVIOUS + LocalStep.SIGNAL));
   }
 
-  /** Returns whether a repeated wait has this value, will have it, or had it in a recent round. */
-  static boolean hasReceived(Progress saga, String wait, Facts value) {
-    var previous = saga.findStep(PREVIOUS + wait);
-    if (previous.isEmpty() && !mayWaitAgain(saga, wait)) {
-      return false;
-    }
-    var latest =
-        Stream.of(wait, NEXT + wait)
-            .flatMap(it -> saga.findStep(it).stream())
-            .map(StepProgress::results)
-            .filter(it -> it.has(LocalStep.JSON))
-            .map(DataDigest::ofContent);
-    return Stream.concat(latest, previous.stream().flatMap(it -> hashesIn(it).stream()))
-        .anyMatch(DataDigest.ofContent(value)::equals);
+  /** Returns whether a repeated wait has recently accepted a value with this fingerprint. */
+  static boolean hasReceived(Progress saga, String wait, long fingerprint) {
+    return fingerprints(saga, wait).anyMatch(Long.toHexString(fingerprint)::equals);
   }
 
-  private static List<String> hashesIn(StepProgress previous) {
-    return List.of(previous.results().text(HASHES).split(" ", -1));
+  /** Returns the event that records the fingerprint of a value, if the wait is repeated. */
+  static Optional<StepDone> received(Progress saga, String wait, long fingerprint, Instant now) {
+    if (fingerprint == 0 || !mayWaitAgain(saga, wait)) {
+      return Optional.empty();
+    }
+    String latest =
+        Stream.concat(Stream.of(Long.toHexString(fingerprint)), fingerprints(saga, wait))
+            .limit(MAX_FINGERPRINTS)
+            .collect(Collectors.joining(" "));
+    return Optional.of(
+        new StepDone(saga.id(), PREVIOUS + wait, Facts.of(FINGERPRINTS, latest), now));
+  }
+
+  private static Stream<String> fingerprints(Progress saga, String wait) {
+    return saga.findStep(PREVIOUS + wait).stream()
+        .flatMap(it -> Stream.of(it.results().text(FINGERPRINTS).split(" ", -1)));
   }
 
   /** Returns whether the wait belongs to a round after which there may be another. */
@@ -153,17 +161,6 @@ public final class Rounds {
   private static StepProgress waitAfterRound(
       StepProgress wait, boolean repeats, List<StepProgress> rest, Instant at) {
     String name = wait.name();
-    if (wait.results().has(LocalStep.JSON)) {
-      var earlier = rest.stream().filter(it -> it.name().equals(PREVIOUS + name)).findAny();
-      String hashes =
-          Stream.concat(
-                  Stream.of(DataDigest.ofContent(wait.results())),
-                  earlier.stream().flatMap(it -> hashesIn(it).stream()))
-              .limit(MAX_HASHES)
-              .collect(Collectors.joining(" "));
-      earlier.ifPresent(rest::remove);
-      rest.add(StepProgress.done(PREVIOUS + name, Facts.of(HASHES, hashes), at));
-    }
     Optional<StepProgress> next =
         rest.stream().filter(it -> it.name().equals(NEXT + name)).findAny();
     next.ifPresent(rest::remove);

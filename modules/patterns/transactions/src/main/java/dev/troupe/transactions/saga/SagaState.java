@@ -170,12 +170,21 @@ final class SagaState {
             definition.steps(),
             definition.deadline().map(SagaTimers::bounded).map(now::plus),
             now);
-    var signal = choice.flatMap(Choice::signal);
-    Event last =
-        signal.<Event>map(it -> new Saga.StepDone(id, it.step(), it.value(), now)).orElse(started);
-    var events = new ArrayList<Event>(signal.isPresent() ? List.of(started) : List.of());
-    events.addAll(followed(last, Progress.of(started), now));
+    List<Event> events =
+        choice
+            .flatMap(Choice::signal)
+            .map(it -> withSignal(started, it, now))
+            .orElseGet(() -> followed(started, Progress.of(started), now));
     return new Decision<>(events, new Started(id, definition.version()));
+  }
+
+  private List<Event> withSignal(SagaStarted started, Choice.FirstSignal signal, Instant now) {
+    var done = new Saga.StepDone(started.saga(), signal.step(), signal.value(), now);
+    var events = new ArrayList<Event>(List.of(started));
+    events.addAll(
+        new Interventions(this, now)
+            .signalled(Progress.of(started), signal.step(), signal.fingerprint(), done));
+    return events;
   }
 
   /** A saga of a version that this build lacks is stored, and waits for a build that has it. */

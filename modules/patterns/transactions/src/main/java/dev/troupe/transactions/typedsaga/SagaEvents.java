@@ -3,6 +3,7 @@ package dev.troupe.transactions.typedsaga;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.EventBatch;
+import dev.troupe.transactions.saga.Rounds;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaOrchestrator;
 import java.time.Duration;
@@ -42,7 +43,7 @@ final class SagaEvents {
             PersistenceId.of("saga", owner + "-" + shard).id(), 0, Long.MAX_VALUE)
         .map(EventEnvelope::event)
         .mapConcat(EventBatch::unpack)
-        .filter(it -> it.saga().equals(saga))
+        .filter(it -> it.saga().equals(saga) && !Rounds.listsFingerprints(it))
         .filterNot(
             it -> it instanceof Saga.StepRetried retry && retry.attempt() > MAX_LISTED_ATTEMPTS)
         .completionTimeout(TIMEOUT)

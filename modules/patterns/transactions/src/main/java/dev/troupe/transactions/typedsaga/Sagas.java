@@ -102,8 +102,10 @@ public final class Sagas<T> {
       String key, T data, Signal<V> signal, V value) {
     return call(
         actor -> {
-          var facts = facts(JsonValues.of(placement.system(), signal.type()), value);
-          return start(actor, key, data, Optional.of(new Choice.FirstSignal(signal.step(), facts)))
+          var json = JsonValues.of(placement.system(), signal.type());
+          var first =
+              new Choice.FirstSignal(signal.step(), facts(json, value), json.fingerprint(value));
+          return start(actor, key, data, Optional.of(first))
               .thenCompose(reply -> signal(actor, key, signal, value));
         });
   }
@@ -188,11 +190,12 @@ public final class Sagas<T> {
     var id = id(key);
     var json = JsonValues.of(placement.system(), signal.type());
     var facts = facts(json, value);
+    long fingerprint = json.fingerprint(value);
     return intervene(
             actor,
             key,
             "the signal '%s'".formatted(signal.name()),
-            it -> new Intervention.Signal(id, signal.step(), facts, it))
+            it -> new Intervention.Signal(id, signal.step(), facts, fingerprint, it))
         .thenCompose(
             reply ->
                 reply != Signal.Delivery.IGNORED

@@ -4,18 +4,13 @@ import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.RecordedSteps;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.UnavailableException;
-import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.placement.Placement;
-import dev.troupe.transactions.saga.Census;
 import dev.troupe.transactions.saga.DefinitionCatalog.Consult;
 import dev.troupe.transactions.saga.DefinitionCatalog.Found;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Outline;
-import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaDefinition;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -120,56 +115,14 @@ final class VersionCheck implements SagaStarts.Version {
         .thenCompose(
             found ->
                 found.isInUse() && found.version(started.version()).isEmpty()
-                    ? proposal(actor, Optional.empty())
+                    ? new EarlierSagas(actor, started)
+                        .outline()
                         .thenCompose(it -> consult(actor, Optional.of(it)))
                     : CompletableFuture.completedStage(found));
   }
 
   private CompletionStage<Found> consult(Resender actor, Optional<Outline> proposal) {
     return actor.ask(it -> new Consult(versions(), proposal, it), Resender.TIMEOUT, this::noReply);
-  }
-
-  /**
-   * Earlier releases recorded nothing. If they have left unfinished sagas of the version, those
-   * show its steps.
-   */
-  private CompletionStage<Outline> proposal(Resender actor, Optional<RequestKey> after) {
-    return Censuses.take(actor, Resender.TIMEOUT)
-        .thenCompose(
-            counts ->
-                counts.orElseThrow(this::noReply).stream().noneMatch(this::mayHaveOwnVersion)
-                    ? CompletableFuture.completedStage(started)
-                    : page(actor, after).thenCompose(it -> proposalFrom(actor, it)));
-  }
-
-  private boolean mayHaveOwnVersion(Census.Version counted) {
-    return counted.unfinished() > 0
-        && (counted.version() == started.version() || counted.version() == Census.UNCOUNTED);
-  }
-
-  private CompletionStage<Outline> proposalFrom(Resender actor, Saga.Page page) {
-    var own = page.sagas().stream().filter(it -> it.version() == started.version()).toList();
-    if (own.stream().allMatch(it -> it.status().ended())) {
-      return page.more()
-          ? proposal(actor, Optional.of(page.sagas().getLast().id()))
-          : CompletableFuture.completedStage(started);
-    }
-    // If the version was edited in the past, its latest saga has the steps that were in use.
-    var latest = Collections.max(own, Comparator.comparing(Saga.Summary::started));
-    return Sagas.find(actor, latest.id())
-        .thenApply(
-            saga ->
-                saga.map(it -> it.steps().stream().map(Saga.StepStanding::name).toList())
-                    .filter(steps -> !steps.isEmpty())
-                    .map(steps -> new Outline(started.version(), steps, started.deadline()))
-                    .orElse(started));
-  }
-
-  private CompletionStage<Saga.Page> page(Resender actor, Optional<RequestKey> after) {
-    return actor.ask(
-        it -> new Saga.ListSagas(Optional.empty(), after, Saga.MOST_PER_PAGE, it),
-        Resender.TIMEOUT,
-        this::noReply);
   }
 
   private Found compare(Found found) {

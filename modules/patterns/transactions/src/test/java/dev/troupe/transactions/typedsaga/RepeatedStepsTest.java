@@ -223,6 +223,23 @@ class RepeatedStepsTest extends OneNodeOfSagas {
     assertThat(calls).containsExactly("p1");
   }
 
+  record Route(List<String> stops) {}
+
+  @Test
+  void signalsThatDifferOnlyInTheOrderOfAListBothCount() {
+    var signal = new Signal<>("route", Route.class);
+    var route = flow.await(signal, ofDays(1));
+    flow.step("drive", it -> calls.add("" + it.get(route).stops())).leavingNothing();
+    flow.repeatFrom(route, it -> true);
+    start(0);
+    for (var stops : List.of(List.of("a", "b"), List.of("b", "a"), List.of("a", "b"))) {
+      SagasTest.call(sim, it -> sagas.startWithSignal("0", 0, signal, new Route(stops)));
+    }
+    sim.runFor(ofSeconds(1));
+
+    assertThat(calls).containsExactly("[a, b]", "[b, a]");
+  }
+
   @Test
   void startWithASignalIsStoredBeforeTheWaitCanEnd() {
     var paid = flow.await(PAID, it -> ofSeconds(0));
