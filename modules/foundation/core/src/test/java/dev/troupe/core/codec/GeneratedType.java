@@ -140,9 +140,9 @@ final class GeneratedType {
     Function<String, Field> around =
         form ->
             new Field(
-                form.split(" = ")[0].formatted(inner.type()),
+                form.split(" = ", 2)[0].formatted(inner.type()),
                 field,
-                form.split(" = ")[1].formatted(inner.value()));
+                form.split(" = ", 2)[1].formatted(inner.value()));
     return switch (random.nextInt(migrates() ? 3 : 7)) {
       case 0 -> around.apply("List<%s> = List.of(%s)");
       case 1 -> around.apply("Map<String, %s> = Map.of(\"k\", %s)");
@@ -196,13 +196,12 @@ final class GeneratedType {
   }
 
   private static String builder(String type, List<Field> fields) {
-    String setter =
-        "private %1$s %2$s; public Builder with%3$s(%1$s it) { %2$s = it; return this; }";
+    Function<Field, String> setter =
+        it ->
+            "private %1$s %2$s; public Builder with%3$s(%1$s it) { %2$s = it; return this; }"
+                .formatted(it.type(), it.name(), capitalized(it.name()));
     return "public static class Builder { %s public %s build() { return new %2$s(%s); } }"
-        .formatted(
-            each(fields, it -> setter.formatted(it.type(), it.name(), capitalized(it.name())), " "),
-            type,
-            each(fields, Field::name, ", "));
+        .formatted(each(fields, setter, " "), type, each(fields, Field::name, ", "));
   }
 
   private static String capitalized(String name) {
