@@ -46,7 +46,7 @@ final class ShopLedger {
   }
 
   void mail(String key, String text) {
-    mails.computeIfAbsent(purchaseOf(key).id(), any -> new TreeSet<>()).add(key.split("/")[2]);
+    mails.computeIfAbsent(purchaseOf(key).id(), any -> new TreeSet<>()).add(key.split("/", 3)[2]);
   }
 
   Cards cards(Instance node) {

@@ -66,10 +66,10 @@ class CodecPropertyTest {
     for (GeneratedType type : TYPES) {
       arguments.add(
           Files.writeString(folder.resolve(type.name + ".java"), type.source()).toString());
-      String line = "%s.\"%s$New$%s\" = \"%s\"\n";
       for (String migrated : migratedClasses(type)) {
         settings.append(
-            line.formatted(Migrations.SETTING, type.name, migrated, ToCents.class.getName()));
+            "%s.\"%s$New$%s\" = \"%s\"\n"
+                .formatted(Migrations.SETTING, type.name, migrated, ToCents.class.getName()));
       }
     }
     var javac = ToolProvider.getSystemJavaCompiler();

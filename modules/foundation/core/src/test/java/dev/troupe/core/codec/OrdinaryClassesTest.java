@@ -27,6 +27,23 @@ class OrdinaryClassesTest {
 
   record Basket(long price, List<Integer> counts) {}
 
+  record Price(long cents) {
+    public boolean isFree() {
+      return cents == 0;
+    }
+
+    @JsonProperty
+    public long getEuros() {
+      return cents / 100;
+    }
+  }
+
+  record Flat(String city, int floor) {
+    public boolean isDomestic() {
+      return true;
+    }
+  }
+
   private static final ActorTestKit KIT =
       ActorTestKit.create(
           ConfigFactory.parseString(
@@ -99,38 +116,22 @@ class OrdinaryClassesTest {
 
   @Test
   void helperMethodIsWrittenOnlyIfAnnotatedAndItsStoredResultIsNoLoss() {
-    record Line(long cents) {
-      public boolean isFree() {
-        return cents == 0;
-      }
-
-      @JsonProperty
-      public long getEuros() {
-        return cents / 100;
-      }
-    }
-
-    assertThat(of(Line.class).write(new Line(500))).startsWith("{\"cents\":500,\"euros\":5}");
-    assertThat(of(Line.class).codec().asInEarlierReleases(new Line(0)))
+    assertThat(of(Price.class).write(new Price(500))).startsWith("{\"cents\":500,\"euros\":5}");
+    assertThat(of(Price.class).codec().asInEarlierReleases(new Price(0)))
         .contains("\"free\":true")
         .endsWith("}");
-    assertThat(of(Line.class).readOfAnyBuild("{\"cents\":0,\"free\":true}").isFree()).isTrue();
+    assertThat(of(Price.class).readOfAnyBuild("{\"cents\":0,\"free\":true}").isFree()).isTrue();
   }
 
   @Test
   void unwrappedFieldsCountAsThoseOfTheEnclosingClass() {
-    record Address(String city, int floor) {
-      public boolean isDomestic() {
-        return true;
-      }
-    }
-    record Customer(String id, @JsonUnwrapped(prefix = "a_") Address address) {}
+    record Customer(String id, @JsonUnwrapped(prefix = "a_") Flat address) {}
     String stored = "{\"id\":\"1\",\"a_city\":\"Oslo\"%s}";
 
     assertThat(
             of(Customer.class)
                 .readOfAnyBuild(stored.formatted(",\"a_floor\":2,\"a_domestic\":true")))
-        .isEqualTo(new Customer("1", new Address("Oslo", 2)));
+        .isEqualTo(new Customer("1", new Flat("Oslo", 2)));
     assertThatThrownBy(() -> of(Customer.class).read(stored.formatted("")))
         .hasMessageContaining("Customer.a_floor would get a value that was never stored");
   }

@@ -5,8 +5,8 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.transactions.placement.Partitions;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -52,19 +52,20 @@ public final class DefinitionCatalog {
   }
 
   private static final class Actor
-      extends PersistentActor<Partitions.ForCatalog, VersionRecorded, SortedMap<Integer, Outline>> {
+      extends PersistentActor<
+          Partitions.ForCatalog, VersionRecorded, NavigableMap<Integer, Outline>> {
 
     Actor(NodeId owner, ActorContext<Partitions.ForCatalog> context) {
       super(PersistenceId.of("saga-versions", owner.name()), context, NO_SNAPSHOTS);
     }
 
     @Override
-    public SortedMap<Integer, Outline> emptyState() {
+    public NavigableMap<Integer, Outline> emptyState() {
       return new TreeMap<>();
     }
 
     @Override
-    protected EventHandler<SortedMap<Integer, Outline>, VersionRecorded> applyEvent() {
+    protected EventHandler<NavigableMap<Integer, Outline>, VersionRecorded> applyEvent() {
       return (before, event) -> {
         var after = new TreeMap<>(before);
         after.put(event.outline().version(), event.outline());
@@ -73,13 +74,13 @@ public final class DefinitionCatalog {
     }
 
     @Override
-    public CommandHandler<Partitions.ForCatalog, VersionRecorded, SortedMap<Integer, Outline>>
+    public CommandHandler<Partitions.ForCatalog, VersionRecorded, NavigableMap<Integer, Outline>>
         commandHandler() {
       return (state, message) -> consult(state, ((Forwarded) message).query());
     }
 
-    private Effect<VersionRecorded, SortedMap<Integer, Outline>> consult(
-        SortedMap<Integer, Outline> state, Consult query) {
+    private Effect<VersionRecorded, NavigableMap<Integer, Outline>> consult(
+        NavigableMap<Integer, Outline> state, Consult query) {
       var added = query.proposal().filter(it -> !state.containsKey(it.version()));
       return Effect()
           .persist(added.map(VersionRecorded::new).stream().toList())

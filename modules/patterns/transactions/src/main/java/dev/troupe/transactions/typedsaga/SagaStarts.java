@@ -69,15 +69,16 @@ final class SagaStarts<T> {
   private CompletionStage<Outline> outlineBefore(Deadline deadline) {
     var outline = new CompletableFuture<Outline>();
     askFor(outline);
-    if (!outline.isDone()) {
-      var timeout =
-          Actors.schedule(
-              placement.system(),
-              Resender.bounded(deadline.left()),
-              () -> outline.completeExceptionally(noCatalog(name)));
-      outline.whenComplete((any, failure) -> timeout.cancel());
+    if (outline.isDone()) {
+      return outline;
     }
-    return outline;
+
+    var timeout =
+        Actors.schedule(
+            placement.system(),
+            Resender.bounded(deadline.left()),
+            () -> outline.completeExceptionally(noCatalog(name)));
+    return outline.whenComplete((any, failure) -> timeout.cancel());
   }
 
   /** All callers share an attempt, which may time out long before this caller does. */
