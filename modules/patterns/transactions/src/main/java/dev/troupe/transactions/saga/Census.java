@@ -23,6 +23,8 @@ public record Census(int shards, List<Version> versions) implements Wire {
       implements Partitions.Addressed, SagaShard.Message {}
 
   /**
+   * The sagas of one version.
+   *
    * @param stranded those of the unfinished sagas whose node cannot run this version
    * @param isDeployed whether any node can run it
    */

@@ -31,6 +31,8 @@ public final class DefinitionCatalog {
       implements Wire {}
 
   /**
+   * The records of those versions that have one.
+   *
    * @param isInUse false while a node of an earlier release runs the definition, which would start
    *     any version
    */
