@@ -13,8 +13,8 @@ import com.example.shop.Subscriptions.Subscription;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.resilience.Guard;
 import dev.troupe.transactions.Transactions;
-import dev.troupe.transactions.saga.Census;
 import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.ShardVersions;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaParticipant;
 import dev.troupe.transactions.typedsaga.Sagas;
@@ -204,8 +204,8 @@ final class ShopFlows extends Part<ShopFlows.Handle> {
     var started = purchases.values().stream().filter(it -> find(it).isPresent()).toList();
     starts.compareWith(started.stream().map(Purchase::id).toList());
     var sagas = awaitAll(started, false);
-    checkCensus(sagas, true);
-    checkCensus(sagas, false);
+    checkCounts(sagas, true);
+    checkCounts(sagas, false);
     sagas.forEach((id, saga) -> end(purchases.get(id), saga));
     awaitAll(started, true).forEach((id, saga) -> ledger.check(purchases.get(id), saga));
     for (String item : Purchase.ITEMS) {
@@ -245,7 +245,7 @@ final class ShopFlows extends Part<ShopFlows.Handle> {
         && Instant.parse(saga.note().replaceFirst(".* until ", "")).isAfter(now());
   }
 
-  private void checkCensus(Map<Long, Saga.Standing> sagas, boolean ofBaskets) {
+  private void checkCounts(Map<Long, Saga.Standing> sagas, boolean ofBaskets) {
     var expected =
         sagas.entrySet().stream()
             .filter(it -> purchases.get(it.getKey()).isBasket() == ofBaskets)
@@ -257,7 +257,9 @@ final class ShopFlows extends Part<ShopFlows.Handle> {
             .orElseThrow()
             .stream()
             .filter(it -> it.unfinished() > 0)
-            .collect(Collectors.toMap(Census.Version::version, Census.Version::unfinished));
+            .collect(
+                Collectors.toMap(
+                    ShardVersions.Version::version, ShardVersions.Version::unfinished));
     require(
         Promise.PROBLEMS_ARE_VISIBLE,
         counted.equals(expected),

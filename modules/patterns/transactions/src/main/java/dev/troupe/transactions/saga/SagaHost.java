@@ -43,7 +43,7 @@ public interface SagaHost extends NodeContext {
   List<Integer> runnableVersions();
 
   /** Sets one shard's part of the gauges of unfinished sagas. */
-  void versions(int shard, List<Census.Version> counts);
+  void versions(int shard, List<ShardVersions.Version> counts);
 
   /** Sets one shard's part of the gauge of dead letters. */
   void deadLetters(int shard, long count);

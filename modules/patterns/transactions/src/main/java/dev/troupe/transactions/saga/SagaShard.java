@@ -79,7 +79,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
           Recovered,
           PermitExpired,
           TimerElapsed,
-          Census.Request {}
+          ShardVersions.Request {}
 
   /**
    * A command from a {@link SpreadOrchestrator}.
@@ -179,7 +179,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   private final WaitingSagas waiting;
   private final ItemStore<SagaState> store;
-  private final ShardCensus census;
+  private final VersionReporter reporter;
   private final List<Integer> layout;
   private final Instant began;
   private final long beganNanos;
@@ -236,13 +236,13 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     int maxResident = host.map(SagaHost::maxResident).orElse(0);
     this.store =
         new ItemStore<>(this, context, scheduler, Effect(), waiting, Continue::new, maxResident);
-    this.census =
-        new ShardCensus(
+    this.reporter =
+        new VersionReporter(
             spec,
             store,
             waiting,
             Effect(),
-            (next, delay) -> scheduler.startSingleTimer("census", new Continue(next), delay));
+            (next, delay) -> scheduler.startSingleTimer("versions", new Continue(next), delay));
     this.began = spec.node().wall().now();
     this.beganNanos = spec.node().monotonic().nanos();
   }
@@ -307,8 +307,11 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
       case Routed(var command) -> handleCommand(state, command, now);
       case ToShard it -> it.layouts() == layout.size() ? receive(state, it) : Effect().none();
       case Continue(var next) -> next.apply(state);
-      case Census.Request it ->
-          Effect().reply(it.replyTo(), new Census(Collections.max(layout), census.versions(state)));
+      case ShardVersions.Request it ->
+          Effect()
+              .reply(
+                  it.replyTo(),
+                  new ShardVersions(Collections.max(layout), reporter.versions(state)));
       case Drain(var drained) -> {
         effects.drain(drained);
         yield persistAndRun(List.of());
@@ -455,7 +458,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   /** Pages are a format that commit 8d105fb8 cannot read. */
   private void maintain(SagaState state) {
-    census.changed();
+    reporter.changed();
     if (state.table().pages().size() > 0
         || state.table().rows().inUse()
         || host.filter(it -> it.partitions().isUpgraded()).isPresent()) {

@@ -81,8 +81,8 @@ public record SpreadOrchestrator(SagaHost host, SagaSettings settings, Definitio
           partitions.tellCatalog(new DefinitionCatalog.Forwarded(it));
       case DefinitionCatalog.Consult it ->
           it.replyTo().tell(new DefinitionCatalog.Found(false, List.of()));
-      case Census.Request it when partitions.hasOnlyThisRelease() -> partitions.tell(it);
-      case Census.Request it -> it.replyTo().tell(new Census(0, List.of()));
+      case ShardVersions.Request it when partitions.hasOnlyThisRelease() -> partitions.tell(it);
+      case ShardVersions.Request it -> it.replyTo().tell(new ShardVersions(0, List.of()));
       case Saga.ListSagas query ->
           context.watch(
               context.spawnAnonymous(

@@ -70,7 +70,7 @@ final class VersionCounts {
     var all = new TreeMap<>(resident);
     stored.forEach((version, count) -> add(all, version, count));
     if (countedUpTo.isPresent() && total > sum(stored)) {
-      all.put(Census.UNCOUNTED, total - sum(stored));
+      all.put(ShardVersions.UNCOUNTED, total - sum(stored));
     }
     return all;
   }

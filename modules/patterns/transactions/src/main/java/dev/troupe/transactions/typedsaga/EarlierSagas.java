@@ -4,9 +4,9 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
-import dev.troupe.transactions.saga.Census;
 import dev.troupe.transactions.saga.Outline;
 import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.ShardVersions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ record EarlierSagas(Resender actor, Outline own) {
   /** Samples one saga of each page, so only a build that contradicts them reads all pages. */
   private CompletionStage<Outline> search(
       Optional<RequestKey> after, Optional<Saga.Standing> latest) {
-    return Censuses.take(actor, Resender.TIMEOUT)
+    return VersionQuery.ask(actor, Resender.TIMEOUT)
         .thenCompose(
             counts ->
                 counts.orElseThrow(this::noReply).stream().noneMatch(this::mayHaveOwnVersion)
@@ -55,9 +55,9 @@ record EarlierSagas(Resender actor, Outline own) {
             });
   }
 
-  private boolean mayHaveOwnVersion(Census.Version counted) {
+  private boolean mayHaveOwnVersion(ShardVersions.Version counted) {
     return counted.unfinished() > 0
-        && (counted.version() == own.version() || counted.version() == Census.UNCOUNTED);
+        && (counted.version() == own.version() || counted.version() == ShardVersions.UNCOUNTED);
   }
 
   private CompletionStage<Saga.Page> pageAfter(Optional<RequestKey> after) {

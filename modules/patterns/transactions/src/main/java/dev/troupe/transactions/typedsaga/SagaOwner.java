@@ -13,8 +13,8 @@ import dev.troupe.core.node.WallClock;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.transactions.placement.Partitions;
 import dev.troupe.transactions.placement.Placement;
-import dev.troupe.transactions.saga.Census;
 import dev.troupe.transactions.saga.SagaHost;
+import dev.troupe.transactions.saga.ShardVersions;
 import dev.troupe.transactions.saga.StepCalls;
 import dev.troupe.transactions.saga.scheduling.SagaTimers;
 import java.time.Duration;
@@ -39,7 +39,7 @@ record SagaOwner(
     int maxResident,
     VersionCheck check,
     Map<Integer, Long> deadLettersByShard,
-    Map<Integer, List<Census.Version>> versionsByShard)
+    Map<Integer, List<ShardVersions.Version>> versionsByShard)
     implements Delegated, Discovery, SagaHost {
 
   static SagaOwner of(
@@ -102,19 +102,19 @@ record SagaOwner(
   }
 
   @Override
-  public synchronized void versions(int shard, List<Census.Version> counts) {
-    var before = Census.sum(versionsByShard.values());
+  public synchronized void versions(int shard, List<ShardVersions.Version> counts) {
+    var before = ShardVersions.sum(versionsByShard.values());
     versionsByShard.put(shard, counts);
-    var after = Census.sum(versionsByShard.values());
+    var after = ShardVersions.sum(versionsByShard.values());
     for (var it : before) {
       if (after.stream().noneMatch(kept -> kept.version() == it.version())) {
-        measure(new Census.Version(it.version(), 0, 0, false));
+        measure(new ShardVersions.Version(it.version(), 0, 0, false));
       }
     }
     after.stream().filter(it -> !before.contains(it)).forEach(this::measure);
   }
 
-  private void measure(Census.Version it) {
+  private void measure(ShardVersions.Version it) {
     failures
         .monitoring()
         .measure(

@@ -11,13 +11,13 @@ import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.placement.Placement;
-import dev.troupe.transactions.saga.Census;
 import dev.troupe.transactions.saga.Choice;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Intervention;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.ShardVersions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public final class Sagas<T> {
   /** The entry of a saga's {@link Facts} that holds its data. */
   static final String DATA = LocalStep.JSON;
 
-  private static final Duration CENSUS_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration VERSIONS_TIMEOUT = Duration.ofSeconds(5);
 
   private final String name;
   private final Placement placement;
@@ -320,8 +320,8 @@ public final class Sagas<T> {
 
   /** Returns the unfinished sagas per version; empty while a node runs an earlier release. */
   @API(status = API.Status.INTERNAL)
-  public static CompletionStage<Optional<List<Census.Version>>> versions(Sagas<?> sagas) {
-    return sagas.call(it -> Censuses.take(it, CENSUS_TIMEOUT));
+  public static CompletionStage<Optional<List<ShardVersions.Version>>> versions(Sagas<?> sagas) {
+    return sagas.call(it -> VersionQuery.ask(it, VERSIONS_TIMEOUT));
   }
 
   /** Includes the definition, so that participants can tell sagas of different kinds apart. */

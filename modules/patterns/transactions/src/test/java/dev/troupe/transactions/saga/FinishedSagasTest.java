@@ -57,7 +57,7 @@ class FinishedSagasTest {
     }
 
     @Override
-    public void versions(int shard, List<Census.Version> counts) {}
+    public void versions(int shard, List<ShardVersions.Version> counts) {}
 
     @Override
     public void deadLetters(int shard, long count) {}

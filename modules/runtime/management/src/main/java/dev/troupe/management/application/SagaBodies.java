@@ -2,7 +2,6 @@ package dev.troupe.management.application;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.troupe.transactions.saga.Census;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Saga.Page;
@@ -10,6 +9,7 @@ import dev.troupe.transactions.saga.Saga.Standing;
 import dev.troupe.transactions.saga.Saga.StepStanding;
 import dev.troupe.transactions.saga.Saga.Summary;
 import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.ShardVersions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -115,13 +115,13 @@ final class SagaBodies {
       boolean deployed,
       String note) {
 
-    static VersionBody of(String definition, Census.Version it) {
+    static VersionBody of(String definition, ShardVersions.Version it) {
       return new VersionBody(
           definition, it.version(), it.unfinished(), it.stranded(), it.isDeployed(), note(it));
     }
 
-    private static String note(Census.Version it) {
-      if (it.version() == Census.UNCOUNTED) {
+    private static String note(ShardVersions.Version it) {
+      if (it.version() == ShardVersions.UNCOUNTED) {
         return "stored by an earlier release, and still being counted";
       } else if (!it.isDeployed()) {
         return "no node can run this version: deploy a build that has it";

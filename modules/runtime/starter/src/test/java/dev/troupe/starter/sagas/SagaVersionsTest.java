@@ -13,9 +13,9 @@ import dev.troupe.simulation.Release;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.transactions.Transactions;
-import dev.troupe.transactions.saga.Census;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.ShardVersions;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Sagas;
 import dev.troupe.transactions.typedsaga.Signal;
@@ -132,7 +132,7 @@ class SagaVersionsTest {
         .toList();
   }
 
-  private List<Census.Version> versions() {
+  private List<ShardVersions.Version> versions() {
     return call("n1", Sagas::versions).orElseThrow();
   }
 
@@ -171,7 +171,8 @@ class SagaVersionsTest {
     place("n1", 5, 40);
     deploy("n1", SagaVersionsTest::onlyFirst);
     assertThat(versions())
-        .containsExactly(new Census.Version(1, 5, 0, true), new Census.Version(2, 35, 35, false));
+        .containsExactly(
+            new ShardVersions.Version(1, 5, 0, true), new ShardVersions.Version(2, 35, 35, false));
     assertThat(gauges("troupe.sagas.unfinished"))
         .containsExactly("[order, 1] 5.0", "[order, 2] 35.0");
     assertThat(gauges("troupe.sagas.stranded"))
@@ -180,7 +181,8 @@ class SagaVersionsTest {
 
     assertThat(approve("n1", 0, 40)).allMatch(it -> it.status() == SagaStatus.COMPLETED);
     assertThat(versions())
-        .containsExactly(new Census.Version(1, 0, 0, true), new Census.Version(2, 0, 0, true));
+        .containsExactly(
+            new ShardVersions.Version(1, 0, 0, true), new ShardVersions.Version(2, 0, 0, true));
   }
 
   @Test
@@ -198,7 +200,7 @@ class SagaVersionsTest {
         .hasMessageContaining(reason);
     assertThatThrownBy(() -> Compatibility.check(systems.get("n1"), file))
         .hasMessageContaining(reason);
-    assertThat(versions()).containsExactly(new Census.Version(1, 3, 3, false));
+    assertThat(versions()).containsExactly(new ShardVersions.Version(1, 3, 3, false));
     deploy("n1", it -> it.sagas(flow(2, true), flow(1, true).build()));
     assertThatThrownBy(() -> place("n1", 3, 4)).hasMessageContaining(reason);
     deploy("n1", it -> it.sagas(flow(2, true)));

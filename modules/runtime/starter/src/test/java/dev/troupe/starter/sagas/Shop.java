@@ -13,9 +13,9 @@ import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.transactions.Transactions;
-import dev.troupe.transactions.saga.Census;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.ShardVersions;
 import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaParticipant;
@@ -208,7 +208,7 @@ final class Shop implements AutoCloseable {
     assertThat(statuses(0, 1)).containsExactly(PARKED);
     sim.runFor(ofSeconds(10)); // until the sagas of an earlier release are counted
     assertThat(await(it -> Sagas.versions(orders(it))).orElseThrow())
-        .containsExactly(new Census.Version(1, 201, 0, true));
+        .containsExactly(new ShardVersions.Version(1, 201, 0, true));
     await(it -> orders(it).deadLetterQueue().retry(key(0)));
     approve(100, 200);
     assertThat(statuses(0, 200)).hasSize(200).containsOnly(COMPLETED);

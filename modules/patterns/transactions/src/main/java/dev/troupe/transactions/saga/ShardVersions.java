@@ -14,12 +14,12 @@ import org.apiguardian.api.API;
  * @param shards how many the definition has; 0 while a node of an earlier release runs some
  */
 @API(status = API.Status.INTERNAL)
-public record Census(int shards, List<Version> versions) implements Wire {
+public record ShardVersions(int shards, List<Version> versions) implements Wire {
 
   /** The version of the sagas that an earlier release has stored, until they are counted. */
   public static final int UNCOUNTED = 0;
 
-  public record Request(int partition, ActorRef<Census> replyTo)
+  public record Request(int partition, ActorRef<ShardVersions> replyTo)
       implements Partitions.Addressed, SagaShard.Message {}
 
   /**

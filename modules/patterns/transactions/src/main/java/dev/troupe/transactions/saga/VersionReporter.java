@@ -14,7 +14,7 @@ import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EffectFactories;
 
 /** Reports one shard's sagas per version, and counts those that an earlier release has stored. */
-final class ShardCensus {
+final class VersionReporter {
   private static final Duration REPORT_DELAY = Duration.ofSeconds(5);
   private static final int SAGAS_PER_READ = 200;
 
@@ -28,7 +28,7 @@ final class ShardCensus {
   /**
    * @param timer runs a continuation as a command of the shard, after a delay
    */
-  ShardCensus(
+  VersionReporter(
       SagaShard.Spec spec,
       ItemStore<SagaState> store,
       WaitingSagas waiting,
@@ -41,7 +41,7 @@ final class ShardCensus {
     this.timer = timer;
   }
 
-  List<Census.Version> versions(SagaState state) {
+  List<ShardVersions.Version> versions(SagaState state) {
     var runnable = spec.host().orElseThrow().runnableVersions();
     var counts = state.table().unfinishedByVersion();
     runnable.forEach(it -> counts.putIfAbsent(it, 0L));
@@ -52,8 +52,9 @@ final class ShardCensus {
     return counts.entrySet().stream()
         .map(
             it -> {
-              boolean canRun = runnable.contains(it.getKey()) || it.getKey() == Census.UNCOUNTED;
-              return new Census.Version(
+              boolean canRun =
+                  runnable.contains(it.getKey()) || it.getKey() == ShardVersions.UNCOUNTED;
+              return new ShardVersions.Version(
                   it.getKey(),
                   it.getValue(),
                   canRun ? edited.getOrDefault(it.getKey(), 0L) : it.getValue(),
