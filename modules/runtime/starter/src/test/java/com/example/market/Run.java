@@ -281,7 +281,9 @@ public final class Run implements AutoCloseable {
     while (true) {
       var reply = call(node, request);
       var asked = sim.node(node);
-      sim.runUntil(TIMEOUT, () -> reply.isDone() || !asked.isUp());
+      Instance caller = instances.get(node);
+      // A node that crashes may restart in the same instant, and its request is then gone.
+      sim.runUntil(TIMEOUT, () -> reply.isDone() || !asked.isUp() || instances.get(node) != caller);
       if (reply.isDone() && !reply.isCompletedExceptionally()) {
         return reply.join();
       }
