@@ -132,6 +132,7 @@ class SagaSwarmTest {
           shards = %d, max-running = %d, max-finished = %d, max-recovering = %d, snapshot-every = 10
           sessions { window = 10s, longest-retry = 5s, max-clients = %d }
         }
+        troupe.calls.abandon-after = 1s
         troupe.outbox {
           max-in-flight = %d, max-waiting = %d, snapshot-every = 10
           timeout = 1s, max-attempts = 20, exponential-max-wait-duration = 2s
