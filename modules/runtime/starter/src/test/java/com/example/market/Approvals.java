@@ -12,6 +12,7 @@ import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaParticipant;
 import dev.troupe.transactions.typedsaga.Sagas;
 import dev.troupe.transactions.typedsaga.Signal;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +120,9 @@ final class Approvals extends Part<Approvals.Handle> {
     run.traffic.pause();
     List<Long> old = awaitWaiting();
     run.sim.nodes().forEach(it -> it.clocks().jump(ofDays(29)));
+    Duration calendarFollows = run.sim.time().plusMinutes(2); // as the manual promises
     deploy.accept(2);
+    run.sim.runUntil(Run.TIMEOUT, () -> run.sim.time().compareTo(calendarFollows) >= 0);
     old.stream().filter(it -> Fate.of(it) != Fate.FORGOTTEN).forEach(this::decide);
     run.traffic.resume();
     run.sim.nodes().forEach(it -> it.clocks().jump(ofDays(2)));
