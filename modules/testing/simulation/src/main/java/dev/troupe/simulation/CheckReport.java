@@ -52,7 +52,7 @@ record CheckReport(ClusterCheck check, Simulation sim, Optional<Outages> workloa
         workload.isPresent()
             ? "lost or repeated data, unless your assertions notice it"
             : "requests and their data: there is no workload");
-    all.add("failures that your code catches, and those of streams without a restart");
+    all.add("failures that your code catches");
     int types = sim.context().sharedState().writeTrap().types().size();
     if (types > StorageFaults.MAX_TYPES) {
       all.add(

@@ -55,7 +55,16 @@ record ClusterHealth(Simulation sim, Optional<Outages> workload, Duration timeou
 
   private Stream<String> all(Duration since) {
     var own = sim.health().failing().stream().map(it -> "the health check '" + it + "' is false");
-    return Stream.of(membership(), services(), unanswered(since), own).flatMap(it -> it);
+    return Stream.of(membership(), services(), streams(since), unanswered(since), own)
+        .flatMap(it -> it);
+  }
+
+  /** A supervisor whose backoff outlasts the wait may still start a stream again. */
+  private Stream<String> streams(Duration since) {
+    var shared = sim.context().sharedState();
+    return shared.handledFailures().lastRestart().compareTo(since.plus(timeout)) > 0
+        ? Stream.empty()
+        : shared.streams().stopped().stream();
   }
 
   private Stream<String> membership() {

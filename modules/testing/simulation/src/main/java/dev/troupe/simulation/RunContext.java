@@ -46,6 +46,7 @@ record RunContext(
         new SharedState(settings.messages, settings.allowedFailures, checks(settings), database);
     if (settings.isOfClusterCheck) {
       sharedState.storageFailures().tolerate();
+      sharedState.streams().follow();
       database.database().activity().projections().follow();
     }
     if (recorder != null) {

@@ -156,7 +156,7 @@ public final class Guard implements ClassFileTransformer {
     if (isVisibleTo(loader)) { // these calls go into most classes, also those of a build tool
       sites = new WaitSites(new StaticSites(sites, usersOwn), usersOwn);
       sites = new JdbcSites(new ProcessSites(sites, usersOwn), usersOwn);
-      sites = new RetrySites(sites, usersOwn);
+      sites = new StreamSites(new RetrySites(sites, usersOwn), usersOwn);
     }
     reader.accept(sites, 0);
     return sites.changed() ? writer.toByteArray() : null;

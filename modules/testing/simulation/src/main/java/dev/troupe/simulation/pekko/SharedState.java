@@ -24,6 +24,7 @@ public final class SharedState {
   private final WriteTrap writeTrap = new WriteTrap();
   private final HandledFailures handledFailures;
   private final StorageFailures storageFailures;
+  private final ApplicationStreams streams;
   private final SkippedTime skipped = new SkippedTime();
   private final DatabaseSetup database;
   private final Codec codec;
@@ -47,6 +48,7 @@ public final class SharedState {
     codec = new Codec(messages, checks.frameSize());
     this.allowedFailures = List.copyOf(allowedFailures);
     handledFailures = new HandledFailures(this.allowedFailures);
+    streams = new ApplicationStreams(handledFailures);
     storageFailures = new StorageFailures(handledFailures);
     database.database().activity().onFailure(handledFailures::add);
   }
@@ -65,6 +67,10 @@ public final class SharedState {
 
   public HandledFailures handledFailures() {
     return handledFailures;
+  }
+
+  public ApplicationStreams streams() {
+    return streams;
   }
 
   public boolean hasBoundHttp() {

@@ -1,0 +1,116 @@
+package com.example.mistakes;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.simulation.ClusterCheck;
+import dev.troupe.simulation.ClusterStage;
+import dev.troupe.simulation.SimulationFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.stream.ActorAttributes;
+import org.apache.pekko.stream.RestartSettings;
+import org.apache.pekko.stream.Supervision;
+import org.apache.pekko.stream.javadsl.RestartSource;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Pekko does not even log these failures of an application's streams. */
+@Tag("slow")
+class FailingStreamsTest {
+  private final List<String> poisoned = new ArrayList<>();
+
+  private static ClusterCheck check(Consumer<ActorSystem<?>> start) {
+    var check =
+        ClusterCheck.of(
+            node ->
+                Behaviors.setup(
+                    context -> {
+                      start.accept(context.getSystem());
+                      return Behaviors.empty();
+                    }));
+    Stream.of(ClusterStage.values()).forEach(check::without);
+    return check.config("pekko.actor.provider = cluster");
+  }
+
+  private static Source<String, Cancellable> ticks() {
+    return Source.tick(ofSeconds(1), ofSeconds(1), "tick");
+  }
+
+  private String poison(String element) {
+    poisoned.add(element);
+    throw new ArithmeticException("poison");
+  }
+
+  private static void assertFails(ClusterCheck check, String... parts) {
+    assertThatThrownBy(() -> check.run(1))
+        .isInstanceOf(SimulationFailure.class)
+        .hasMessageContainingAll(parts);
+  }
+
+  @Test
+  void streamThatFailsOnceAndStaysDownFails() {
+    assertFails(
+        check(it -> ticks().map(this::poison).run(it)),
+        "FailingStreamsTest.java",
+        "poison",
+        "was not started again");
+  }
+
+  @Test
+  void restartSourceThatGivesUpFails() {
+    var twice =
+        RestartSettings.create(ofSeconds(1), ofSeconds(1), 0).withMaxRestarts(2, ofSeconds(100));
+    assertFails(
+        check(
+            it ->
+                RestartSource.onFailuresWithBackoff(twice, () -> ticks().map(this::poison))
+                    .run(it)),
+        "poison",
+        "was not started again");
+  }
+
+  @Test
+  void streamThatKeepsDroppingElementsFails() {
+    var resuming = ActorAttributes.withSupervisionStrategy(Supervision.getResumingDecider());
+    assertFails(
+        check(it -> ticks().map(this::poison).withAttributes(resuming).run(it)),
+        "a stream dropped an element",
+        "poison");
+  }
+
+  @Test
+  void streamThatTheApplicationStartsAgainPasses() {
+    check(this::runAgainAfterAFailure).run(1);
+    assertThat(poisoned).hasSize(3);
+  }
+
+  private void runAgainAfterAFailure(ActorSystem<?> system) {
+    ticks()
+        .map(it -> poisoned.size() < 3 ? poison(it) : it)
+        .run(system)
+        .whenComplete((done, failure) -> runAgainAfterAFailure(system));
+  }
+
+  @Test
+  void streamOfOneRequestMayFailBeforeTheLastMinute() {
+    check(
+            system ->
+                List.of("good", "bad")
+                    .forEach(
+                        request ->
+                            Source.single(request)
+                                .map(it -> it.equals("bad") ? poison(it) : it)
+                                .runWith(Sink.head(), system)))
+        .run(1);
+    assertThat(poisoned).hasSize(3);
+  }
+}
