@@ -2,6 +2,7 @@ package dev.troupe.transactions.cqrs;
 
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.ask.Asks;
+import dev.troupe.core.calendar.DueWork;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.Handles;
@@ -66,6 +67,7 @@ public final class ReadModel {
     this.view = view;
     this.rebuilder = rebuilder;
     Handles.register(view.system(), view.name(), this);
+    DueWork.register(view.system(), "the view " + view.name(), view::outlook);
   }
 
   /**

@@ -26,6 +26,11 @@ final class Stall {
     cause = FailureReporter.reason(failure);
   }
 
+  /** Returns why the writer has failed since its last progress. */
+  synchronized Optional<String> lastFailure() {
+    return Optional.of(cause).filter(it -> !it.equals(WAITING));
+  }
+
   /** Call this once per {@link Cursor#RELEASE_INTERVAL}. */
   synchronized Optional<String> check() {
     checks++;

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.cqrs;
 
 import com.typesafe.config.Config;
+import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.node.NodeContext;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -163,6 +165,26 @@ record View(
                         (unread, failure) ->
                             failure == null ? () -> status(unread) : () -> statusAfter(failure)))
         .thenCompose(status -> runners.sql(runners.operators, status));
+  }
+
+  /** An event that waits for its retry is not due, because retries follow real time. */
+  CompletionStage<Outlook> outlook() {
+    var busy =
+        Outlook.busyWith("the view " + name() + stall.lastFailure().map(": "::concat).orElse(""));
+    return runners
+        .sql(runners.operators, database::all)
+        .thenCompose(
+            all -> {
+              if (all.isEmpty()
+                  || all.stream().anyMatch(it -> it.state() == Generation.State.BUILDING)) {
+                return CompletableFuture.completedStage(busy);
+              }
+              var idle = Outlook.IDLE.plusProgress(all.getLast().events());
+              return runners
+                  .sql(runners.operators, this::unread)
+                  .thenCompose(events -> events.runWith(Sink.headOption(), system))
+                  .thenApply(next -> next.isPresent() ? busy : idle);
+            });
   }
 
   private ReadModel.Status status(List<Long> unread) throws SQLException {

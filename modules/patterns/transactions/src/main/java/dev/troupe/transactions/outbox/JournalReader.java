@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -177,6 +178,11 @@ final class JournalReader {
   /** Returns whether reading is paused until {@link #requestMore}. */
   boolean isPaused() {
     return demand.isPresent();
+  }
+
+  /** Returns whether the journal has events that were not read yet. */
+  CompletionStage<Boolean> hasUnread() {
+    return events.hasAny(materializer, cursor);
   }
 
   /** Returns why the stream stopped, until events are read again. */

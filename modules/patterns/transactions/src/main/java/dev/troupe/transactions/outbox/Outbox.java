@@ -2,6 +2,8 @@ package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.ask.Asks;
+import dev.troupe.core.calendar.DueWork;
+import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.Handles;
 import dev.troupe.core.extension.OutcomeUnknownException;
@@ -206,6 +208,11 @@ public final class Outbox {
     var actor = OutboxActor.create(shared, events, new Sender(shared, sink, turn, workers));
     var outbox =
         new Outbox(shared, placement.oncePerJournalAfterStartup("outbox-" + name, actor), true);
+    // The actor reports its own work, but only once it runs.
+    DueWork.register(
+        system,
+        "the start of the outbox " + name,
+        () -> outbox.status().thenApply(any -> Outlook.IDLE));
     return Handles.register(system, name, outbox);
   }
 

@@ -1,7 +1,10 @@
 package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.calendar.DueWork;
+import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.extension.FailureReporter;
+import dev.troupe.core.extension.Handles;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.core.runner.Runner;
@@ -24,6 +27,7 @@ import dev.troupe.transactions.outbox.OutboxProtocol.ResetOffset;
 import dev.troupe.transactions.outbox.OutboxProtocol.RetryDue;
 import dev.troupe.transactions.outbox.OutboxProtocol.SentLate;
 import dev.troupe.transactions.outbox.OutboxProtocol.StartFound;
+import dev.troupe.transactions.outbox.OutboxProtocol.Survey;
 import dev.troupe.transactions.outbox.OutboxProtocol.Tick;
 import dev.troupe.transactions.outbox.OutboxState.Advanced;
 import dev.troupe.transactions.outbox.OutboxState.AllRedriven;
@@ -93,6 +97,8 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   private final InFlight inFlight;
   private final FailureReporter failures;
 
+  private final DueWork dueWork;
+  private final CompletableFuture<Outlook> hasStopped = new CompletableFuture<>();
   private final List<Cancellable> shutdownTasks;
   private final CompletableFuture<Done> drained = new CompletableFuture<>();
 
@@ -151,6 +157,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     this.overflow =
         new Overflow(
             new JournalReader(events, mappings, streams, it -> self.tell(new ReadOverflow(it))));
+    this.dueWork = DueWork.register(context.getSystem(), "the outbox " + name, () -> survey(self));
     var shutdown = CoordinatedShutdown.get(context.getSystem());
     this.isDraining = shutdown.getShutdownReason().isPresent();
     Supplier<CompletionStage<Done>> drain =
@@ -165,6 +172,12 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
                 CoordinatedShutdown.PhaseServiceRequestsDone(), task, drain),
             ShutdownDrain.whenPlanned(context.getSystem(), task, drain),
             shutdown.addCancellableTask(CoordinatedShutdown.PhaseServiceStop(), task, drain));
+  }
+
+  private CompletionStage<Outlook> survey(ActorRef<Command> self) {
+    var reply = new CompletableFuture<Outlook>();
+    self.tell(new Survey(reply));
+    return reply.applyToEither(hasStopped, Function.identity());
   }
 
   @Override
@@ -231,6 +244,8 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     sender.unsaved.drain();
     shutdownTasks.forEach(Cancellable::cancel);
     drained.complete(Done.getInstance());
+    Handles.remove(context.getSystem(), "the outbox " + name, dueWork);
+    hasStopped.complete(Outlook.busyWith("the outbox " + name + ", which has stopped"));
     failures.stopped();
     node.trace().measure("outbox-status", "outbox", name);
     node.trace().measure("outbox-backlog", "outbox", name);
@@ -267,6 +282,16 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
       case Tick.RELEASE -> releaseAndExpire(state);
       case GetMetrics(var replyTo) ->
           Effect().reply(replyTo, intake.metrics(inFlight.size(), node.wall().now()));
+      case Survey(var reply) -> {
+        outlook(state)
+            .whenComplete(
+                (it, failure) ->
+                    reply.complete(
+                        failure == null
+                            ? it
+                            : Outlook.busyWith("the outbox " + name + ": " + failure)));
+        yield Effect().none();
+      }
       case ListDeadLetters(var from, var replyTo) -> {
         boolean isRemote = replyTo.path().address().hasGlobalScope();
         yield Effect().reply(replyTo, DeadLetters.of(state, intake::size, from, isRemote));
@@ -495,6 +520,17 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     var drops =
         keys.stream().limit(MAX_EXPIRED_PER_WRITE).map(it -> Revived.dropped(it, "expired"));
     return keys.isEmpty() ? Effect().none().thenRun(this::pump) : save(state, drops.toList());
+  }
+
+  /** A message that waits for its retry is not due, because retries follow real time. */
+  private CompletionStage<Outlook> outlook(OutboxState state) {
+    var busy = Outlook.busyWith("the outbox " + name);
+    var idle = Outlook.IDLE.plusProgress(state.sent() + intake.tracker.unsaved());
+    return lacksStart(state)
+            || inFlight.size() + intake.backlog.flowing() > 0
+            || intake.deadLetters.hasWork()
+        ? CompletableFuture.completedStage(busy)
+        : reader.hasUnread().thenApply(hasUnread -> hasUnread ? busy : idle);
   }
 
   private void measure(OutboxState state) {

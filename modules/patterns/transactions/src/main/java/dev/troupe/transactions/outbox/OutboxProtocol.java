@@ -1,6 +1,7 @@
 package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.outbox.OutboxState.DeadLetterQueue;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.ToIntFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -77,6 +79,9 @@ final class OutboxProtocol {
   record Drop(String key, String reason, ActorRef<Boolean> replyTo) implements Command, Wire {}
 
   record ResetOffset(ActorRef<Done> replyTo) implements Command, Wire {}
+
+  /** From a test that skips time, on the outbox's own node. */
+  record Survey(CompletableFuture<Outlook> reply) implements Command {}
 
   // From the node of a send
 

@@ -126,6 +126,19 @@ final class TaggedEvents {
         .thenApply(Offsets::text);
   }
 
+  /** Returns whether events follow the cursor; false if the journal cannot tell. */
+  CompletionStage<Boolean> hasAny(Materializer materializer, Cursor cursor) {
+    if (!(journal instanceof CurrentEventsByTagQuery current)) {
+      return CompletableFuture.completedStage(false);
+    }
+    return lenient
+        .map(it -> it.eventsOfAnyBuild(tag, cursor.resumeAfter(), false))
+        .orElseGet(() -> current.currentEventsByTag(tag, cursor.resumeAfter()))
+        .via(cursor.skipConsumed())
+        .runWith(Sink.headOption(), materializer)
+        .thenApply(Optional::isPresent);
+  }
+
   private static CompletionStage<List<Keyed>> withKeys(
       List<EventEnvelope> batch, Function<EventEnvelope, CompletionStage<String>> keys) {
     var keyed = new ArrayList<Keyed>();
