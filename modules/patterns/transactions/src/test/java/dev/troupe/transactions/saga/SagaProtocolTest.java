@@ -88,6 +88,30 @@ class SagaProtocolTest {
     assertThat(awaitOutcome()).isEqualTo(SagaStatus.COMPLETED);
   }
 
+  /** The orchestrator routes each saga to a shard, which is the persistent actor. */
+  @Test
+  void shardStoresARequestBeforeItSendsIt() {
+    TestProbe<Perform> warehouse = kit.createTestProbe();
+    var node = new TestNode("n1", new TestNode.Directory(), ++incarnation, () -> 0);
+    node.discovery().announce(Participant.key("stock"), warehouse.ref());
+    kit.stop(orchestrator);
+    var spec = new SagaShard.Spec(node, SagaSettings.from(CONFIG), Definitions.of(ORDER), 1);
+    EventSourcedBehaviorTestKit<SagaShard.Message, Saga.Event, SagaState> shard =
+        EventSourcedBehaviorTestKit.create(
+            kit.system(),
+            SagaShard.create(spec),
+            EventSourcedBehaviorTestKit.disabledSerializationSettings());
+
+    var result =
+        shard.<Saga.StartReply>runCommand(
+            client -> new SagaShard.Routed(new Saga.Start(ID, "order", Facts.NONE, client)));
+
+    assertThat(result.reply()).isEqualTo(new Saga.Started(ID, 1));
+    assertThat(result.events().stream().flatMap(it -> EventBatch.unpack(it).stream()))
+        .hasExactlyElementsOfTypes(Saga.SagaStarted.class, Saga.StepDecided.class);
+    expectRequest(warehouse, "reserve");
+  }
+
   private void startOrchestrator() {
     var node = new TestNode("n1", new TestNode.Directory(), ++incarnation, () -> 0);
     node.discovery().announce(Participant.key("stock"), stock.ref());
