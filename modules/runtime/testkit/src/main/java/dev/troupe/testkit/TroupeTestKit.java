@@ -99,10 +99,12 @@ public final class TroupeTestKit implements AutoCloseable {
 
   /**
    * Moves {@link #now} forward, and runs the sleeps, waits, retries, deadlines, delayed jobs and
-   * schedules that fall due, in order. It returns when all steps and jobs have ended. So {@code
-   * skip(Duration.ZERO)} waits for those that are running.
+   * schedules that fall due, in order. It returns when all steps and jobs have ended, and outboxes
+   * and views have handled the stored events. So {@code skip(Duration.ZERO)} waits for what is
+   * running.
    *
-   * <p>Leases, the timeouts of calls and the timers of your own actors follow real time.
+   * <p>Leases, the timeouts of calls, the retries of outboxes and views, and the timers of your own
+   * actors follow real time.
    *
    * @throws IllegalArgumentException if the time is negative
    */
@@ -132,7 +134,9 @@ public final class TroupeTestKit implements AutoCloseable {
             "Expected %s, but %s"
                 .formatted(
                     expected,
-                    found.map(SagaStory::of).orElse("it was never started, or has expired")));
+                    found
+                        .map(it -> SagaStory.of(sagas, it))
+                        .orElse("it was never started, or has expired")));
       }
       wait.sleep();
     }

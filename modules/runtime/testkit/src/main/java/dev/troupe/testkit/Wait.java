@@ -97,13 +97,13 @@ final class Wait {
   }
 
   private String story(Sagas<?> sagas, Saga.Summary saga) {
-    return Asks.get(system)
-        .<Saga.Command, Saga.GetReply>ask(
-            sagas.orchestrator(), it -> new Saga.Get(saga.id(), it), REPORT_TIMEOUT)
-        .handle(
-            (reply, failure) ->
-                reply instanceof Saga.Standing it ? SagaStory.of(it) : saga.toString())
-        .toCompletableFuture()
-        .join();
+    Saga.GetReply reply =
+        Asks.get(system)
+            .<Saga.Command, Saga.GetReply>ask(
+                sagas.orchestrator(), it -> new Saga.Get(saga.id(), it), REPORT_TIMEOUT)
+            .exceptionally(unavailable -> new Saga.NoSuchSaga(saga.id()))
+            .toCompletableFuture()
+            .join();
+    return reply instanceof Saga.Standing it ? SagaStory.of(sagas, it) : saga.toString();
   }
 }

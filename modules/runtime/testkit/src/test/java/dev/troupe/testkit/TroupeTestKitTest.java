@@ -5,6 +5,7 @@ import static java.time.Duration.ofHours;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.example.subscriptions.Subscriptions;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.core.extension.RejectedException;
@@ -111,10 +112,22 @@ class TroupeTestKitTest {
     assertThatThrownBy(() -> troupe.awaitStatus(orders, "o1", SagaStatus.COMPLETED))
         .hasMessageContainingAll(
             "order:o1 is COMPENSATED",
+            "reserve: done \"shelf 7\"",
             "reserve: compensated",
             "charge: refused the card is blocked");
     assertThatThrownBy(() -> troupe.await(orders.start("o1", "other data")))
         .isInstanceOf(RejectedException.class);
+  }
+
+  @Test
+  void failedWaitShowsEarlierRounds(TroupeTestKit troupe) {
+    var subscriptions = Subscriptions.start(troupe.system(), amount -> {});
+    troupe.await(subscriptions.start("ada", 900L));
+    troupe.skip(ofDays(61));
+    troupe.await(subscriptions.signal("ada", Subscriptions.CANCELLED, "moved"));
+
+    assertThatThrownBy(() -> troupe.awaitStatus(subscriptions, "ada", SagaStatus.COMPENSATED))
+        .hasMessageContainingAll("  renew: done", "  renew#2: done", "  renew#3: skipped");
   }
 
   @Test
@@ -126,7 +139,7 @@ class TroupeTestKitTest {
       Transactions.get(troupe.system()).sagas(flow).start("o1", "").toCompletableFuture().join();
 
       assertThatThrownBy(() -> troupe.skip(ofDays(1)))
-          .hasMessageContainingAll("the step 'charge' of the saga order:o1", "charge: doing");
+          .hasMessageContainingAll("the step 'charge' of the saga order:o1", "charge: requested");
       reply.complete("");
     }
   }

@@ -2,18 +2,17 @@ package dev.troupe.management.application;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Saga.Page;
 import dev.troupe.transactions.saga.Saga.Standing;
 import dev.troupe.transactions.saga.Saga.StepStanding;
 import dev.troupe.transactions.saga.Saga.Summary;
+import dev.troupe.transactions.saga.SagaLabels;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.ShardVersions;
 import dev.troupe.transactions.typedsaga.SagaInventory;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -85,20 +84,14 @@ final class SagaBodies {
       Optional<String> signal) {
 
     static StepBody of(StepStanding it) {
-      String state =
-          switch (it.status()) {
-            case DOING -> it.participant().equals(LocalStep.WAITS) ? "waiting" : "doing";
-            case DONE -> outcome(it.name(), it.results());
-            default -> name(it.status());
-          };
       return new StepBody(
           LocalStep.label(it.name()),
-          participant(it.participant()),
-          state,
+          SagaLabels.participant(it.participant()),
+          SagaLabels.state(it),
           it.attempts(),
           it.since(),
           it.note(),
-          SagaBodies.result(it.results()),
+          SagaLabels.result(it.results()),
           Optional.of(it.name())
               .filter(name -> name.startsWith(LocalStep.SIGNAL))
               .map(name -> name.substring(LocalStep.SIGNAL.length()).replaceFirst("#\\d+$", "")));
@@ -180,29 +173,4 @@ final class SagaBodies {
   record ByOperator(String by) {}
 
   record WithReason(String by, String reason) {}
-
-  /** A condition that does not hold, and the step that it guards, are both stored as done. */
-  static String outcome(String step, Facts results) {
-    String skipped = step.startsWith(LocalStep.CONDITION) ? "not-met" : "skipped";
-    return results.equals(LocalStep.SKIPPED) ? skipped : "done";
-  }
-
-  /** Returns a step's result as text, unless it has none. */
-  static Optional<String> result(Facts results) {
-    return results.equals(Facts.NONE) || results.equals(LocalStep.SKIPPED)
-        ? Optional.empty()
-        : results
-            .find(LocalStep.JSON)
-            .map(String::strip)
-            .or(() -> Optional.of(results.entries().toString()));
-  }
-
-  static String name(Enum<?> status) {
-    return status.name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  /** The steps of a flow have internal participants, which mean nothing to an operator. */
-  static String participant(String name) {
-    return LocalStep.isLocal(name) ? "" : name;
-  }
 }

@@ -32,6 +32,8 @@ import dev.troupe.transactions.saga.Saga.OperatorReply;
 import dev.troupe.transactions.saga.Saga.Page;
 import dev.troupe.transactions.saga.Saga.Standing;
 import dev.troupe.transactions.saga.Saga.Summary;
+import dev.troupe.transactions.saga.SagaHistory;
+import dev.troupe.transactions.saga.SagaLabels;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.ShardSurvey;
 import dev.troupe.transactions.typedsaga.Sagas;
@@ -110,7 +112,7 @@ public final class SagaEndpoints {
     int limit = (int) params.number("limit", 1, Saga.MOST_PER_PAGE, 100);
     var page =
         Stream.of(ShardSurvey.Condition.values())
-            .filter(it -> params.query("state").equals(Optional.of(SagaBodies.name(it))))
+            .filter(it -> params.query("state").equals(Optional.of(SagaLabels.name(it))))
             .findAny()
             .map(it -> list(new ShardSurvey.Query(it, after, limit)))
             .orElseGet(
@@ -246,7 +248,7 @@ public final class SagaEndpoints {
         .operators()
         .get(parts[0])
         .signal(parts[1], params.part("signal"), value)
-        .thenApply(it -> Response.ok(new Signaled(id.toString(), SagaBodies.name(it))));
+        .thenApply(it -> Response.ok(new Signaled(id.toString(), SagaLabels.name(it))));
   }
 
   private CompletionStage<Response> abandon(RequestParams params, WithReason body) {
@@ -286,7 +288,7 @@ public final class SagaEndpoints {
                       Response.error(
                           409,
                           "%s is %s: only a parked saga can be %s"
-                              .formatted(id, SagaBodies.name(it.status()), done));
+                              .formatted(id, SagaLabels.name(it.status()), done));
                   case NotRegistered it ->
                       Response.error(
                           409,
@@ -318,7 +320,7 @@ public final class SagaEndpoints {
 
   private static SagaStatus status(String state) {
     for (SagaStatus status : SagaStatus.values()) {
-      if (SagaBodies.name(status).equals(state)) {
+      if (SagaLabels.name(status).equals(state)) {
         return status;
       }
     }

@@ -1,12 +1,10 @@
-package dev.troupe.management.application;
+package dev.troupe.transactions.saga;
 
-import dev.troupe.transactions.saga.LocalStep;
-import dev.troupe.transactions.saga.Saga;
-import dev.troupe.transactions.saga.StepStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The history of a saga, oldest first.
@@ -14,11 +12,12 @@ import java.util.List;
  * @param complete false if its events are not available, so that it has only each step's last
  *     change
  */
-record SagaHistory(boolean complete, List<Line> events) {
+@API(status = API.Status.INTERNAL)
+public record SagaHistory(boolean complete, List<Line> events) {
 
-  record Line(Instant at, String step, String event, String detail) {}
+  public record Line(Instant at, String step, String event, String detail) {}
 
-  static SagaHistory of(Saga.Standing saga, List<Saga.Event> events) {
+  public static SagaHistory of(Saga.Standing saga, List<Saga.Event> events) {
     var lines = new ArrayList<Line>();
     if (!events.isEmpty()) {
       events.forEach(it -> lines.add(line(it)));
@@ -31,16 +30,13 @@ record SagaHistory(boolean complete, List<Line> events) {
     lines.add(new Line(saga.started(), "", "started", "version " + saga.version()));
     for (var step : saga.steps()) {
       if (step.status() != StepStatus.PENDING) {
-        var shown = SagaBodies.StepBody.of(step);
+        String detail =
+            step.note().isEmpty() ? SagaLabels.result(step.results()).orElse("") : step.note();
         lines.add(
-            new Line(
-                shown.since(),
-                shown.step(),
-                shown.state(),
-                shown.note().isEmpty() ? shown.result().orElse("") : shown.note()));
+            new Line(step.since(), LocalStep.label(step.name()), SagaLabels.state(step), detail));
       }
     }
-    lines.add(new Line(saga.since(), "", SagaBodies.name(saga.status()), saga.note()));
+    lines.add(new Line(saga.since(), "", SagaLabels.name(saga.status()), saga.note()));
     lines.sort(Comparator.comparing(Line::at));
     return new SagaHistory(false, lines);
   }
@@ -51,25 +47,25 @@ record SagaHistory(boolean complete, List<Line> events) {
       case Saga.StepDecided it when it.request().participant().equals(LocalStep.WAITS) ->
           line(it, "waiting", "");
       case Saga.StepDecided it ->
-          line(it, "requested", SagaBodies.participant(it.request().participant()));
+          line(it, "requested", SagaLabels.participant(it.request().participant()));
       case Saga.StepRetried it -> line(it, "retried", "attempt " + it.attempt());
       case Saga.StepDone it ->
           line(
               it,
-              SagaBodies.outcome(it.step(), it.results()),
-              SagaBodies.result(it.results()).orElse(""));
+              SagaLabels.outcome(it.step(), it.results()),
+              SagaLabels.result(it.results()).orElse(""));
       case Saga.StepRefused it -> line(it, "refused", it.reason());
       case Saga.StepUnknown it -> line(it, "unknown", it.reason());
       case Saga.SagaTurned it -> line(it, "compensating", it.reason());
       case Saga.CompensationDecided it ->
-          line(it, "compensating", SagaBodies.participant(it.request().participant()));
+          line(it, "compensating", SagaLabels.participant(it.request().participant()));
       case Saga.CompensationDone it -> line(it, "compensated", "");
       case Saga.CompensationFailed it -> line(it, "compensation-failed", it.reason());
       case Saga.DeadlinePassed it -> line(it, "deadline-passed", "");
       case Saga.SagaParked it -> line(it, "parked", it.reason());
       case Saga.SagaResumed it -> line(it, "resumed", "by " + it.by());
       case Saga.SagaAbandoned it -> line(it, "abandoned", "by " + it.by() + ": " + it.reason());
-      case Saga.SagaEnded it -> line(it, SagaBodies.name(it.outcome()), "");
+      case Saga.SagaEnded it -> line(it, SagaLabels.name(it.outcome()), "");
     };
   }
 
