@@ -15,8 +15,11 @@ import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.ActorAttributes;
+import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.RestartSettings;
 import org.apache.pekko.stream.Supervision;
+import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.javadsl.RestartSink;
 import org.apache.pekko.stream.javadsl.RestartSource;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
@@ -88,6 +91,54 @@ class FailingStreamsTest {
   }
 
   @Test
+  void sinkThatKeepsRestartingFails() {
+    var backoff = RestartSettings.create(ofSeconds(1), ofSeconds(1), 0);
+    var sink = RestartSink.withBackoff(backoff, () -> Sink.foreach(this::poison));
+    assertFails(check(it -> ticks().runWith(sink, it)), "keeps failing", "poison");
+  }
+
+  @Test
+  void substreamThatStaysDownFails() {
+    assertFails(
+        check(it -> ticks().groupBy(1, tick -> tick).to(Sink.foreach(this::poison)).run(it)),
+        "was not started again");
+  }
+
+  @Test
+  void sinkFromTheMaterializerThatStaysDownFails() {
+    var sink = Sink.fromMaterializer((materializer, attributes) -> Sink.foreach(this::poison));
+    assertFails(check(it -> ticks().runWith(sink, it)), "was not started again");
+  }
+
+  @Test
+  void streamThatAKillSwitchHasEndedElsewhereIsNotFinite() {
+    var stream = ticks().viaMat(KillSwitches.single(), Keep.right()).to(Sink.foreach(this::poison));
+    assertFails(
+        check(
+            it -> {
+              stream.run(it).shutdown();
+              stream.run(it);
+            }),
+        "was not started again");
+  }
+
+  @Test
+  void finiteStreamFromTheSameLineExcusesNoEndlessOne() {
+    assertFails(
+        check(
+            system ->
+                List.of(Source.single("once"), ticks().map(this::poison))
+                    .forEach(it -> it.run(system))),
+        "was not started again");
+  }
+
+  @Test
+  void singleElementMayFail() {
+    check(it -> Source.single("once").map(this::poison).run(it)).run(1);
+    assertThat(poisoned).hasSize(3);
+  }
+
+  @Test
   void streamThatTheApplicationStartsAgainPasses() {
     check(this::runAgainAfterAFailure).run(1);
     assertThat(poisoned).hasSize(3);
@@ -107,7 +158,7 @@ class FailingStreamsTest {
                 List.of("good", "bad")
                     .forEach(
                         request ->
-                            Source.single(request)
+                            Source.repeat(request)
                                 .map(it -> it.equals("bad") ? poison(it) : it)
                                 .runWith(Sink.head(), system)))
         .run(1);

@@ -1,18 +1,16 @@
 package dev.troupe.simulation.guard;
 
-import java.util.Set;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /** Reports how the streams of Pekko start and end, and the elements that they drop. */
-final class StreamSites extends Sites {
+final class StreamSites extends Sites implements Opcodes {
   private static final String STREAMS = "dev/troupe/simulation/pekko/ApplicationStreams";
-  private static final String STAGE = "org/apache/pekko/stream/stage/GraphStageLogic";
-  private static final String INTERPRETER = "org/apache/pekko/stream/impl/fusing/GraphInterpreter";
-  private static final String SUPERVISION =
-      "org/apache/pekko/stream/ActorAttributes$SupervisionStrategy";
-  private static final Set<String> CLOSING = Set.of("complete", "fail", "cancel");
+  private static final String PACKAGE = "org/apache/pekko/stream/";
+  private static final String OF_STAGE = "(L" + PACKAGE + "stage/GraphStageLogic;)V";
+  private static final String OF_CONNECTION =
+      "(L" + PACKAGE + "impl/fusing/GraphInterpreter$Connection;Ljava/lang/Throwable;)V";
 
   StreamSites(ClassVisitor next, boolean usersOwn) {
     super(next, usersOwn);
@@ -20,33 +18,62 @@ final class StreamSites extends Sites {
 
   @Override
   Code rewrite(MethodVisitor next, String method, String parameters) {
+    String site = type.startsWith(PACKAGE) ? type.substring(PACKAGE.length()) + "." + method : "";
+    // The other overloads call this one.
+    boolean materializes =
+        site.equals("impl/PhasedFusingActorMaterializer.materialize")
+            && parameters.contains("Map;)");
     return new Code(next) {
       @Override
       public void visitCode() {
         super.visitCode();
-        if (type.equals(INTERPRETER) && CLOSING.contains(method)) {
-          super.visitVarInsn(Opcodes.ALOAD, 1);
-          if (method.equals("complete")) {
-            super.visitInsn(Opcodes.ACONST_NULL);
-          } else {
-            super.visitVarInsn(Opcodes.ALOAD, 2);
+        switch (site) {
+          case "impl/fusing/GraphInterpreter.complete" -> {
+            super.visitVarInsn(ALOAD, 1);
+            super.visitInsn(ACONST_NULL);
+            call(STREAMS, "closed", OF_CONNECTION);
           }
-          call(STREAMS, "closed", "(L" + INTERPRETER + "$Connection;Ljava/lang/Throwable;)V");
+          case "impl/fusing/GraphInterpreter.fail", "impl/fusing/GraphInterpreter.cancel" -> {
+            super.visitVarInsn(ALOAD, 1);
+            super.visitVarInsn(ALOAD, 2);
+            call(STREAMS, "closed", OF_CONNECTION);
+          }
+          case "KillSwitches$KillableGraphStageLogic.onSwitch" -> {
+            super.visitVarInsn(ALOAD, 0);
+            call(STREAMS, "switchedOff", OF_STAGE);
+          }
+          default -> {
+            if (materializes) {
+              call(STREAMS, "materializing", "()V");
+            }
+          }
         }
       }
 
       @Override
+      public void visitMethodInsn(
+          int opcode, String owner, String name, String descriptor, boolean isInterface) {
+        boolean startsStage =
+            name.equals("preStart") && site.startsWith("impl/fusing/GraphInterpreter.");
+        if (startsStage) {
+          super.visitInsn(DUP);
+          call(STREAMS, "starting", OF_STAGE);
+        }
+        super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+      }
+
+      @Override
       public void visitInsn(int opcode) {
-        if (opcode == Opcodes.RETURN
-            && type.equals(STAGE)
-            && method.equals("<init>")
+        if (opcode == RETURN
+            && site.equals("stage/GraphStageLogic.<init>")
             && parameters.equals("(II)V")) {
-          super.visitVarInsn(Opcodes.ALOAD, 0);
-          call(STREAMS, "created", "(L" + STAGE + ";)V");
-        } else if (opcode == Opcodes.ARETURN
-            && type.equals(SUPERVISION)
-            && method.equals("decider")) {
+          super.visitVarInsn(ALOAD, 0);
+          call(STREAMS, "created", OF_STAGE);
+        } else if (opcode == ARETURN
+            && site.equals("ActorAttributes$SupervisionStrategy.decider")) {
           call(STREAMS, "reporting", "(Lscala/Function1;)Lscala/Function1;");
+        } else if (materializes && (opcode == ARETURN || opcode == ATHROW)) {
+          call(STREAMS, "materialized", "()V");
         }
         super.visitInsn(opcode);
       }

@@ -1,20 +1,26 @@
 package dev.troupe.simulation.pekko;
 
 import dev.troupe.simulation.kernel.CallerFrame;
-import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.WeakHashMap;
 import java.util.concurrent.CancellationException;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.stream.AbruptStageTerminationException;
 import org.apache.pekko.stream.AbruptTerminationException;
-import org.apache.pekko.stream.SubscriptionWithCancelException;
+import org.apache.pekko.stream.SubscriptionWithCancelException.NonFailureCancellation;
 import org.apache.pekko.stream.Supervision;
 import org.apache.pekko.stream.impl.fusing.GraphInterpreter;
+import org.apache.pekko.stream.impl.fusing.GraphInterpreter$;
+import org.apache.pekko.stream.impl.fusing.SubSink;
+import org.apache.pekko.stream.scaladsl.RestartWithBackoffLogic;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -22,20 +28,39 @@ import scala.Function1;
 
 /**
  * Follows the streams that the application runs itself, since Pekko does not even log their
- * failures. A stream is known by the line that runs it. If no stream of a line ever completes, it
- * is meant to run as long as its node, and must be started again after a failure. {@code
- * StreamSites} calls the static methods.
+ * failures. Streams with the same operators count as runs of one stream. If no such run ever
+ * completes by itself, the stream is meant to run indefinitely, and must be started again after a
+ * failure. A substream is part of the run that has created it. {@code StreamSites} calls the static
+ * methods.
  */
 @API(status = API.Status.INTERNAL)
 public final class ApplicationStreams {
-  private static final String STREAMS = "org.apache.pekko.stream.";
 
-  private record Origin(Incarnation node, String line) {}
+  private static final class Run {
+    private final Incarnation node;
+    private final String line;
+    private final List<Class<?>> operators = new ArrayList<>();
+    private int openSinks;
+    private int incompleteSources;
+    private boolean isAborted;
+    private String failure = "";
+
+    Run(Incarnation node, String line) {
+      this.node = node;
+      this.line = line;
+    }
+  }
+
+  /** A call of the materializer. It has no run if a library has made it. */
+  private record Start(Optional<Run> run, boolean isSubstream) {}
 
   private final HandledFailures failures;
-  private final IdentityHashMap<GraphStageLogic, Origin> sinks = new IdentityHashMap<>();
-  private final Map<Origin, String> stopped = new LinkedHashMap<>();
-  private final Set<String> finiteLines = new TreeSet<>();
+  private final Deque<Start> starts = new ArrayDeque<>();
+  private final Map<GraphStageLogic, Run> stages = new WeakHashMap<>(); // never iterated
+  private final Set<Run> failed = new LinkedHashSet<>();
+  private final Set<List<Class<?>>> finite = new LinkedHashSet<>();
+  private final Set<String> excusedLines = new TreeSet<>();
+  private @Nullable GraphStageLogic lastStarted;
   private boolean isFollowing;
 
   ApplicationStreams(HandledFailures failures) {
@@ -47,56 +72,155 @@ public final class ApplicationStreams {
     isFollowing = true;
   }
 
-  private static Optional<ApplicationStreams> ofThisRun() {
+  /** Describes the endless streams that have failed on running nodes, and were not run again. */
+  public List<String> stopped() {
+    failed.stream()
+        .filter(it -> finite.contains(it.operators))
+        .forEach(it -> excusedLines.add(it.line));
+    failed.removeIf(it -> !it.node.alive() || finite.contains(it.operators));
+    return failed.stream()
+        .map(
+            it ->
+                it.failure + ", and was not started again (if that is intended, add allowFailure)")
+        .toList();
+  }
+
+  /** Returns the lines of streams that have failed, and need no restart because they are finite. */
+  public List<String> excusedLines() {
+    return List.copyOf(excusedLines);
+  }
+
+  private static Optional<ApplicationStreams> current() {
     return Optional.ofNullable(Incarnation.running())
         .map(it -> it.node().sharedState().streams())
         .filter(it -> it.isFollowing);
   }
 
-  /** Called for each stage of a stream, in the thread that runs it. */
+  /** Called before a stage's {@code preStart}, in which its interpreter has no active stage. */
+  public static void starting(GraphStageLogic stage) {
+    current().ifPresent(it -> it.lastStarted = stage);
+  }
+
+  public static void materializing() {
+    current().ifPresent(it -> it.starts.push(it.start()));
+  }
+
+  private Start start() {
+    StackTraceElement[] stack = new Throwable().getStackTrace();
+    boolean isInPreStart =
+        CallerFrame.ofStep(stack)
+            .anyMatch(
+                it ->
+                    it.getClassName().equals(GraphInterpreter.class.getName())
+                        && it.getMethodName().equals("init"));
+    Optional<StackTraceElement> caller =
+        CallerFrame.ofStep(stack)
+            .dropWhile(it -> !it.getMethodName().equals("materialize"))
+            .filter(it -> !it.getClassName().startsWith("scala."))
+            .dropWhile(it -> it.getClassName().startsWith("org.apache.pekko.stream."))
+            .findFirst()
+            .filter(it -> !it.getClassName().startsWith("dev.troupe."));
+    if (caller.filter(it -> it.getClassName().startsWith("org.apache.pekko.actor.")).isPresent()) {
+      GraphInterpreter interpreter = GraphInterpreter$.MODULE$.currentInterpreterOrNull();
+      GraphStageLogic creator =
+          isInPreStart ? lastStarted : interpreter == null ? null : interpreter.activeStage();
+      var parent = Optional.ofNullable(creator).map(stages::get);
+      if (creator instanceof RestartWithBackoffLogic<?>) {
+        parent.ifPresent(failed::remove);
+      }
+      return new Start(parent, true);
+    }
+    Optional<String> line = caller.flatMap(it -> CallerFrame.find(new StackTraceElement[] {it}));
+    return new Start(line.map(it -> new Run(Incarnation.running(), it)), false);
+  }
+
   public static void created(GraphStageLogic stage) {
-    if (stage.outCount() == 0) {
-      ofThisRun().ifPresent(it -> callingLine().ifPresent(line -> it.started(stage, line)));
+    current()
+        .filter(it -> !it.starts.isEmpty())
+        .ifPresent(it -> it.add(stage, it.starts.getFirst()));
+  }
+
+  private void add(GraphStageLogic stage, Start start) {
+    if (start.run().isPresent()) {
+      Run run = start.run().get();
+      stages.put(stage, run);
+      run.openSinks += stage.outCount() == 0 ? 1 : 0;
+      run.incompleteSources += stage.inCount() == 0 ? 1 : 0;
+      if (!start.isSubstream()) {
+        run.operators.add(stage.getClass());
+      }
     }
   }
 
-  /** Returns nothing if a library runs the stream, or another stream does. */
-  private static Optional<String> callingLine() {
-    return CallerFrame.ofStep(new Throwable().getStackTrace())
-        .dropWhile(it -> !it.getMethodName().equals("materialize"))
-        .filter(it -> !it.getClassName().startsWith("scala."))
-        .dropWhile(it -> it.getClassName().startsWith(STREAMS))
-        .findFirst()
-        .filter(it -> !it.getClassName().startsWith("dev.troupe."))
-        .flatMap(it -> CallerFrame.find(new StackTraceElement[] {it}));
+  public static void materialized() {
+    current().ifPresent(ApplicationStreams::started);
   }
 
-  private void started(GraphStageLogic sink, String line) {
-    var origin = new Origin(Incarnation.running(), line);
-    sinks.put(sink, origin);
-    stopped.remove(origin);
+  private void started() {
+    Optional.ofNullable(starts.poll())
+        .filter(it -> !it.isSubstream())
+        .flatMap(Start::run)
+        .flatMap(
+            run ->
+                failed.stream()
+                    .filter(it -> it.node.equals(run.node) && it.operators.equals(run.operators))
+                    .findFirst())
+        .ifPresent(failed::remove);
   }
 
-  /** Called when either side closes a connection between two stages. */
+  /** Called when a kill switch ends a stream. */
+  public static void switchedOff(GraphStageLogic killSwitch) {
+    current().ifPresent(it -> Optional.ofNullable(it.stages.get(killSwitch)).ifPresent(it::abort));
+  }
+
+  private void abort(Run run) {
+    run.isAborted = true;
+    failed.remove(run);
+  }
+
+  /**
+   * Called when either side closes a connection between two stages.
+   *
+   * @param cause null if the upstream stage has completed
+   */
   public static void closed(GraphInterpreter.Connection connection, @Nullable Throwable cause) {
-    ofThisRun().ifPresent(it -> it.ended(connection.inOwner(), cause));
+    current().ifPresent(it -> it.close(connection.outOwner(), connection.inOwner(), cause));
   }
 
-  private void ended(GraphStageLogic stage, @Nullable Throwable cause) {
-    Origin origin = sinks.remove(stage);
-    if (origin == null
-        || isAbort(cause)
-        || CoordinatedShutdown.get(origin.node().system()).getShutdownReason().isPresent()) {
+  private void close(GraphStageLogic from, GraphStageLogic to, @Nullable Throwable cause) {
+    Run ofSource = cause == null && from.inCount() == 0 ? stages.remove(from) : null;
+    if (ofSource != null) {
+      ofSource.incompleteSources--;
+    }
+    Run run = to.outCount() == 0 ? stages.remove(to) : null;
+    if (run == null || run.isAborted) {
       return;
     }
-    if (cause == null || cause instanceof SubscriptionWithCancelException.NonFailureCancellation) {
-      finiteLines.add(origin.line());
-      return;
+    run.openSinks--;
+    if (isAbort(cause)
+        || CoordinatedShutdown.get(run.node.system()).getShutdownReason().isPresent()) {
+      abort(run);
+    } else if (cause == null || cause instanceof NonFailureCancellation) {
+      if (run.openSinks == 0 && run.failure.isEmpty()) {
+        finite.add(run.operators);
+      }
+    } else if (!SubSink.class.equals(
+        to.getClass().getEnclosingClass())) { // else its parent decides
+      fail(run, cause);
     }
+  }
+
+  private void fail(Run run, Throwable cause) {
     long known = failures.count();
-    failures.add(
-        "the stream of %s failed on %s".formatted(origin.line(), origin.node().name()), cause);
-    failures.latestAfter(known).ifPresent(it -> stopped.put(origin, it));
+    failures.add("the stream of %s failed on %s".formatted(run.line, run.node.name()), cause);
+    run.failure = failures.latestAfter(known).orElse("");
+    if (run.failure.isEmpty()) {
+      abort(run); // The test expects this failure.
+    } else if (run.incompleteSources == 0) {
+      excusedLines.add(run.line);
+    } else {
+      failed.add(run);
+    }
   }
 
   /** Returns whether the stream's actor has stopped, or the application has ended it. */
@@ -104,12 +228,6 @@ public final class ApplicationStreams {
     return cause instanceof AbruptTerminationException
         || cause instanceof AbruptStageTerminationException
         || cause instanceof CancellationException;
-  }
-
-  /** Describes the endless streams that have failed on running nodes, and were not run again. */
-  public List<String> stopped() {
-    stopped.keySet().removeIf(it -> !it.node().alive() || finiteLines.contains(it.line()));
-    return stopped.values().stream().map(it -> it + ", and was not started again").toList();
   }
 
   /** Wraps a stream's supervision decider, so that it reports the elements that it drops. */
