@@ -26,7 +26,8 @@ record CheckReport(ClusterCheck check, Simulation sim, Optional<Outages> workloa
     var all = new ArrayList<>(List.of("the network, disks, threads, time and randomness"));
     all.addAll(Substitutions.replacedIn(config));
     if (sim.database().hasSql()) {
-      all.add("the SQL database by H2, whose statements take no time");
+      all.add(
+          "the SQL database by H2, which takes no time, and accepts some SQL that PostgreSQL rejects");
     }
     return all;
   }
@@ -53,6 +54,19 @@ record CheckReport(ClusterCheck check, Simulation sim, Optional<Outages> workloa
             ? "lost or repeated data, unless your assertions notice it"
             : "requests and their data: there is no workload");
     all.add("failures that your code catches");
+    sim.context()
+        .sharedState()
+        .streams()
+        .excusedLines()
+        .forEach(
+            it ->
+                all.add(
+                    "whether the stream of %s, which seems finite, needed a restart after its failure"
+                        .formatted(it)));
+    List<String> unread = activity.projections().unreadTags();
+    if (!unread.isEmpty()) {
+      all.add("the events with the tags %s, which no projection reads".formatted(unread));
+    }
     int types = sim.context().sharedState().writeTrap().types().size();
     if (types > StorageFaults.MAX_TYPES) {
       all.add(

@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Rewrites the common forms of PostgreSQL that H2 lacks: upserts, {@code RETURNING}, and indexes
- * that are built concurrently or that a foreign key refers to. Anything else stays as it is, so
- * that H2 names what it cannot run.
+ * Rewrites the common forms of PostgreSQL that H2 lacks: upserts, {@code RETURNING}, intervals, and
+ * indexes that are built concurrently or that a foreign key refers to. Anything else stays as it
+ * is, so that H2 names what it cannot run.
  */
 final class PostgresSql {
   private static final Pattern TOKEN =
@@ -28,6 +28,9 @@ final class PostgresSql {
   private static final Pattern OWN_TYPE =
       Pattern.compile(
           "(?i)^CREATE\\s++(?:DOMAIN|TYPE)\\s++(?:IF\\s++NOT\\s++EXISTS\\s++)?\"?(jsonb|timestamptz)\\b");
+  private static final Pattern INTERVAL =
+      Pattern.compile(
+          "(?i)\\b(INTERVAL)\\s++'(\\d++)\\s*+(second|minute|hour|day|month|year)s?'(?!')");
   private static final Pattern REFERENCE =
       Pattern.compile("(?i)\\bREFERENCES\\s++(%s)\\s*+(\\([^()]*+\\))".formatted(NAME));
 
@@ -38,9 +41,11 @@ final class PostgresSql {
   record Column(String name, String type) {}
 
   /** Describes the columns of a query. */
-  @FunctionalInterface
   interface Columns {
     List<Column> of(String query) throws SQLException;
+
+    /** Returns whether a unique index has exactly these columns. */
+    boolean areUnique(String query) throws SQLException;
   }
 
   private PostgresSql() {}
@@ -67,6 +72,7 @@ final class PostgresSql {
     for (String statement : given) {
       String plain = CONCURRENTLY.matcher(statement).replaceFirst("$1");
       plain = OWN_TYPE.matcher(plain).replaceFirst("DROP DOMAIN IF EXISTS $1 CASCADE; $0");
+      plain = INTERVAL.matcher(plain).replaceAll("$1 '$2' $3");
       translated.add(withoutReturning(plain, columns));
     }
     return translated.equals(given) ? sql : String.join(";", translated);
@@ -106,6 +112,12 @@ final class PostgresSql {
     String listed = insert.group(3) == null ? "*" : insert.group(3);
     List<Column> typed = known.of("SELECT " + listed + " FROM " + table);
     List<String> columns = typed.stream().map(Column::name).toList();
+    if (!known.areUnique("SELECT " + target.group(1) + " FROM " + table)) {
+      throw new SQLException(
+          "ON CONFLICT (%s) needs a unique index on these columns of %s"
+              .formatted(target.group(1), table),
+          "42P10");
+    }
     String sameKey =
         names(target.group(1)).stream()
             .map(it -> "%s.%s = excluded.%2$s".formatted(row, it))

@@ -53,6 +53,23 @@ public final class Projections {
     return List.copyOf(queries.keySet());
   }
 
+  /** Returns the tags of the rows that no projection selects, if there is a projection. */
+  public List<String> unreadTags() {
+    return queries.values().stream()
+        .map(Query::table)
+        .distinct()
+        .flatMap(table -> table.rows(0, row -> !isSelected(table, row)).stream())
+        .flatMap(row -> row.tags().stream())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private boolean isSelected(Table table, Row row) {
+    return queries.values().stream()
+        .anyMatch(it -> it.table().equals(table) && it.wanted().test(row));
+  }
+
   /** Forgets the projections that do not run, which a new release may have removed. */
   public void forgetStopped() {
     queries.values().removeIf(it -> !it.isRead());

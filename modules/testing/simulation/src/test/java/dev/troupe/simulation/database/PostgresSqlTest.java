@@ -102,6 +102,37 @@ class PostgresSqlTest {
   }
 
   @Test
+  void upsertNeedsAUniqueIndexOnExactlyItsTarget() throws SQLException {
+    String insert = "INSERT INTO totals VALUES ('a', 1, 1) ON CONFLICT (n, code) DO NOTHING";
+    assertThatThrownBy(() -> run(insert)).hasMessageContaining("needs a unique index");
+    assertThat(failed).containsExactly(insert);
+
+    run("CREATE UNIQUE INDEX both_columns ON totals (code, n)");
+    assertThat(run(insert)).containsExactly("1");
+  }
+
+  @Test
+  void failedStatementAbortsItsTransaction() throws SQLException {
+    String insert = "INSERT INTO totals VALUES ('a', 1, 1)";
+    connection.setAutoCommit(false);
+    run(insert);
+    var savepoint = connection.setSavepoint();
+    assertThatThrownBy(() -> run(insert)).hasMessageContaining("Unique index");
+    assertThatThrownBy(() -> run("SELECT 1")).hasMessageContaining("aborted");
+    connection.rollback(savepoint);
+    assertThat(run("SELECT id FROM totals")).containsExactly("a");
+
+    assertThatThrownBy(() -> run(insert)).hasMessageContaining("Unique index");
+    connection.commit();
+    assertThat(run("SELECT id FROM totals")).isEmpty();
+  }
+
+  @Test
+  void intervalMayHaveItsUnitInTheText() throws SQLException {
+    assertThat(run("SELECT DATE '2026-03-03' - interval '2 days'")).containsExactly("2026-03-01");
+  }
+
+  @Test
   void returningGivesTheChangedRows() throws SQLException {
     String upsert =
         "INSERT INTO totals (id, n) VALUES (?, 1) ON CONFLICT (id) DO UPDATE SET n = totals.n + 1 RETURNING n + ?";
@@ -148,10 +179,19 @@ class PostgresSqlTest {
       random
           .ints(random.nextInt(20), 0, words.size())
           .forEach(it -> sql.append(words.get(it)).append(' '));
-      assertThat(
-              PostgresSql.translate(
-                  sql.toString(), query -> List.of(new PostgresSql.Column("a", "INT"))))
-          .isNotNull();
+      assertThat(PostgresSql.translate(sql.toString(), new AnyColumns())).isNotNull();
+    }
+  }
+
+  private static final class AnyColumns implements PostgresSql.Columns {
+    @Override
+    public List<PostgresSql.Column> of(String query) {
+      return List.of(new PostgresSql.Column("a", "INT"));
+    }
+
+    @Override
+    public boolean areUnique(String query) {
+      return true;
     }
   }
 }
