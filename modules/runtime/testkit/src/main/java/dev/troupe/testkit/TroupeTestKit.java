@@ -46,6 +46,7 @@ public final class TroupeTestKit implements AutoCloseable {
             .withFallback(ConfigFactory.parseResources(TroupeTestKit.class, "overrides.conf"));
     this.config =
         overrides
+            .withFallback(ConfigFactory.defaultOverrides())
             .withFallback(settings)
             // Troupe's protocols lose messages as they start, and repeat them.
             .withFallback(ConfigFactory.parseString("pekko.log-dead-letters = off"))
@@ -151,9 +152,12 @@ public final class TroupeTestKit implements AutoCloseable {
     actors = start();
   }
 
-  /** Shuts the node down, and deletes its data. */
+  /** Shuts the node down, and deletes its data. A second call does nothing. */
   @Override
   public void close() {
+    if (!Files.exists(folder)) {
+      return;
+    }
     try {
       stop();
     } finally {

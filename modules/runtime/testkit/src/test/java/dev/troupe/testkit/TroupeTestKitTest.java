@@ -3,6 +3,7 @@ package dev.troupe.testkit;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofHours;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.subscriptions.Subscriptions;
@@ -157,5 +158,11 @@ class TroupeTestKitTest {
       assertThat(folder).isNotEmptyDirectory();
     }
     assertThat(folder).doesNotExist();
+  }
+
+  @Test
+  void kitThatItsTestHasClosedCanBeClosedAgain(TroupeTestKit troupe) {
+    troupe.close();
+    assertThatNoException().isThrownBy(troupe::close);
   }
 }

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 /**
  * What some {@link DueWork} is doing, and when it has something to do again.
  *
- * @param busy describes work that is due or running
+ * @param busy describes work that is due or running. A new text counts as progress, except for a
+ *     reason after a colon and a space
  * @param untilNext positive
  * @param progress changes whenever work has been done
  */

@@ -1,9 +1,14 @@
 package dev.troupe.core.calendar;
 
+import dev.troupe.core.settings.Keys;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.setup.Setup;
@@ -15,6 +20,15 @@ import org.apache.pekko.actor.typed.ActorSystem;
  */
 public final class SkippedTime extends Setup {
   private static final SkippedTime NONE = new SkippedTime();
+
+  /** Job queues round their due times up to this. */
+  private static final Duration RESOLUTION = Duration.ofMillis(50);
+
+  /** Ends the wait for work that never stops changing. */
+  private static final int MAX_WAITS = 10_000;
+
+  /** For each idempotency key, the skipped time at which it was first used, or used again. */
+  private final Map<String, Duration> keyBirths = new ConcurrentSkipListMap<>();
 
   private volatile Duration total = Duration.ZERO;
 
@@ -28,11 +42,32 @@ public final class SkippedTime extends Setup {
   }
 
   /**
+   * Returns the idempotency key to send in place of the caller's. That is another one only after a
+   * test has skipped the key's TTL. The stored key expires by a clock that leases share, which a
+   * skip must not move.
+   *
+   * @param scope within which keys are compared
+   */
+  public static String key(ActorSystem<?> system, String scope, String key) {
+    SkippedTime skipped = of(system);
+    Duration now = skipped.total;
+    if (now.isZero() || key == null || key.isEmpty()) { // The caller rejects an invalid key.
+      return key;
+    }
+    Duration ttl = new Keys(system.settings().config()).idempotencyTtl();
+    // An unknown key may have been used before the first skip.
+    Duration birth =
+        skipped.keyBirths.merge(
+            scope + "/" + key, now, (old, any) -> now.minus(old).compareTo(ttl) < 0 ? old : now);
+    return birth.compareTo(ttl) < 0 ? key : key + "@" + birth.toMillis();
+  }
+
+  /**
    * Moves from one due time to the next, and lets the work of each finish before it goes on.
    *
    * @param survey has each {@link DueWork} start what is due, and returns their replies
-   * @param waiter creates, for each due time, what waits a moment for the work that it is given a
-   *     description of. That throws if it has waited too long
+   * @param waiter creates, whenever the work has changed, what waits a moment for the work that it
+   *     is given a description of. That throws if it has waited too long
    */
   public void skip(
       Duration time, Supplier<List<Outlook>> survey, Supplier<Consumer<String>> waiter) {
@@ -40,21 +75,28 @@ public final class SkippedTime extends Setup {
       throw new IllegalArgumentException("Cannot skip %s: time only moves forward".formatted(time));
     }
     Duration end = total.plus(time);
-    while (true) {
-      Optional<Duration> next = settle(survey, waiter.get());
-      if (total.equals(end)) {
-        return;
-      }
+    Optional<Duration> next = settle(survey, waiter);
+    while (!total.equals(end)) {
       total = Collections.min(List.of(end, next.map(total::plus).orElse(end)));
+      next = settle(survey, waiter);
+    }
+    if (next.filter(it -> it.compareTo(RESOLUTION) <= 0).isPresent()) {
+      total = total.plus(RESOLUTION);
+      settle(survey, waiter);
     }
   }
 
   /**
    * Work passes between the components, as when a step enqueues a job. So all are idle only if two
    * surveys find that, and nothing has happened between them.
+   *
+   * @return the time until more work is due
    */
-  private static Optional<Duration> settle(Supplier<List<Outlook>> survey, Consumer<String> wait) {
+  private static Optional<Duration> settle(
+      Supplier<List<Outlook>> survey, Supplier<Consumer<String>> waiter) {
     Optional<List<Long>> before = Optional.empty();
+    Set<String> seen = new TreeSet<>();
+    Consumer<String> wait = waiter.get();
     while (true) {
       List<Outlook> all = survey.get();
       Outlook sum = all.stream().reduce(Outlook.IDLE, Outlook::plus);
@@ -62,6 +104,13 @@ public final class SkippedTime extends Setup {
       if (sum.busy().isEmpty() && progress.equals(before)) {
         return sum.untilNext();
       } else if (sum.busy().isPresent() || before.isPresent()) {
+        String work =
+            all.stream()
+                .flatMap(it -> it.busy().stream())
+                .map(it -> it.split(": ", 2)[0])
+                .toList()
+                .toString();
+        wait = seen.size() < MAX_WAITS && seen.add(work) ? waiter.get() : wait;
         wait.accept(sum.busy().orElse("work that keeps arriving"));
       }
       before = progress.filter(any -> sum.busy().isEmpty());

@@ -21,6 +21,7 @@ import dev.troupe.consensus.state.StateClient;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.ask.Asks;
+import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.Troupe;
@@ -171,6 +172,11 @@ public final class RaftGroup {
                       fail(reason, OutcomeUnknownException::new);
                   case Outcome.Unknown<R>(String reason) -> fail(reason, UnavailableException::new);
                 });
+  }
+
+  /** See {@link SkippedTime#key}. */
+  String currentKey(String key) {
+    return SkippedTime.key(system, "group/" + name, key);
   }
 
   private <R> CompletionStage<R> fail(String reason, Function<String, RuntimeException> exception) {

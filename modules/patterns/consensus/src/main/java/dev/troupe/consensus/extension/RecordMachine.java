@@ -94,7 +94,9 @@ public final class RecordMachine<S extends Record> {
     }
     return send(
         command,
-        (name, json) -> new Submit(name, json, Optional.of(key), Optional.of(fingerprint(command))),
+        (name, json) ->
+            new Submit(
+                name, json, Optional.of(group.currentKey(key)), Optional.of(fingerprint(command))),
         null);
   }
 

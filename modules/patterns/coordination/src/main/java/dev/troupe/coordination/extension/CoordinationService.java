@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
@@ -76,6 +77,8 @@ public final class CoordinationService implements Extension {
   /** Completes when the workers' phase is over, so that they return the jobs that still run. */
   final CompletableFuture<Done> drained = new CompletableFuture<>();
 
+  final OpenEnqueues enqueues;
+  final AtomicLong workersStarted = new AtomicLong();
   final double clockDrift;
   private final WorkerSettings workerSettings;
   private final RaftGroup group;
@@ -88,6 +91,7 @@ public final class CoordinationService implements Extension {
     settings = CoordinationSettings.from(system.settings().config());
     tasks = new Tasks(system, Coordination.GROUP);
     workers = new Tasks(system, "jobs");
+    enqueues = new OpenEnqueues(system);
     group = new RaftGroup(system, node, Coordination.GROUP);
     workerSettings = WorkerSettings.from(system.settings().config());
     clockDrift = group.settings().timing().drift();

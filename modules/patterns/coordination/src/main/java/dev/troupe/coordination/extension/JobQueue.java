@@ -10,8 +10,10 @@ import dev.troupe.coordination.jobs.WorkerSettings;
 import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.calendar.DueWork;
 import dev.troupe.core.calendar.Outlook;
+import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.DeadLetters;
+import dev.troupe.core.extension.Handles;
 import dev.troupe.core.extension.Ownership;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
@@ -127,7 +129,9 @@ public final class JobQueue<T> {
   /** Adds a job, and returns its id. */
   public CompletionStage<Long> enqueue(T payload) {
     return Stages.cancellable(
-        call -> traced(request(payload), it -> service.ask(it, call)).thenApply(Job.Enqueued::job));
+        call ->
+            traced(request(payload), it -> service.enqueues.track(service.ask(it, call)))
+                .thenApply(Job.Enqueued::job));
   }
 
   /**
@@ -138,7 +142,9 @@ public final class JobQueue<T> {
   public CompletionStage<Long> enqueue(String key, T payload) {
     return Stages.cancellable(
         call ->
-            traced(request(payload), it -> service.ask(once(key, payload, it), call))
+            traced(
+                    request(payload),
+                    it -> service.enqueues.track(service.ask(once(key, payload, it), call)))
                 .thenCompose(
                     reply ->
                         reply instanceof Job.Enqueued
@@ -213,7 +219,9 @@ public final class JobQueue<T> {
       throw RejectedException.byTroupe("The queue's name or the idempotency key is missing");
     }
     try {
-      return Requests.Once.of("job/" + name.length() + "/" + name + "/" + key, job)
+      String scope = "job/" + name.length() + "/" + name;
+      return Requests.Once.of(
+              scope + "/" + SkippedTime.key(service.protocol().system(), scope, key), job)
           .identifiedBy(timed(requestOf(Long.toString(payloads.json().fingerprint(payload)))));
     } catch (IllegalArgumentException unencodable) {
       throw RejectedException.byTroupe(unencodable.getMessage());
@@ -330,18 +338,23 @@ public final class JobQueue<T> {
             });
     var handle =
         new WorkerHandle(service.workers.listed(task, String.valueOf(name), this), cancelled);
-    DueWork.register(service.protocol().system(), "the queue " + name, () -> outlook(handle));
+    var system = service.protocol().system();
+    String title =
+        "worker %d of the queue %s".formatted(service.workersStarted.incrementAndGet(), name);
+    var due = DueWork.register(system, title, this::outlook);
+    cancelled.thenRun(() -> Handles.remove(system, title, due));
     return handle;
   }
 
   /** A ready job is work only if its queue has a worker. */
-  private CompletionStage<Outlook> outlook(WorkerHandle worker) {
+  private CompletionStage<Outlook> outlook() {
     return service
         .ask(new Claims.CountReady(name))
         .thenApply(
             it ->
-                it.ready() > 0 && !worker.isCancelled()
-                    ? Outlook.busyWith("the ready jobs of the queue " + name)
+                it.ready() > 0
+                    ? Outlook.busyWith(
+                        "the ready jobs of the queue %s (%d)".formatted(name, it.ready()))
                     : Outlook.IDLE);
   }
 

@@ -4,6 +4,7 @@ import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.lease.HeldLease;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.actor.PerSystem;
+import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.core.node.MonotonicClock;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,19 +32,22 @@ final class Buckets {
   record Demand(long perSecond, long wanted) {}
 
   private final MonotonicClock clock;
+  private final SkippedTime skipped;
   private final Map<String, Bucket> active = new LinkedHashMap<>();
   private final SequencedMap<String, Bucket> idle = new LinkedHashMap<>();
   private ActorRef<ShareClaimer.Message> claimer;
 
-  private Buckets(MonotonicClock clock) {
+  private Buckets(MonotonicClock clock, SkippedTime skipped) {
     this.clock = clock;
+    this.skipped = skipped;
   }
 
   static Buckets of(Coordination coordination) {
     var instance = INSTANCE.in(coordination.system());
     synchronized (instance) {
       if (instance.get() == null) {
-        var buckets = new Buckets(coordination.node().monotonic());
+        var buckets =
+            new Buckets(coordination.node().monotonic(), SkippedTime.of(coordination.system()));
         var claimer = ShareClaimer.create(coordination, buckets);
         buckets.claimer = Actors.start(coordination.system(), "rate-limits", claimer);
         instance.set(buckets);
@@ -75,7 +79,12 @@ final class Buckets {
     if (isNewCall) {
       bucket.countCall(clock.nanos());
     }
-    return bucket.tryAcquire(clock.nanos());
+    return bucket.tryAcquire(refillTime());
+  }
+
+  /** Buckets also fill in the time that a test skips, as its backoffs pass. */
+  private long refillTime() {
+    return clock.nanos() + skipped.total().toNanos();
   }
 
   synchronized boolean isWarmingUp(String name) {
@@ -113,6 +122,6 @@ final class Buckets {
   }
 
   synchronized void setShare(String name, HeldLease lease, long thousandths) {
-    active.get(name).setShare(lease, thousandths, clock.nanos());
+    active.get(name).setShare(lease, thousandths, refillTime());
   }
 }

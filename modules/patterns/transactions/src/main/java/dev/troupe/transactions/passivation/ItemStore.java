@@ -261,7 +261,7 @@ public final class ItemStore<S> {
     }
     return Stream.concat(
             items.pages(state).nextDue().map(Pages.Page::due).stream(),
-            rows.map(it -> it.nextDue(state)).stream())
+            rows.map(it -> it.nextWork(state)).stream())
         .filter(it -> it < Long.MAX_VALUE)
         .min(Long::compare)
         .map(Instant::ofEpochMilli);

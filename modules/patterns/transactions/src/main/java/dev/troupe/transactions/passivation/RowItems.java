@@ -81,8 +81,7 @@ final class RowItems<S> {
     long now = items.now().toEpochMilli();
     boolean hasFinished =
         !rows.epochEnds().isEmpty() || items.finished(state).findAny().isPresent();
-    long interval = Math.clamp(items.ttlMillis() / RowState.EPOCHS_PER_TTL, 1_000, MAX_TICK_MILLIS);
-    long tick = hasFinished ? lastTick + interval : Long.MAX_VALUE;
+    long tick = hasFinished ? nextTick() : Long.MAX_VALUE;
     long due = nextDue(state);
     if (!rows.inUse() || tick <= now || items.hasManyFinished(state)) {
       // Chosen now, because the callers of a saga that finishes later may not have their reply yet.
@@ -106,7 +105,18 @@ final class RowItems<S> {
     }
   }
 
-  long nextDue(S state) {
+  private long nextTick() {
+    return lastTick
+        + Math.clamp(items.ttlMillis() / RowState.EPOCHS_PER_TTL, 1_000, MAX_TICK_MILLIS);
+  }
+
+  /** Includes the move of finished items to rows, from which their TTL counts. */
+  long nextWork(S state) {
+    return Math.min(
+        nextDue(state), items.finished(state).findAny().isPresent() ? nextTick() : Long.MAX_VALUE);
+  }
+
+  private long nextDue(S state) {
     return items.rows(state).items() > 0 ? nextDue : Long.MAX_VALUE;
   }
 

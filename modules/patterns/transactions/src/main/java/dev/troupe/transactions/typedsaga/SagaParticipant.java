@@ -1,5 +1,6 @@
 package dev.troupe.transactions.typedsaga;
 
+import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
@@ -160,7 +161,11 @@ public final class SagaParticipant<T, S> {
                   || built.actions.get(action).apply("").compensates()) {
                 throw RejectedException.byTroupe(what + " is not one of the participant's actions");
               }
-              var id = Sagas.checkedId(":", unchecked);
+              var id =
+                  Sagas.checkedId(
+                      ":",
+                      SkippedTime.key(
+                          built.placement.system(), "participant/" + built.name, unchecked));
               var facts = Sagas.facts(built.data, data);
               return actor.<Participant.Reply>ask(
                   replyTo ->
