@@ -3,13 +3,14 @@ package dev.troupe.core.example;
 import dev.troupe.core.clock.BoundedClock;
 import dev.troupe.core.clock.ClockSettings;
 import dev.troupe.core.clock.HybridClock;
-import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.time.hybrid.HybridTime;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Map;
 import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -18,17 +19,17 @@ final class AuditLog {
 
   private AuditLog() {}
 
-  static Behavior<String> create(
-      NodeContext node, ClockSettings settings, NavigableMap<HybridTime, String> log) {
-    return HybridClock.keeping(
-        node,
-        settings,
-        clock ->
-            Behaviors.receiveMessage(
-                happened -> {
-                  log.put(clock.now(), happened); // later than all its causes, on any node
-                  return Behaviors.same();
-                }));
+  static Behavior<String> create(ActorSystem<?> system, Map<HybridTime, String> log) {
+    var settings = ClockSettings.from(system.settings().config());
+    return HybridClock.keeping(Troupe.get(system).node(), settings, clock -> recording(clock, log));
+  }
+
+  static Behavior<String> recording(HybridClock clock, Map<HybridTime, String> log) {
+    return Behaviors.receiveMessage(
+        event -> {
+          log.put(clock.now(), event); // later than all its causes, on any node
+          return Behaviors.same();
+        });
   }
 
   static Collection<String> between(
@@ -37,10 +38,11 @@ final class AuditLog {
   }
 
   /** Completes when every later operation, on any node, will get a later timestamp. */
-  static CompletionStage<Instant> write(
-      BoundedClock clock, TreeMap<Instant, String> log, String what) {
-    Instant date = clock.now().latest();
-    log.put(date, what);
-    return clock.passed(date);
+  static CompletionStage<Instant> setPrice(
+      ActorSystem<?> system, Map<Instant, Integer> prices, int cents) {
+    var clock = BoundedClock.of(system, Troupe.get(system).node());
+    Instant timestamp = clock.now().latest();
+    prices.put(timestamp, cents);
+    return clock.passed(timestamp); // Acknowledge the write only after this.
   }
 }

@@ -3,9 +3,6 @@ package dev.troupe.core.example;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.core.clock.BoundedClock;
-import dev.troupe.core.clock.ClockSettings;
-import dev.troupe.core.node.TestNode;
 import dev.troupe.time.hybrid.HybridTime;
 import java.time.Instant;
 import java.util.TreeMap;
@@ -27,8 +24,6 @@ class AuditLogTest {
               .withFallback(PersistenceTestKitSnapshotPlugin.config())
               .withFallback(ConfigFactory.load()));
 
-  private final TestNode node = new TestNode("n1", new TestNode.Directory(), 1);
-
   @AfterAll
   static void stop() {
     KIT.shutdownTestKit();
@@ -37,9 +32,8 @@ class AuditLogTest {
   @Test
   void eventsOfAnHourAreFoundAsARange() {
     var log = new ConcurrentSkipListMap<HybridTime, String>();
-    var settings = ClockSettings.from(KIT.system().settings().config());
     var probe = KIT.createTestProbe();
-    var audit = KIT.spawn(AuditLog.create(node, settings, log));
+    var audit = KIT.spawn(AuditLog.create(KIT.system(), log));
     audit.tell("opened");
     audit.tell("sold");
     probe.awaitAssert(
@@ -54,10 +48,11 @@ class AuditLogTest {
 
   @Test
   void laterWriteHasALaterTimestamp() throws Exception {
-    var clock = BoundedClock.of(KIT.system(), node);
-    var log = new TreeMap<Instant, String>();
-    AuditLog.write(clock, log, "first").toCompletableFuture().get(10, TimeUnit.SECONDS);
-    AuditLog.write(clock, log, "second");
-    assertThat(log.values()).containsExactly("first", "second");
+    var prices = new TreeMap<Instant, Integer>();
+    for (int cents : new int[] {300, 250}) {
+      var written = AuditLog.setPrice(KIT.system(), prices, cents).toCompletableFuture();
+      assertThat(written.get(10, TimeUnit.SECONDS)).isBefore(Instant.now());
+    }
+    assertThat(prices.values()).containsExactly(300, 250);
   }
 }

@@ -59,19 +59,24 @@ class ExamplesTest {
   }
 
   @Test
-  void segmentsBelowASnapshotAreDeleted() throws IOException {
+  void onlySegmentsBelowTheSnapshotAndTheConsumerAreDeleted() throws IOException {
     aRecordKeepsItsAddressWhenTheLogGrowsByFiles();
     var settings = LogSettings.defaults();
     try (var log = SegmentedLog.open(FileStorage.open(folder), settings, System::nanoTime)) {
-      deleteBelow(log.end(), log);
+      int segments = log.segments().size();
+      deleteOldSegments(log, log.end(), 0);
+      deleteOldSegments(log, 0, log.end());
+      assertThat(log.segments()).hasSize(segments);
+      deleteOldSegments(log, log.end(), log.end());
       assertThat(log.segments()).hasSize(1);
     }
   }
 
-  /** Deletes the segments covered by a durable snapshot that ends at this offset. */
-  private static void deleteBelow(long snapshot, SegmentedLog log) throws IOException {
+  /** Takes the offsets up to which a snapshot is durable, and the slowest consumer has read. */
+  static void deleteOldSegments(SegmentedLog log, long snapshot, long consumed) throws IOException {
+    long lowWaterMark = Math.min(snapshot, consumed);
     for (Segment segment : log.segments()) {
-      if (segment.sealed() && segment.end() <= snapshot) {
+      if (segment.sealed() && segment.end() <= lowWaterMark) {
         log.deleteSegment(segment.base());
       }
     }

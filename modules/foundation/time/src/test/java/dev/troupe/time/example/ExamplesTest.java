@@ -23,8 +23,11 @@ class ExamplesTest {
 
   @Test
   void aCauseHasALowerNumber() {
-    var shop = LamportTime.zero("shop").next(); // an order is sent
-    var bank = LamportTime.zero("bank").next(shop); // and arrives
+    var shop = LamportTime.zero("shop");
+    var bank = LamportTime.zero("bank");
+
+    shop = shop.next(); // The shop sends an order, with this timestamp.
+    bank = bank.next(shop); // The bank receives it.
     assertThat(bank).isGreaterThan(shop);
   }
 
