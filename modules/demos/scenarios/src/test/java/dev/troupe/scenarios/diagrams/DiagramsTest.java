@@ -1,7 +1,5 @@
 package dev.troupe.scenarios.diagrams;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.troupe.harness.script.Script;
 import dev.troupe.scenarios.ScenarioRunner;
 import dev.troupe.scenarios.ScenarioRunner.CompletedRun;
@@ -11,24 +9,24 @@ import dev.troupe.scenarios.stage.Scene;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Regenerates the manual's sequence diagrams from simulated runs. {@code
- * src/test/diagrams/PAGE.txt} has three paragraphs: the scenario, and an {@link Excerpt} each of
- * the twin's and the pattern's run, under a caption. A number after the scenario keeps only that
- * many of its faults, for a shorter run. {@code -Dpages=REGEX} selects pages. The logs to choose
- * steps from are written to {@code target/diagrams}.
+ * src/test/diagrams/PAGE.txt} has these paragraphs: the scenario, an {@link Excerpt} of the twin's
+ * run, and one or more of the pattern's run, each under a caption. A number after the scenario
+ * keeps only that many of its faults, for a shorter run. {@code -Dpages=REGEX} selects pages. The
+ * logs to choose steps from are written to {@code target/diagrams}.
  */
 @Tag("slow")
 class DiagramsTest {
@@ -36,8 +34,6 @@ class DiagramsTest {
   private static final int MAX_SEED = 8;
   private static final Duration SHORT_SETTLE = Duration.ofSeconds(15);
   private static final Path EXCERPTS = Path.of("src/test/diagrams");
-  private static final Pattern DIAGRAMS =
-      Pattern.compile("(?s)(?<=<!-- DiagramsTest -->\n).*(?=<!-- end -->)");
 
   private record StageWithTraffic(Stage stage) implements Stage {
     @Override
@@ -74,24 +70,13 @@ class DiagramsTest {
     String[] parts = Files.readString(EXCERPTS.resolve(name + ".txt")).split("\n\n");
     var script = script(parts[0].split(" "));
     var stage = new StageWithTraffic(SimulatedStage.fast());
-    String drawn =
-        "\nExcerpts from a simulated run of `"
-            + script.name()
-            + "`. "
-            + draw(parts[1], name + ".twin", seed -> ScenarioRunner.twin(script, stage, seed))
-            + draw(
-                parts[2], name + ".pattern", seed -> ScenarioRunner.pattern(script, stage, seed));
-
-    Path page = Path.of("../../docs/patterns", name + ".md");
-    var shown = DIAGRAMS.matcher(Files.readString(page));
-    assertThat(shown.find()).as("%s contains %s", page, DIAGRAMS).isTrue();
-    if (Boolean.getBoolean("troupe.redraw")) {
-      Files.writeString(page, shown.replaceFirst(Matcher.quoteReplacement(drawn)));
-    } else {
-      assertThat(shown.group())
-          .as("%s; update it with -Dtroupe.redraw=true", page)
-          .isEqualTo(drawn);
+    var twin = logs(name + ".twin", seed -> ScenarioRunner.twin(script, stage, seed));
+    var pattern = logs(name + ".pattern", seed -> ScenarioRunner.pattern(script, stage, seed));
+    var drawn = new StringBuilder("\nExcerpts from a simulated run of `" + script.name() + "`. ");
+    for (int part = 1; part < parts.length; part++) {
+      drawn.append(draw(parts[part], name, part == 1 ? twin : pattern));
     }
+    Pages.assertShows(name, DiagramsTest.class, drawn.toString());
   }
 
   private static Script script(String[] words) {
@@ -112,20 +97,29 @@ class DiagramsTest {
             whole.source());
   }
 
-  private static List<RunLog.Line> log(String name, CompletedRun run) throws IOException {
+  /** Returns the log of each seed's run. A seed is run at most once. */
+  private static LongFunction<List<RunLog.Line>> logs(String name, LongFunction<CompletedRun> run) {
+    var logs = new HashMap<Long, List<RunLog.Line>>();
+    return seed -> logs.computeIfAbsent(seed, it -> log(name + "." + it, run.apply(it)));
+  }
+
+  private static List<RunLog.Line> log(String name, CompletedRun run) {
     var log = RunLog.of(run.result().recording());
-    Files.write(
-        Files.createDirectories(Path.of("target/diagrams")).resolve(name + ".log"),
-        log.stream().map(line -> line.seconds() + " " + line.text()).toList());
+    try {
+      Files.write(
+          Files.createDirectories(Path.of("target/diagrams")).resolve(name + ".log"),
+          log.stream().map(line -> line.seconds() + " " + line.text()).toList());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     return log;
   }
 
   /** Draws the first seed's run that contains the steps, since some need a rare timing. */
-  private static String draw(String paragraph, String name, LongFunction<CompletedRun> run)
-      throws IOException {
+  private static String draw(String paragraph, String name, LongFunction<List<RunLog.Line>> logs) {
     var failure = new AssertionError(name + ": no seed up to " + MAX_SEED + " has the steps");
     for (long seed = 1; seed <= MAX_SEED; seed++) {
-      var log = log(name + "." + seed, run.apply(seed));
+      var log = logs.apply(seed);
       try {
         return draw(paragraph, log);
       } catch (AssertionError missing) {

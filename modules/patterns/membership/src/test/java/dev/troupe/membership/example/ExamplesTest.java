@@ -19,7 +19,7 @@ class ExamplesTest {
     try (var sim =
         Simulation.seeded(1)
             .config("troupe.heartbeat.nodes = [n1, n2, n3, n4, n5]")
-            .nodes(5, node -> Watch.create(node, heard::add))
+            .nodes(5, node -> Watch.create(heard::add))
             .start()) {
       sim.runFor(Duration.ofSeconds(10));
       assertThat(heard).contains("n5 is HEALTHY").doesNotContain("n5 is SUSPECT");
@@ -35,10 +35,8 @@ class ExamplesTest {
       peer.heartbeat(Duration.ofSeconds(second).toNanos());
     }
 
-    long short3 = Duration.ofSeconds(63).toNanos();
-    long long9 = Duration.ofSeconds(69).toNanos();
-    assertThat(peer.phi(short3)).isLessThan(1); // plausible for a live peer
-    assertThat(peer.phi(long9)).isGreaterThan(8); // odds below one in a hundred million
+    assertThat(peer.phi(Duration.ofSeconds(63).toNanos())).isLessThan(1); // 3 s of silence
+    assertThat(peer.phi(Duration.ofSeconds(69).toNanos())).isGreaterThan(8); // 9 s of silence
   }
 
   @Test
