@@ -2,6 +2,7 @@ package dev.troupe.consensus.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.consensus.paxos.Paxos;
 import dev.troupe.consensus.quorum.Majority;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.simulation.Simulation;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
 /** The examples of this module's manual page, run. */
@@ -72,20 +74,36 @@ class ExamplesTest {
           () -> heard.stream().filter(it -> it.startsWith("the word is")).count() == 12);
       // Only the bounded and the local reads of the two followers may be stale.
       assertThat(heard).filteredOn("the word is hello"::equals).hasSizeGreaterThanOrEqualTo(8);
-      assertThat(heard).anyMatch(line -> line.startsWith("agreed up to entry"));
+      sim.eventually(
+          Duration.ofSeconds(5),
+          "a member reports its marks",
+          () -> heard.stream().anyMatch(it -> it.matches("committed up to [1-9].*")));
     }
   }
 
   @Test
   void oneSeatGoesToOnePassenger() {
-    var heard = new ArrayList<String>();
+    var answers = new ArrayList<Paxos.Answer>();
     try (var sim =
         Simulation.seeded(1)
             .config("troupe.paxos.quorum.voters = [n1, n2, n3]")
-            .nodes(3, node -> Seat.ask(node, "passenger of " + node.id(), heard::add))
+            .nodes(
+                3,
+                node ->
+                    Behaviors.setup(
+                        context -> {
+                          Seat.claim(
+                                  context.getSystem(),
+                                  Seat.start(context),
+                                  "passenger of " + node.id())
+                              .thenAccept(answers::add);
+                          return Behaviors.empty();
+                        }))
             .start()) {
-      sim.eventually(Duration.ofSeconds(30), "all know", () -> heard.size() == 3);
-      assertThat(List.copyOf(new TreeSet<>(heard))).hasSize(1);
+      sim.eventually(Duration.ofSeconds(30), "all know", () -> answers.size() == 3);
+      assertThat(answers)
+          .hasOnlyElementsOfType(Paxos.Chosen.class)
+          .containsOnly(answers.getFirst());
     }
   }
 }

@@ -1,36 +1,33 @@
 package dev.troupe.consensus.example;
 
 import dev.troupe.consensus.paxos.Paxos;
-import dev.troupe.consensus.paxos.Paxos.Chosen;
 import dev.troupe.consensus.paxos.PaxosKeeper;
 import dev.troupe.consensus.paxos.PaxosSettings;
-import dev.troupe.core.node.NodeContext;
-import java.util.function.Consumer;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.Troupe;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /** Many passengers want the last seat. */
 final class Seat {
 
   private Seat() {}
 
-  /** Proposes a passenger for the seat. Every proposer learns the same winner. */
-  static Behavior<Paxos.Answer> ask(NodeContext node, String passenger, Consumer<String> say) {
-    return Behaviors.setup(
-        context -> {
-          var settings = PaxosSettings.from(context.getSystem().settings().config());
-          var paxos = context.spawn(PaxosKeeper.create(node, settings), "paxos");
-          var propose = new Paxos.Propose("seat 12A", passenger, context.getSelf());
-          paxos.tell(propose);
-          return Behaviors.receiveMessage(
-              answer -> {
-                if (answer instanceof Chosen(String seat, String winner)) {
-                  say.accept(seat + " goes to " + winner);
-                } else {
-                  paxos.tell(propose); // No majority responded. Retrying is safe.
-                }
-                return Behaviors.same();
-              });
-        });
+  /** Call this on every voter when it starts. */
+  static ActorRef<Paxos.Command> start(ActorContext<?> context) {
+    var system = context.getSystem();
+    var settings = PaxosSettings.from(system.settings().config());
+    var paxos = context.spawn(PaxosKeeper.create(Troupe.get(system).node(), settings), "paxos");
+    context.watch(paxos); // If its disk fails, the actor stops, and this node must stop too.
+    return paxos;
+  }
+
+  static CompletionStage<Paxos.Answer> claim(
+      ActorSystem<?> system, ActorRef<Paxos.Command> paxos, String passenger) {
+    var timeout = Duration.ofSeconds(10); // longer than troupe.paxos.timeout
+    return Asks.get(system).ask(paxos, to -> new Paxos.Propose("seat 12A", passenger, to), timeout);
   }
 }

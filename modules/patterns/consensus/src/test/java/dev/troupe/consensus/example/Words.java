@@ -15,10 +15,13 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.Replicator;
 import dev.troupe.core.Bytes;
+import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -38,7 +41,7 @@ final class Words {
                 say.accept(describe(reply));
                 if (reply instanceof Applied) {
                   read(group, context.getSelf());
-                  group.tell(new GetStatus(6, context.getSelf()));
+                  marks(context.getSystem(), group).thenAccept(say);
                 }
                 return Behaviors.same();
               });
@@ -65,26 +68,30 @@ final class Words {
       case Applied done -> "on the disks of a majority, as entry " + done.index();
       case Unknown unknown -> "it may have been done, or may yet be";
       case Value value -> "the word is " + value.result().text();
-      case Status status -> marks(status);
       default -> "nothing was done: " + reply;
     };
   }
 
-  static String marks(Status status) {
-    return "agreed up to entry %d, in a durable snapshot up to entry %d"
-        .formatted(status.commit(), status.snapshot());
+  static CompletionStage<String> marks(ActorSystem<?> system, ActorRef<Request> group) {
+    CompletionStage<Reply> reply =
+        Asks.get(system).ask(group, to -> new GetStatus(1, to), Duration.ofSeconds(10));
+    return reply.thenApply(
+        it ->
+            it instanceof Status status
+                ? "committed up to %d, of %d entries".formatted(status.commit(), status.last())
+                : "no status: " + it);
   }
 
   static void read(ActorRef<Request> group, ActorRef<Reply> replyTo) {
-    var everything = Bytes.NONE; // the query, as the state machine understands it
+    var query = Bytes.NONE; // in the encoding of your state machine
     // Sees every acknowledged write. The leader confirms its leadership with a majority.
-    group.tell(new Read(2, ReadPolicy.LINEARIZABLE, everything, replyTo));
+    group.tell(new Read(2, ReadPolicy.LINEARIZABLE, query, replyTo));
     // The same guarantee if clock drift is bounded. The leader replies without a round trip.
-    group.tell(new Read(3, ReadPolicy.LEASE, everything, replyTo));
+    group.tell(new Read(3, ReadPolicy.LEASE, query, replyTo));
     // Bounded staleness. Any member that is recent enough replies.
     var recent = ReadPolicy.bounded(Duration.ofMillis(500));
-    group.tell(new Read(4, recent, everything, replyTo));
+    group.tell(new Read(4, recent, query, replyTo));
     // Unbounded staleness. The local member replies.
-    group.tell(new Read(5, ReadPolicy.LOCAL, everything, replyTo));
+    group.tell(new Read(5, ReadPolicy.LOCAL, query, replyTo));
   }
 }
