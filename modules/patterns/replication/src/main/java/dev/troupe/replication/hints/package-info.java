@@ -23,10 +23,9 @@
  * deleted.
  *
  * <p><b>Handover.</b> A node that leaves the cluster gracefully sends its hints to their targets
- * or, failing that, to other nodes, trying one after the other. Troupe's node sends {@code
- * HandOver} at shutdown and waits for {@code handover-timeout}; an application that starts {@code
- * HintedStore} in its own actor system must do both itself. What remains stays on disk and is
- * replayed if the node returns.
+ * or, failing that, to other nodes, trying one after the other. {@code HintedStore} sends {@code
+ * HandOver} during coordinated shutdown, and waits for at most {@code handover-timeout}. What
+ * remains stays on disk and is replayed if the node returns.
  *
  * <p><b>Not guaranteed.</b> A write that was not acknowledged may have no hints, since its
  * coordinator may crash first. A hint's age is measured by wall clocks, so a wrong clock leaves

@@ -1,6 +1,8 @@
 package dev.troupe.replication.example;
 
+import dev.troupe.replication.ReplicatedStore;
 import dev.troupe.replication.Replication;
+import dev.troupe.replication.store.Level;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -20,5 +22,20 @@ record Cart(List<String> items) {
     var carts = Replication.get(system).store("carts", Cart.class);
     CompletionStage<Done> written = carts.update(customer, siblings -> merge(siblings, item));
     return written.thenCompose(done -> carts.get(customer)).thenApply(read -> merge(read.values()));
+  }
+
+  /** Needs one of the key's replicas, and any other node of the store for a hint. */
+  static CompletionStage<Done> addDuringAnOutage(
+      ReplicatedStore<Cart> carts, String customer, String item) {
+    return carts
+        .withLevel(Level.ONE)
+        .get(customer)
+        .thenCompose(read -> carts.withLevel(Level.SLOPPY).put(read, merge(read.values(), item)));
+  }
+
+  /** Reads from all replicas of a key, which repairs the stale ones. */
+  static CompletionStage<Cart> readAndRepair(ActorSystem<?> system, String customer) {
+    var carts = Replication.get(system).store("carts", Cart.class);
+    return carts.withLevel(Level.ALL).get(customer).thenApply(read -> merge(read.values()));
   }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the manual's cart on the {@link Replication} extension. */
 class CartTest {
 
-  private static Simulation start(long seed, int nodes, String config) {
+  static Simulation start(long seed, int nodes, String config) {
     return Simulation.seeded(seed)
         .config("troupe.store { nodes = [n1, n2, n3], partitions = 4 }\n" + config)
         .nodes(
@@ -45,7 +45,7 @@ class CartTest {
   }
 
   /** Returns the result of a request, or its failure. */
-  private static Object call(
+  static Object call(
       Simulation sim, String node, Function<ActorSystem<?>, CompletionStage<?>> request) {
     var outcome = new ArrayList<Object>();
     sim.node(node)
@@ -61,11 +61,11 @@ class CartTest {
     return outcome.getFirst();
   }
 
-  private static ReplicatedStore<Cart> carts(ActorSystem<?> system) {
+  static ReplicatedStore<Cart> carts(ActorSystem<?> system) {
     return Replication.get(system).store("carts", Cart.class);
   }
 
-  private static Cart cart(String... items) {
+  static Cart cart(String... items) {
     return new Cart(List.of(items));
   }
 
