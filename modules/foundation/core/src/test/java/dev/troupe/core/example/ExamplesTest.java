@@ -3,9 +3,14 @@ package dev.troupe.core.example;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.core.ask.Asks;
 import dev.troupe.core.idempotent.RequestKey;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.testkit.PersistenceTestKitPlugin;
 import org.junit.jupiter.api.Test;
 
@@ -37,8 +42,16 @@ class ExamplesTest {
       }
       assertThat(client.receiveSeveralMessages(3))
           .containsExactly("charged, 1200 in all", "charged, 1200 in all", "charged, 2400 in all");
+      assertThat(charge(kit.system(), account, second).toCompletableFuture().join())
+          .isEqualTo("charged, 2400 in all");
     } finally {
       kit.shutdownTestKit();
     }
+  }
+
+  static CompletionStage<String> charge(
+      ActorSystem<?> system, ActorRef<Account.Charge> account, RequestKey key) {
+    return Asks.get(system)
+        .ask(account, replyTo -> new Account.Charge(key, 1200, replyTo), Duration.ofSeconds(10));
   }
 }

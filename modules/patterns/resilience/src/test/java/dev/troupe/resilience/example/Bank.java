@@ -8,9 +8,6 @@ import dev.troupe.resilience.Resilience;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.resilience.deadline.LateMessages;
 import dev.troupe.resilience.deadline.Timed;
-import dev.troupe.resilience.waitinglist.Reply;
-import dev.troupe.resilience.waitinglist.RequestId;
-import dev.troupe.resilience.waitinglist.RequestWaitingList;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
@@ -69,18 +66,5 @@ final class Bank {
               charge.replyTo().tell("charged " + charge.cents());
               return Behaviors.same();
             }));
-  }
-
-  record Quote(RequestId request, int cents) implements Reply, Wire {}
-
-  record Price(RequestId request, String what, ActorRef<Quote> replyTo) implements Wire {}
-
-  /** Asks a shop for a price. The list holds up to a thousand pending requests. */
-  static CompletionStage<Quote> price(
-      RequestWaitingList<Quote> waiting,
-      ActorRef<Quote> answers,
-      ActorRef<Price> shop,
-      Deadline deadline) {
-    return waiting.ask(deadline, id -> shop.tell(new Price(id, "tea", answers)));
   }
 }

@@ -3,12 +3,14 @@ package dev.troupe.resilience.example;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.resilience.Resilience;
+import dev.troupe.resilience.breaker.CircuitBreaker;
 import dev.troupe.resilience.deadline.Deadline;
-import dev.troupe.resilience.example.Bank.Price;
-import dev.troupe.resilience.example.Bank.Quote;
-import dev.troupe.resilience.waitinglist.RequestWaitingList;
+import dev.troupe.resilience.example.Clients.Price;
+import dev.troupe.resilience.example.Clients.Quote;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,7 +21,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -29,7 +35,9 @@ import org.junit.jupiter.api.Test;
 /** The examples of this module's manual page, run. */
 class ExamplesTest {
 
-  private static final ActorTestKit KIT = ActorTestKit.create();
+  private static final String SETTINGS =
+      "troupe.resilience.reports.bulkhead { max-concurrent-calls = 4, queue-capacity = 0 }";
+  private static final ActorTestKit KIT = ActorTestKit.create(ConfigFactory.parseString(SETTINGS));
 
   private final NodeContext node = Troupe.get(KIT.system()).node();
   private final Deadline deadline = Deadline.in(KIT.system(), Duration.ofSeconds(10));
@@ -89,6 +97,50 @@ class ExamplesTest {
   }
 
   @Test
+  void chargeIsRetriedWithTheSameKey() throws IOException {
+    var keys = new CopyOnWriteArrayList<String>();
+    var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          keys.add(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
+          exchange.sendResponseHeaders(keys.size() == 1 ? 503 : 200, -1);
+          exchange.close();
+        });
+    server.start();
+    try (var client = HttpClient.newHttpClient()) {
+      var uri = URI.create("http://localhost:" + server.getAddress().getPort() + "/");
+      var response = new Clients(KIT.system()).charge(client, uri, "o1");
+      assertThat(response.toCompletableFuture().join().statusCode()).isEqualTo(200);
+      assertThat(keys).containsExactly("o1", "o1");
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void openCircuitReturnsTheFallback() {
+    var clients = new Clients(KIT.system());
+    assertThat(clients.recommendations(() -> List.of("tea"))).containsExactly("tea");
+    var breaker = Resilience.get(KIT.system()).dependency("recommendations").circuitBreaker();
+    breaker.transitionTo(CircuitBreaker.State.OPEN);
+    assertThat(clients.recommendations(() -> List.of("tea"))).isEmpty();
+  }
+
+  @Test
+  void fullBulkheadReturnsTheBusyMessage() throws Exception {
+    var slow = new CompletableFuture<String>();
+    var resilience = Resilience.get(KIT.system());
+    var running =
+        Stream.generate(() -> resilience.call("reports", Duration.ofSeconds(30), it -> slow))
+            .limit(4)
+            .toList();
+    assertThat(new Clients(KIT.system()).report(() -> slow)).startsWith("Reports are busy");
+    slow.complete("report");
+    assertThat(running).allMatch(it -> it.toCompletableFuture().join().equals("report"));
+  }
+
+  @Test
   void aPriceIsAsked() {
     Behavior<Price> shop =
         Behaviors.receiveMessage(
@@ -96,8 +148,15 @@ class ExamplesTest {
               price.replyTo().tell(new Quote(price.request(), 300));
               return Behaviors.same();
             });
-    var waiting = new RequestWaitingList<Quote>("shop", 1000, KIT.system(), node);
-    var quote = Bank.price(waiting, KIT.spawn(waiting.receiver()), KIT.spawn(shop), deadline);
+    var shopRef = KIT.spawn(shop);
+    var prices = new CompletableFuture<Function<String, CompletionStage<Quote>>>();
+    KIT.spawn(
+        Behaviors.<Void>setup(
+            context -> {
+              prices.complete(Clients.prices(context, shopRef));
+              return Behaviors.empty();
+            }));
+    var quote = prices.join().apply("tea");
     assertThat(quote.toCompletableFuture().join().cents()).isEqualTo(300);
   }
 }

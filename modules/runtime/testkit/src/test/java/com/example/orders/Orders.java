@@ -1,0 +1,34 @@
+package com.example.orders;
+
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.typedsaga.SagaFlow;
+import dev.troupe.transactions.typedsaga.Sagas;
+import java.io.IOException;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The saga of the README and of the manual's first page. */
+final class Orders {
+  record Order(long cents, String address) {}
+
+  /** A payment provider, which performs each request once per key. */
+  interface Cards {
+    void charge(String key, long cents) throws IOException;
+
+    /** Refunds the charge with this key, or blocks it if it has not arrived. */
+    void refund(String chargeKey) throws IOException;
+  }
+
+  interface Parcels {
+    void ship(String key, String address) throws IOException;
+  }
+
+  private Orders() {}
+
+  static Sagas<Order> sagas(ActorSystem<?> system, Cards cards, Parcels parcels) {
+    var flow = new SagaFlow<>("order", 1, Order.class);
+    flow.step("charge", it -> cards.charge(it.idempotencyKey(), it.data().cents()))
+        .compensatedBy((it, result) -> cards.refund(it.stepId()));
+    flow.step("ship", it -> parcels.ship(it.idempotencyKey(), it.data().address())).asPivot();
+    return Transactions.get(system).sagas(flow);
+  }
+}
