@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -163,6 +164,7 @@ class CommandLineTest {
     assertThat(err.toString()).contains("give a duration above 0, such as 60s or 5m, not '0s'");
   }
 
+  @Tag("slow")
   @Test
   void invalidSeedRangesAreRejected() {
     assertThat(troupe("run", "zombie-leader", "--seeds", "1..9")).isEqualTo(2);

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -208,6 +209,7 @@ class LauncherTest {
     assertThat(troupe("list").out()).doesNotContain("<prepare>").endsWith("<list>\n");
   }
 
+  @Tag("slow")
   @Test
   void stoppingTheCommandStopsItsBuild() throws Exception {
     outdated();

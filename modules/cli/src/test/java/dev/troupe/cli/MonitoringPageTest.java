@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +74,7 @@ class MonitoringPageTest {
   }
 
   /** A renamed event or detail would otherwise silence a line or leave a gap in it. */
+  @Tag("slow")
   @Test
   void codeEmitsEveryEventWithTheDetailsThatTheTablesUse() throws IOException {
     var sources = new ArrayList<String>();
@@ -116,6 +118,7 @@ class MonitoringPageTest {
             : "");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"promtool check rules alerts.yml", "promtool test rules alerts-test.yml"})
   void prometheusAcceptsTheAlertRules(String command) throws Exception {

@@ -20,6 +20,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -56,6 +57,7 @@ class LeaderJobTest {
     return log.stream().filter(line -> line.startsWith("Running the job")).toList();
   }
 
+  @Tag("slow")
   @Test
   void withoutSettingsItRunsAsOneNodeAndSaysSo(@TempDir Path data) {
     var folder = ConfigFactory.parseMap(Map.of("troupe.data-directory", data.toString()));

@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shards of sagas move while their calls are open. */
+@Tag("slow")
 class MovingCallsTest {
   private static final int WAVE = 30;
   private static final String SETTINGS =

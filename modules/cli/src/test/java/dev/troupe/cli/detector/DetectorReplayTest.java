@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ class DetectorReplayTest {
     return Troupe.execute(troupe, all.toArray(String[]::new));
   }
 
+  @Tag("slow")
   @Test
   void sampleIsReplayedToEveryDetectorAndPlotted() throws IOException {
     Path page = folder.resolve("page.html");
@@ -74,6 +76,7 @@ class DetectorReplayTest {
   }
 
   /** Read as milliseconds, times in seconds would make every detector look perfect. */
+  @Tag("slow")
   @Test
   void arrivalsInAnotherUnitAreNeverTakenForMilliseconds() throws IOException {
     String page = folder.resolve("page.html").toString();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.cli.remote.FakeNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ class JournalCommandTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void verifyNeedsNoNodeAndFailsForAMissingIncrement(@TempDir Path copy) throws Exception {
     Path stored = Path.of("../runtime/starter/src/test/backups/version-5");

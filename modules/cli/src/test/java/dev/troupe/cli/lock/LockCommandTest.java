@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ class LockCommandTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void lostLockTerminatesTheCommandsChildren() throws Exception {
     Path pid = folder.resolve("pid");

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -221,6 +222,7 @@ class LogCommandTest {
     assertThat(out.toString()).isEqualTo("68  18 bytes  (binary)\n");
   }
 
+  @Tag("slow")
   @Test
   void folderWithoutALogIsRejected() throws IOException {
     for (String command : new String[] {"verify", "dump", "repair", "export"}) {

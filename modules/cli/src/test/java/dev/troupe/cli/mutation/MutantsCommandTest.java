@@ -30,6 +30,7 @@ class MutantsCommandTest {
     System.clearProperty("troupe.home");
   }
 
+  @Tag("slow")
   @Test
   void unknownPatternSuggestsTheClosestAndListsAll() {
     assertThat(mutants(ProjectCopy.HOME, "fencing-tokens", "--list")).isEqualTo(2);

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
@@ -61,6 +62,7 @@ class GroupCommandTest {
     assertThat(newer.asked()).containsExactly("GET /groups/jobs");
   }
 
+  @Tag("slow")
   @Test
   void nodeWithTheNewestLogIsAsked() {
     assertThat(run("--yes")).isZero();

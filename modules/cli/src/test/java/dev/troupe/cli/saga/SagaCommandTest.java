@@ -6,6 +6,7 @@ import dev.troupe.cli.remote.FakeNode;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -68,6 +69,7 @@ class SagaCommandTest {
         .matches(" *order +2 +35 +no node can run this version");
   }
 
+  @Tag("slow")
   @Test
   void showPrintsEveryStep() {
     node.answers(200, SAGA);

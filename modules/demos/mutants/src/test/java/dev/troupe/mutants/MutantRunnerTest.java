@@ -27,6 +27,7 @@ class MutantRunnerTest {
     return new MutantRunner(ProjectCopy.HOME, output, limit).runMutant(mutant);
   }
 
+  @Tag("slow")
   @Test
   void mutantIsCaughtByTheTestThatFails() throws Exception {
     Result results = runMutant("caught", Duration.ofMinutes(2));
@@ -53,6 +54,7 @@ class MutantRunnerTest {
             });
   }
 
+  @Tag("slow")
   @Test
   void harmlessChangeSurvives() {
     assertThat(verdict("harmless")).isInstanceOf(Verdict.Survived.class);

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +124,7 @@ class EnvironmentFaultsTest {
         .noneMatch(second -> second >= 2 && second <= 20);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"callback-throws", "callback-hangs"})
   void outboxRetriesWhileItsSinkFails(String fault) throws IOException {
@@ -157,6 +159,7 @@ class EnvironmentFaultsTest {
         .hasMessageContaining("this workload has no clients");
   }
 
+  @Tag("slow")
   @Test
   void reportDrawsAndExplainsTheFaults() throws IOException {
     Script script =

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.scenarios.stage.SimulatedStage;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class FailingTwinTest {
 
   /** With two leaders, the log's own check ends a member: that is the twin's story. */

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The report of a simulated failure detector scenario. */
+@Tag("slow")
 class SimulatedWatchingTest {
 
   @TempDir Path folder;

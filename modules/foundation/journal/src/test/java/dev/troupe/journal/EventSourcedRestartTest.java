@@ -22,6 +22,7 @@ import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,7 @@ class EventSourcedRestartTest {
     assertThat(folder.resolve("snapshots")).isNotEmptyDirectory();
   }
 
+  @Tag("slow")
   @Test
   void everyAcknowledgedEventIsThereAfterAPowerFailure() throws Exception {
     FaultyStorage journal = new FaultyStorage();

@@ -31,6 +31,7 @@ import org.apache.pekko.stream.javadsl.SinkQueueWithCancel;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -150,6 +151,7 @@ class LogReadJournalTest {
     assertThat(now(running.run(kit.system()))).isEqualTo(Done.getInstance());
   }
 
+  @Tag("slow")
   @Test
   void liveQueriesEmitTheEventsOfAllIdsInWriteOrder() {
     var ids = follow(journal.persistenceIds());
@@ -174,6 +176,7 @@ class LogReadJournalTest {
   }
 
   /** More events than one page holds. */
+  @Tag("slow")
   @Test
   void resultOfSeveralPagesIsComplete() {
     var ids = IntStream.range(0, 250).mapToObj(i -> "id-" + i).toList();
@@ -189,6 +192,7 @@ class LogReadJournalTest {
     assertThat(all(journal.currentEventsByTag("fruit", Offset.noOffset()))).hasSizeGreaterThan(250);
   }
 
+  @Tag("slow")
   @Test
   void offsetStaysValidAfterCleaningAndRestart() throws IOException {
     var kept = recorder("kept");
@@ -211,6 +215,7 @@ class LogReadJournalTest {
   }
 
   /** Retention deletes most events, but they are kept for a consumer that has not seen them. */
+  @Tag("slow")
   @Test
   void registeredConsumerMissesNoDeletedEvent() {
     now(journal.seen("view", Offset.noOffset()));

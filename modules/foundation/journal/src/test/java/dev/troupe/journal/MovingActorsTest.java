@@ -21,11 +21,13 @@ import org.apache.pekko.cluster.typed.Join;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.apache.pekko.event.EventStream;
 import org.apache.pekko.event.Logging;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** In a real one-node cluster, an actor that may restart on another node causes a warning. */
 @Timeout(180)
+@Tag("slow")
 class MovingActorsTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -27,6 +27,7 @@ import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.persistence.journal.WriteEventAdapter;
 import org.apache.pekko.persistence.typed.EventAdapter;
 import org.apache.pekko.persistence.typed.EventSeq;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -183,6 +184,7 @@ class PekkoFeaturesTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void anAdapterOfTheBehaviourGetsItsManifestsBackAlsoWithTags() throws IOException {
     Supplier<Recorder> recorder =

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,6 +87,7 @@ class Utf8Test {
     }
   }
 
+  @Tag("slow")
   @Test
   void noBytesAreReadAsOtherLettersThanTheyAre() {
     var random = new SplittableRandom(2);

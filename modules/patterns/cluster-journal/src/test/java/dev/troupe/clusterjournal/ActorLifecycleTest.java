@@ -24,6 +24,7 @@ import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -122,6 +123,7 @@ class ActorLifecycleTest implements SwarmEntity.Listener {
     assertThat(sim.timesReached("recovered")).isEqualTo(3);
   }
 
+  @Tag("slow")
   @Test
   void deletionsOfActorsThatStopAtOnceAreApplied() {
     var models =
@@ -136,6 +138,7 @@ class ActorLifecycleTest implements SwarmEntity.Listener {
     assertThat(sim.timesReached("recovered")).isEqualTo(30);
   }
 
+  @Tag("slow")
   @Test
   void actorThatRestartsWithAWriteInFlightKeepsWriting() {
     ActorRef actor = spawn(app, cart);
@@ -160,6 +163,7 @@ class ActorLifecycleTest implements SwarmEntity.Listener {
     assertThat(failures).hasSize(1);
   }
 
+  @Tag("slow")
   @Test
   void fencedActorsDoNotFailOthers() {
     var replaced = Stream.generate(() -> spawn(app, cart)).limit(15).toList();
@@ -173,6 +177,7 @@ class ActorLifecycleTest implements SwarmEntity.Listener {
     assertThat(other.acknowledged).hasSize(1);
   }
 
+  @Tag("slow")
   @Test
   void claimOfAStoppedActorDoesNotFenceItsSuccessor() {
     spawn(app, other);
@@ -200,6 +205,7 @@ class ActorLifecycleTest implements SwarmEntity.Listener {
     sim.mustReach("rejected");
   }
 
+  @Tag("slow")
   @Test
   void largestStateThatCanBeWrittenCanBeRestored(@TempDir Path folder) {
     // Below feature level 2, the largest state is the largest that fits into one command.

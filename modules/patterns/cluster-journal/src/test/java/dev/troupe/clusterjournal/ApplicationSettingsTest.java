@@ -9,6 +9,7 @@ import dev.troupe.simulation.SimulationBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulation runs the journal with an application's own node names. */
@@ -27,6 +28,7 @@ class ApplicationSettingsTest {
     return carts.world(1, count).config(PRODUCTION);
   }
 
+  @Tag("slow")
   @Test
   void productionNamesAreMappedToSimulatedNodes() {
     List<Object> seen = new ArrayList<>();
@@ -46,6 +48,7 @@ class ApplicationSettingsTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void tooFewNodesAreRejected() {
     assertThatThrownBy(nodes(2)::start)
@@ -58,6 +61,7 @@ class ApplicationSettingsTest {
         .hasMessageContainingAll("troupe.voters", "no majority can form");
   }
 
+  @Tag("slow")
   @Test
   void checksOfTheUnusedDatabaseRefuse() {
     try (Simulation sim = nodes(3).start()) {

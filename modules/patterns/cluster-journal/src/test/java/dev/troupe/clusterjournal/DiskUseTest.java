@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * erased, 9.9 MB of live data took 12.1 MB on disk, and 27.1 MB at the peak. With 1,000,000, 99 MB
  * took 130 MB, and 216 MB at the peak.
  */
+@Tag("slow")
 class DiskUseTest implements GroupFiles.Helper {
 
   private static final int ACTORS = Integer.getInteger("troupe.actors", 2000);

@@ -29,6 +29,7 @@ import org.apache.pekko.persistence.typed.state.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,11 +115,13 @@ class DurableStateTest {
     assertThat(put(basket, "y")).hasSize(writes + 1);
   }
 
+  @Tag("slow")
   @Test
   void clusterStoreKeepsTheLatestStateOverARestart() {
     writeAndRestart(JournalKind.CLUSTER.config(), 50);
   }
 
+  @Tag("slow")
   @Test
   void embeddedStoreKeepsTheLatestStateOverARestartAndReclaimsOlderOnes() throws IOException {
     Config config = JournalKind.EMBEDDED.config();
@@ -130,6 +133,7 @@ class DurableStateTest {
     }
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void secondWriterOfARevisionIsRejected(JournalKind kind) {
@@ -154,6 +158,7 @@ class DurableStateTest {
     assertThat(now(store.getObject("nobody")).revision()).isZero();
   }
 
+  @Tag("slow")
   @Test
   void clusterStoreRejectsATooLargeStateWithARemedy() {
     start(JournalKind.CLUSTER.config());
@@ -162,6 +167,7 @@ class DurableStateTest {
     now(store.upsertObject("Basket|one", 1, "ale", ""));
   }
 
+  @Tag("slow")
   @Test
   void clusterStoreWritesWithATimeoutBeyondTheLimitOfPekkosScheduler() {
     start(
@@ -195,6 +201,7 @@ class DurableStateTest {
     };
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void changesAreReportedByTagAndBySlice(JournalKind kind) {

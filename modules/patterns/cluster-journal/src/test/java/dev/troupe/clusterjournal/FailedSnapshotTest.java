@@ -14,10 +14,12 @@ import org.apache.pekko.persistence.RecoveryCompleted;
 import org.apache.pekko.persistence.SaveSnapshotFailure;
 import org.apache.pekko.persistence.SaveSnapshotSuccess;
 import org.apache.pekko.persistence.SnapshotOffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a failed save, Pekko deletes every snapshot with that sequence number. */
+@Tag("slow")
 class FailedSnapshotTest {
 
   /** Saves a snapshot when it has recovered without one, and then one that cannot be serialized. */

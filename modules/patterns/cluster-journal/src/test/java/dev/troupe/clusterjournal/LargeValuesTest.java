@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Events and states that exceed one command, with the default limits; and read-only recovery. */
 @SuppressWarnings("deprecation") // the released entry points must keep working
+@Tag("slow")
 class LargeValuesTest {
 
   private static final String READ_ONLY = "-read-only";
@@ -147,7 +148,6 @@ class LargeValuesTest {
   }
 
   @Test
-  @Tag("slow")
   void eventOfEightMegabytesIsWrittenWhileOthersKeepWriting() {
     start("troupe.cluster-journal.snapshot-every = 8MiB");
     ActorRef large = spawn("large", "");
@@ -165,7 +165,6 @@ class LargeValuesTest {
     assertThat(ask(spawn("large", ""), "recover")).isEqualTo(hashOf(8_000_000));
   }
 
-  @Tag("slow")
   @Test
   void valuesBeyondTheLimitAreRejectedAtOnce() {
     start("");
@@ -191,7 +190,6 @@ class LargeValuesTest {
     assertThat(ask(spawn("large", ""), "recover")).isEqualTo(hashOf(10));
   }
 
-  @Tag("slow")
   @Test
   void backupCarriesLargeEventsAndStates(@TempDir Path folder) {
     start("");

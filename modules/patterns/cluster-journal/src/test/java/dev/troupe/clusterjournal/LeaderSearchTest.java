@@ -25,9 +25,11 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members of a real group of one, and others that are silent. */
+@Tag("slow")
 class LeaderSearchTest {
 
   private static final String GROUP = ClusterJournalSettings.group(0);

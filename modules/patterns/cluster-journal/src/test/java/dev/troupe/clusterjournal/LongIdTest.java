@@ -8,9 +8,11 @@ import java.util.List;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ids may be user input. One that is too long for a key must not reach the log. */
+@Tag("slow")
 class LongIdTest {
 
   @Test

@@ -27,6 +27,7 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.SinkQueueWithCancel;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +96,7 @@ class QueriesTest {
     return found.stream().map(EventEnvelope::event).toList();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void eventsOfOneIdAreReadByRange(JournalKind kind) {
@@ -112,6 +114,7 @@ class QueriesTest {
     assertThat(now(journal.<String>loadEnvelope("one", 2)).event()).isEqualTo("b");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void loadedEnvelopeHasTheOffsetOfTheQueryBySlices(JournalKind kind) {
@@ -122,6 +125,7 @@ class QueriesTest {
     assertThat(now(journal.loadEnvelope("Cart|a", 2)).offset()).isEqualTo(found.get(1).offset());
   }
 
+  @Tag("slow")
   @Test
   void consumerHoldsOnlyTheDeletedEventsOfItsSlices() {
     start(JournalKind.CLUSTER);
@@ -137,6 +141,7 @@ class QueriesTest {
         .hasSizeLessThan(35);
   }
 
+  @Tag("slow")
   @Test
   void nextOffsetOfAQuietGroupsConsumerPassesTheBusyGroupEvenIfItNamesNoSlices() {
     start(JournalKind.CLUSTER);
@@ -150,6 +155,7 @@ class QueriesTest {
         .isGreaterThan(JournalStreams.position(now(journal.loadEnvelope(HIGH, 5)).offset()));
   }
 
+  @Tag("slow")
   @Test
   void seenRejectsAnOffsetThatTheJournalHasNotIssued() {
     start(JournalKind.CLUSTER);
@@ -162,6 +168,7 @@ class QueriesTest {
         .containsEntry("view", aheadOfTheOtherGroup);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void liveQueriesEmitNewEvents(JournalKind kind) {
@@ -183,6 +190,7 @@ class QueriesTest {
   }
 
   /** The idle group's counter is far behind. */
+  @Tag("slow")
   @Test
   void laterWriteOfAnIdleGroupIsNotSkipped() {
     start(JournalKind.CLUSTER);
@@ -198,6 +206,7 @@ class QueriesTest {
   }
 
   /** A reader that resumes from any offset gets each later event once, while actors write. */
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void resumingFromAnOffsetSkipsAndRepeatsNothing(JournalKind kind) {
@@ -228,6 +237,7 @@ class QueriesTest {
   }
 
   /** The results exceed one page. */
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void resultsOfSeveralPagesAreComplete(JournalKind kind) {
@@ -248,6 +258,7 @@ class QueriesTest {
     assertThat(slices).hasSize(300).doesNotHaveDuplicates();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void queriesSkipDeletedEvents(JournalKind kind) {
@@ -263,6 +274,7 @@ class QueriesTest {
     assertThat(all(journal.currentEventsByTag("fruit", Offset.noOffset()))).hasSizeLessThan(40);
   }
 
+  @Tag("slow")
   @Test
   void foreignOffsetIsRejected() {
     start(JournalKind.CLUSTER);
@@ -274,6 +286,7 @@ class QueriesTest {
         .hasMessageContaining("slice range 0 to 1024");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void scalaFutureFailsWithTheDocumentedException(JournalKind kind) {
@@ -285,6 +298,7 @@ class QueriesTest {
   }
 
   /** Pekko would parse this id as a replicated entity's, and fail to find its replica. */
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void queryBySliceToleratesAnyPersistenceId(JournalKind kind) {
@@ -294,6 +308,7 @@ class QueriesTest {
     assertThat(next(live).event()).isEqualTo("odd");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void slicesPartitionTheEventsOfAnEntityType(JournalKind kind) {
@@ -334,6 +349,7 @@ class QueriesTest {
         .hasMessageContaining("is not an offset of this journal");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void eachEventOfAWriteHasItsOwnTags(JournalKind kind) {

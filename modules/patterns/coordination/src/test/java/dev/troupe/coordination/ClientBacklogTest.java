@@ -100,6 +100,7 @@ class ClientBacklogTest {
     assertThat(received.indexOf(await(Lease.Renewed.class))).isLessThan(150);
   }
 
+  @Tag("slow")
   @Test
   void batchesKeepTheOrderOfTheirChangesAndARenewalOvertakesThem() {
     send(5_000, ORDINARY);
@@ -121,6 +122,7 @@ class ClientBacklogTest {
     assertThat(received.indexOf(await(Job.Enqueued.class))).isLessThan(150);
   }
 
+  @Tag("slow")
   @Test
   void changeThatTimesOutInTheBacklogIsNeverApplied() {
     send(300, UNBATCHED);

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Limits, bounded replies and idempotency keys of the replicated state. */
@@ -125,6 +126,7 @@ class QuotaTest {
     assertThat(apply(put("a", "x".repeat(5_000)))).isInstanceOf(Key.Written.class);
   }
 
+  @Tag("slow")
   @Test
   void groupWithoutALimitInBytesMayGrowBy32MiBAfterItsUpgrade() {
     String mebibyte = "x".repeat((1 << 20) - 204);

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.pcollections.PSortedMap;
@@ -39,6 +40,7 @@ import org.pcollections.TreePMap;
  * Gives the same commands to a state with a tiny heap and rows, and to one that keeps all in its
  * heap. Their replies must be equal, although reads are stale and loads arrive late.
  */
+@Tag("slow")
 class RowsModelTest {
 
   private static final int POOL_BYTES = 64_000;

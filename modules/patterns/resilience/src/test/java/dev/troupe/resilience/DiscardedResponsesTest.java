@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DiscardedResponsesTest {
@@ -50,6 +51,7 @@ class DiscardedResponsesTest {
     return Resilience.get(KIT.system()).call("files", timeout, call).toCompletableFuture();
   }
 
+  @Tag("slow")
   @Test
   void errorPageIsNotLeftInAStreamThatNobodyReads() throws IOException {
     var requests = new AtomicInteger();

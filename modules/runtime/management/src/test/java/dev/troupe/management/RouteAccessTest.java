@@ -15,6 +15,7 @@ import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ class RouteAccessTest {
                 AttributeKeys.remoteAddress, RemoteAddress.create(InetAddress.getByName(address)));
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({
     "'',        false, 127.0.0.1, true",

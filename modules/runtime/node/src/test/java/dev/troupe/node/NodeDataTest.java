@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ class NodeDataTest {
   }
 
   /** What was written since the last index is indexed by the check, before the journal opens. */
+  @Tag("slow")
   @Test
   void eventIsFoundByItsTagAfterACrash() throws IOException {
     Path crashed = Files.createDirectories(folder.resolve("journal"));

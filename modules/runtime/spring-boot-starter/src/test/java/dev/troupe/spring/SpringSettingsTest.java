@@ -12,6 +12,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
@@ -130,6 +131,7 @@ class SpringSettingsTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void unresolvedPlaceholderIsRejected() {
     assertThatThrownBy(() -> load(Map.of(), Map.of("troupe.data-directory", "${DATA_DIR}/troupe")))

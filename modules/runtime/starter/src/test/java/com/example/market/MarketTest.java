@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs what the few seeds of the sweep may not choose. */
 @ExtendWith(SilentLog.class)
+@Tag("slow")
 class MarketTest {
   private static final List<Class<?>> EXTENSIONS =
       List.of(
@@ -93,7 +94,6 @@ class MarketTest {
     check(seed, ClusterStage.KILL);
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 1, also = 3)
   void promisesHoldThroughDeploysAndRollbacks(long seed) {
     check(
@@ -106,7 +106,6 @@ class MarketTest {
         Feature.NEW_VIEW_VERSION);
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 1)
   void promisesHoldThroughTheProceduresOfTheManual(long seed) {
     check(
@@ -120,13 +119,11 @@ class MarketTest {
         Feature.RESTORE);
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 1)
   void heapAndDiskDoNotGrowWithAge(long seed) {
     check(seed, Feature.AGING);
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @EnumSource(names = {"CHECKED_EXCEPTION", "ERROR", "STACK_OVERFLOW"})
   void callbackThatThrowsCostsOnlyItsItem(Downstream.Poison kind) {

@@ -18,6 +18,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.junit.jupiter.api.Tag;
 
 /** The application's own entities move while they are busy. */
 class EntityHandoffTest {
@@ -25,11 +26,13 @@ class EntityHandoffTest {
 
   record Add(int item) implements Wire {}
 
+  @Tag("slow")
   @SimulationTest(seeds = 2)
   void plannedStopAndRebalanceLoseNoMessage(long seed) {
     check(seed, new Shop(item -> "c" + item % 15));
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 1, also = 4)
   void shardThatIsPlacedDuringAPlannedStopLosesNoMessage(long seed) {
     check(seed, new Shop(item -> "c" + Math.min(Math.max(item, 500), 600)));

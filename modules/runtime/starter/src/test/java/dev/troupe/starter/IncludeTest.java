@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class IncludeTest {
 
   private final List<Integer> counts = new ArrayList<>();
 
+  @Tag("slow")
   @Test
   void includeAloneGivesAClusterOfOneNodeThatKeepsItsData() {
     var world = Simulation.seeded(1).config("include required(classpath(\"troupe.conf\"))");

@@ -25,8 +25,10 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.junit.jupiter.api.Tag;
 
 /** A framework, such as Spring, has started the node but not yet the application. */
+@Tag("slow")
 class SlowStartTest {
   private static final String SETTINGS =
       """

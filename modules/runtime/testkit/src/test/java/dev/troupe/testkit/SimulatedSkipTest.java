@@ -11,7 +11,9 @@ import dev.troupe.simulation.junit.SimulationTest;
 import java.util.List;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 class SimulatedSkipTest {
   private static final String CLUSTER =
       """

@@ -25,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -35,6 +36,7 @@ class TroupeTestKitTest {
     return TroupeTestKit.create(ConfigFactory.parseString(settings));
   }
 
+  @Tag("slow")
   @Test
   void sagasAndJobsRunInTheOrderOfTheirDueTimes(TroupeTestKit troupe) {
     var timeline = new Timeline();
@@ -47,6 +49,7 @@ class TroupeTestKitTest {
     assertThat(timeline.lines).isEqualTo(Timeline.IN_ORDER);
   }
 
+  @Tag("slow")
   @Test
   void sagasThatHaveLeftTheHeapWakeInOrder() {
     try (var troupe = with("troupe.saga { shards = 1, max-resident-sagas = 2 }")) {
@@ -63,6 +66,7 @@ class TroupeTestKitTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void scheduleHasEachOfItsTicks(TroupeTestKit troupe) {
     List<Instant> ticks = new CopyOnWriteArrayList<>();
@@ -78,6 +82,7 @@ class TroupeTestKitTest {
     assertThat(Duration.between(ticks.getFirst(), ticks.getLast())).isEqualTo(ofDays(6));
   }
 
+  @Tag("slow")
   @Test
   void blockingStepIsRetriedUntilItsDatabaseAcceptsIt(TroupeTestKit troupe) throws SQLException {
     try (var database = DriverManager.getConnection("jdbc:h2:mem:");
@@ -97,6 +102,7 @@ class TroupeTestKitTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void failedWaitShowsTheHistory(TroupeTestKit troupe) {
     var flow = new SagaFlow<>("order", 1, String.class);
@@ -131,6 +137,7 @@ class TroupeTestKitTest {
         .hasMessageContainingAll("  renew: done", "  renew#2: done", "  renew#3: skipped");
   }
 
+  @Tag("slow")
   @Test
   void skipNamesTheStepThatDoesNotEnd() {
     try (var troupe = with("pekko.actor.testkit.typed.timefactor = 0.2")) {

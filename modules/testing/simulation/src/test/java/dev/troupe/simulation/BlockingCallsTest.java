@@ -22,6 +22,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.japi.function.Effect;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The runner's calls, which block in simulated time. */
@@ -176,6 +177,7 @@ class BlockingCallsTest {
     return List.copyOf(log);
   }
 
+  @Tag("slow")
   @Test
   void waitThatIsNotSimulatedFailsTheRun() {
     try (var running = start(Simulation.seeded(1).blockedAfter(ofSeconds(1)), CallLimit.NONE)) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A counter that replies before it persists: found by a sweep, replayed from its seed. */
+@Tag("slow")
 class BuggyCounterTest {
 
   private static final DiskSettings SLOW =
@@ -47,7 +48,6 @@ class BuggyCounterTest {
     run(seed, Answers.WHEN_PERSISTED);
   }
 
-  @Tag("slow")
   @Test
   void theBuggyCounterIsFoundAndReplayed() {
     List<SimulationFailure> found = Sweep.seeds(1, 60).failures(seed -> run(seed, Answers.AT_ONCE));

@@ -20,6 +20,7 @@ import java.util.stream.LongStream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -78,6 +79,7 @@ class ExplainedSweepTest {
     return catchThrowable(() -> Sweep.seeds(1, 1).explainedIn(folder).run(test)).getMessage();
   }
 
+  @Tag("slow")
   @Test
   void faultsAreShrunkAndThePrintedFlagsReplayExactlyThatRun() {
     String text = failureOf(this::restarts);

@@ -24,6 +24,7 @@ import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.japi.function.Effect;
 import org.apache.pekko.japi.function.Procedure;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.Await;
 import scala.concurrent.duration.Duration;
@@ -100,6 +101,7 @@ class MainMethodTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void configOfMainIsBelowTheTestsSettingsAndSurvivesARollingUpdate() {
     var own =

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -115,6 +116,7 @@ class MessagesTest {
     assertThat(got.getLast()).isEqualTo(sent).isNotSameAs(sent);
   }
 
+  @Tag("slow")
   @Test
   void copiedAndSerializedMessagesGiveTheSameTrace() {
     Map<Messages, Object> outcomes = new TreeMap<>();

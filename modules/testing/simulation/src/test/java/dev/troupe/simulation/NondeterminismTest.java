@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 import org.assertj.core.api.AbstractThrowableAssert;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -36,6 +37,7 @@ class NondeterminismTest {
         .hasMessageContaining("(NondeterministicBehaviors.java:");
   }
 
+  @Tag("slow")
   @Test
   void endlessStepFailsTheRun() {
     leak(NondeterministicBehaviors::neverEnds)
@@ -43,6 +45,7 @@ class NondeterminismTest {
         .hasMessageContaining("NondeterministicBehaviors.lambda$neverEnds");
   }
 
+  @Tag("slow")
   @Test
   void blockingStepFailsTheRun() {
     leak(NondeterministicBehaviors::blocks)

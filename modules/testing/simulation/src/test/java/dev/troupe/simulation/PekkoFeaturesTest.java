@@ -13,6 +13,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The features of Pekko Typed work as usual, in virtual time. */
@@ -26,6 +27,7 @@ class PekkoFeaturesTest {
     notes.add(what + " at " + node.monotonic().nanos() / 1_000_000 + " ms");
   }
 
+  @Tag("slow")
   @Test
   void aSupervisedActorRestartsAfterItsBackoff() {
     try (Simulation sim = Simulation.seeded(1).nodes(1, node -> failing(node)).start()) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** A quorum-replicated, event-sourced counter on five nodes under chaos, and its broken twin. */
 @Timeout(300)
 @Execution(ExecutionMode.CONCURRENT) // the longest of all tests
+@Tag("slow")
 class ReplicatedCounterTest {
 
   private static final Duration CHAOS = Duration.ofSeconds(30);
@@ -45,7 +46,6 @@ class ReplicatedCounterTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void theSameSeedHasTheSameHashTwiceInOneJvm() {
     List<String> once = new ArrayList<>();
@@ -65,7 +65,6 @@ class ReplicatedCounterTest {
     run(seed, Counter.Answers.WHEN_PERSISTED, null);
   }
 
-  @Tag("slow")
   @Test
   void counterThatRepliesFirstIsCaught() {
     List<SimulationFailure> caught =

@@ -9,6 +9,7 @@ import dev.troupe.simulation.disk.DiskSettings;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that keeps exiting neither passes a test nor stops its time. */
@@ -78,6 +79,7 @@ class RestartLoopTest {
     assertThat(exits(world, sim -> sim.runFor(ofSeconds(10)))).isGreaterThan(5);
   }
 
+  @Tag("slow")
   @Test
   void allowedLoopIsSlowedDownSoThatTimeAdvances() {
     var world = livingFor(Duration.ZERO).withoutCheck(Check.RESTART_LOOP);

@@ -29,6 +29,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the job and its sender on the test's thread, with manual time. The test is the ledger. */
@@ -184,6 +185,7 @@ class InvoicingJobTest {
     assertThat(node.traced()).containsExactly("batch-started");
   }
 
+  @Tag("slow")
   @Test
   void smallBatchWaitsOnlyUntilTheBatchDelay() {
     due(raised(), 1);

@@ -102,6 +102,7 @@ class FaultProxyTest {
     assertThat(new String(wires.accept("b").getInputStream().readNBytes(4))).isEqualTo("late");
   }
 
+  @Tag("slow")
   @Test
   void stalledLinkAppliesBackpressure() throws Exception {
     wires.proxy.link("a", "b", new LinkRule.Stall());
@@ -150,6 +151,7 @@ class FaultProxyTest {
     assertThat(wires.proxy.figures("a", "b").swallowed()).isEqualTo(4);
   }
 
+  @Tag("slow")
   @Test
   void slowReceiverAppliesBackpressureOnHealthyAndSlowLinks() throws Exception {
     for (LinkRule rule :

@@ -31,6 +31,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A script's deeds mean what {@link dev.troupe.harness.world.World} says. */
@@ -82,6 +83,7 @@ class SimulatedWorldTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void rulesAreDirected() {
     world.link("ear", "mouth", new LinkRule.Drop());

@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
@@ -36,6 +37,7 @@ class ReportTest {
     assertThat(charts(page)).hasSize(8);
   }
 
+  @Tag("slow")
   @Test
   void bothSidesAndTheirVerdictsAreThere() {
     String html = Pages.html(SampleRun.input());
@@ -104,6 +106,7 @@ class ReportTest {
     Pages.parsed(Files.readString(file));
   }
 
+  @Tag("slow")
   @Test
   void twoMinutesOfFiveNodesAndTheirMessagesStayUnderTwoMegabytes() throws Exception {
     ReportInput sample = SampleRun.input(120, "Ada", "Long.");
@@ -184,6 +187,7 @@ class ReportTest {
         .contains("too long to keep the messages");
   }
 
+  @Tag("slow")
   @Test
   void runThatGoesWrongAllTheTimeStaysUnderTwoMegabytes() throws Exception {
     ReportInput sample = SampleRun.input();

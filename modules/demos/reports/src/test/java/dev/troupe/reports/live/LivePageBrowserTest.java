@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -132,6 +133,7 @@ class LivePageBrowserTest {
   }
 
   /** By the nodes' own times, however late the page hears of them. */
+  @Tag("slow")
   @Test
   void timeWithoutALeaderIsShown() throws Exception {
     long now = world.traceMicros();
@@ -145,6 +147,7 @@ class LivePageBrowserTest {
     browser.until(SAID + ".startsWith('node-2 leads in generation 3. Down: node-1.')");
   }
 
+  @Tag("slow")
   @Test
   void linksAndClocksAreHealedByClick() throws Exception {
     browser.click("From node-1 to node-2: passes. Break");

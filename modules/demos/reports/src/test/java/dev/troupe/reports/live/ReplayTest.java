@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class ReplayTest {
   @TempDir Path folder;
 
   /** The leader is paused at 3 s for 5 s; another takes over at 5 s. */
+  @Tag("slow")
   @Test
   void urlFragmentSelectsTheTime() throws Exception {
     assumeTrue(Browser.program().isPresent(), "apt-get install chromium");
@@ -47,6 +49,7 @@ class ReplayTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void hostileStringsStayText() throws Exception {
     assumeTrue(Browser.program().isPresent(), "apt-get install chromium");

@@ -79,6 +79,7 @@ class InvoicingClientsTest {
             Type.UNKNOWN);
   }
 
+  @Tag("slow")
   @Test
   void requestWithoutAnAnswerIsUnknownAndHoldsItsClientUntilThen() {
     api.answerSubmissions(n -> n == 1 ? 0 : 202);
@@ -198,6 +199,7 @@ class InvoicingClientsTest {
     assertThat(reads().getFirst().invocation().index()).isGreaterThan(answered);
   }
 
+  @Tag("slow")
   @Test
   void ledgerOfMoreThanOnePageIsReadWholeAndInOrder() {
     api.book(1201);
@@ -230,6 +232,7 @@ class InvoicingClientsTest {
     assertThat(theRead().get("due")).isEmpty();
   }
 
+  @Tag("slow")
   @Test
   void readThatFailsIsBegunAgain() {
     api.book(700);

@@ -2,11 +2,9 @@ package dev.troupe.scenarios.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Verdict;
 import dev.troupe.harness.script.Script;
-import dev.troupe.harness.script.Workload;
 import dev.troupe.reports.outcome.RunResult;
 import dev.troupe.reports.outcome.RunVerdict;
 import dev.troupe.scenarios.JobRegistry;
@@ -33,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * tests of particular scenarios share the runs with seed 1. {@code -Dscenarios=REGEX} selects
  * scenarios by name.
  */
+@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT) // each run is a separate simulation
 class KeptSeedsTest {
 
@@ -44,9 +43,6 @@ class KeptSeedsTest {
    * doing nothing. The twins that stall on purpose work for 1 s of their 16 s.
    */
   private static final long MAX_WORK_RATIO = 20;
-
-  /** The quick tier divides the request rate of the two-minute load tests by this. */
-  private static final int LOAD_DIVISOR = 4;
 
   private static final Stage STAGE = SimulatedStage.fast();
   private static final Map<String, Lazy> RUNS = new ConcurrentHashMap<>();
@@ -79,13 +75,6 @@ class KeptSeedsTest {
 
   @ParameterizedTest
   @MethodSource("scenarios")
-  void patternHoldsAndDoesRealWork(String name) {
-    assertHolds(name, isLoadTest(name) ? pattern(lighter(script(name))) : pattern(name));
-  }
-
-  @Tag("slow")
-  @ParameterizedTest
-  @MethodSource("scenarios")
   void patternHoldsTwinBreaksAndBothDoRealWork(String name) {
     conclusive(name);
   }
@@ -109,7 +98,6 @@ class KeptSeedsTest {
     return Stream.concat(kept, swarmed).distinct().filter(seed -> !seed.equals(alreadyRun));
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @MethodSource("furtherSeeds")
   void patternHoldsWithKeptSeedsAndRandomFaults(Seed seed) {
@@ -119,7 +107,6 @@ class KeptSeedsTest {
     assertThat(pattern.verdict()).as("%s: %s", seed, pattern.checks()).isEqualTo(RunVerdict.HOLDS);
   }
 
-  @Tag("slow")
   @Test
   void pushOnlyGossipBreaksOnlyDissemination() {
     Side twin = conclusive("rumour").twin();
@@ -127,14 +114,12 @@ class KeptSeedsTest {
     assertThat(twin.verdict("nobody-failed-needlessly")).isNotEqualTo(Verdict.BROKEN);
   }
 
-  @Tag("slow")
   @Test
   void gossipWithoutTombstonesResurrectsMembersButAccusesNobody() {
     assertThat(conclusive("churn").twin().verdict("nobody-failed-needlessly"))
         .isNotEqualTo(Verdict.BROKEN);
   }
 
-  @Tag("slow")
   @Test
   void forgedGossipIsRejectedOnlyWithSignatures() {
     Sides run = conclusive("poison");
@@ -142,7 +127,6 @@ class KeptSeedsTest {
     assertThat(run.twin().verdict("within-budget")).isNotEqualTo(Verdict.BROKEN);
   }
 
-  @Tag("slow")
   @Test
   void fixedTimeoutEvictsPausedNodesAndExceedsTheEvictionCap() {
     Side twin = conclusive("gc-pause").twin();
@@ -150,14 +134,12 @@ class KeptSeedsTest {
     assertThat(twin.verdict("evictions-are-capped")).isEqualTo(Verdict.BROKEN);
   }
 
-  @Tag("slow")
   @Test
   void fixedTimeoutFlapsOnASlowNetwork() {
     assertThat(conclusive("jittery-network").twin().verdict("no-flapping"))
         .isEqualTo(Verdict.BROKEN);
   }
 
-  @Tag("slow")
   @Test
   void sagaCompletesOrdersAndTheTwinsServicesStayIdempotent() {
     Sides run = conclusive("order-saga");
@@ -166,7 +148,6 @@ class KeptSeedsTest {
     assertThat(run.twin().verdict("each-effect-once")).isEqualTo(Verdict.HOLDS);
   }
 
-  @Tag("slow")
   @Test
   void hintsAreReplayedAndQuorumWritesAreSafeWithoutThem() {
     Sides run = conclusive("down-for-a-while");
@@ -175,13 +156,11 @@ class KeptSeedsTest {
     assertThat(run.twin().verdict("quorum-reads-see-writes")).isEqualTo(Verdict.HOLDS);
   }
 
-  @Tag("slow")
   @Test
   void cartsFilledOnBothSidesOfAPartitionBecomeSiblings() {
     assertThat(conclusive("shopping-cart").pattern().figure("siblings-read")).isPositive();
   }
 
-  @Tag("slow")
   @Test
   void localReadsAreNotLinearizable() {
     assertThat(conclusive("torn-cluster").twin().verdict("linearizable-cas-register"))
@@ -189,7 +168,6 @@ class KeptSeedsTest {
   }
 
   /** Three of five voters are a majority, so only a third slow voter delays a write. */
-  @Tag("slow")
   @Test
   void writesStayFastWithTwoSlowVotersButNotWithThree() {
     Side pattern = conclusive("slow-voters").pattern();
@@ -262,13 +240,6 @@ class KeptSeedsTest {
       }
       return result;
     }
-  }
-
-  /** Keeps all faults and checks. The cost of a run is proportional to its requests. */
-  private static Script lighter(Script script) {
-    Workload full = script.workload();
-    var rate = ConfigValueFactory.fromAnyRef(full.perSecond("rate", 0) / LOAD_DIVISOR + "/s");
-    return script.withWorkload(new Workload(full.kind(), full.settings().withValue("rate", rate)));
   }
 
   private static boolean isLoadTest(String name) {

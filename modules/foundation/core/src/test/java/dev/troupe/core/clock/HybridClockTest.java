@@ -94,6 +94,7 @@ class HybridClockTest {
   }
 
   /** The system clock was an hour fast, and is correct after the restart. */
+  @Tag("slow")
   @Test
   void noTimestampIsReusedAfterARestart() {
     off = Duration.ofHours(1);
@@ -215,6 +216,7 @@ class HybridClockTest {
     return new ClockStamp(HybridTime.first(wall), origin, wall.toEpochMilli(), 0, 0);
   }
 
+  @Tag("slow")
   @Test
   void commitWaitEndsSoonAfterAClockThatWasSetBackIsCorrected() throws Exception {
     var clock = new BoundedClock(KIT.system(), node, SETTINGS::maxError);

@@ -26,6 +26,7 @@ import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -206,6 +207,7 @@ class ReceiverDifferentialTest {
     return new Observed(client.received, thirdParty.received, events, !reached.get());
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource(Base.class)
   void wrappedActorBehavesLikeTheActorAlone(Base base) {

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -231,6 +232,7 @@ class SessionsTest {
     assertThat(sessions.find(RequestKey.of("behind"))).isEqualTo(new Sessions.Answered<>("kept"));
   }
 
+  @Tag("slow")
   @Test
   void restoredCopyAgreesWithTheOriginalWhateverTheClockDoes() {
     long[] errorsInMinutes = {0, 0, 0, 0, 50, -50, 70, -70, 200, -200, 525_600, -525_600};

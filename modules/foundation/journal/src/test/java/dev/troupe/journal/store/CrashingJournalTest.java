@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * journal must hold what it held after some batch: under {@code always} the last acknowledged one
  * or the one in flight, under {@code never} any since the last that was durable.
  */
+@Tag("slow")
 class CrashingJournalTest {
 
   private static final StoreSettings ALWAYS = settings(new FsyncPolicy.Always());
@@ -32,14 +33,12 @@ class CrashingJournalTest {
   /** The journal's content after the batch that ends at this offset. */
   private record State(StoreModel model, long end) {}
 
-  @Tag("slow")
   @Test
   void aCrashAtAnyOperationLosesNothingAcknowledgedAndBringsNothingDeletedBack()
       throws IOException {
     crashAtEveryOperation(ALWAYS, 300);
   }
 
-  @Tag("slow")
   @Test
   void withoutFsyncACrashAtAnyOperationLeavesTheStateAfterSomeBatch() throws IOException {
     crashAtEveryOperation(NEVER, 200);
@@ -70,7 +69,6 @@ class CrashingJournalTest {
     }
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void manyCrashesInARowLoseNothing(boolean always) throws IOException {

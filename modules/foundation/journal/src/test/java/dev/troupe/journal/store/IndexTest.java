@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +47,7 @@ class IndexTest {
   }
 
   /** A large one is encoded in parts. */
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {100, 200_000})
   void indexSurvivesEncodingAndDecoding(int writes) {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JournalStoreTest {
@@ -42,6 +43,7 @@ class JournalStoreTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void openingReadsOnlyTheCheckpointAndTheLogAfterIt() throws IOException {
     JournalStore store = open(storage);

@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RowsTest {
 
   /** Mostly ascending keys, as in the log, with some out of order. */
+  @Tag("slow")
   @Test
   void rowsAreFoundAfterOutOfOrderInserts() {
     for (int seed = 0; seed < 30; seed++) {

@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LsmTreeTest {
@@ -45,6 +46,7 @@ class LsmTreeTest {
   }
 
   /** Against a map, with a crash at any write to the disk. */
+  @Tag("slow")
   @Test
   void lastListOfFilesSurvivesACrash() throws IOException {
     int crashes = 0;
@@ -207,6 +209,7 @@ class LsmTreeTest {
   }
 
   /** Beyond this many keys, the builder no longer keeps a hash for each. */
+  @Tag("slow")
   @Test
   void filterOfVeryManyKeysIsSizedByTheEstimate() {
     int keys = KeyFilter.Builder.MAX_HASHES + 200_000;

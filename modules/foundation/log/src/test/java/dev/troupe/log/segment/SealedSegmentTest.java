@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damage in segments that opening does not look at, and crashes around the roll. */
@@ -43,6 +44,7 @@ class SealedSegmentTest {
     assertThat(first).hasSize(4240);
   }
 
+  @Tag("slow")
   @Test
   void aFlippedByteAnywhereInASealedSegmentIsFoundWhenItIsRead() throws IOException {
     for (int at = 0; at < first.length; at++) {
@@ -76,6 +78,7 @@ class SealedSegmentTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void truncatedSealedSegmentIsDetected() throws IOException {
     for (int size = 0; size < first.length; size++) {

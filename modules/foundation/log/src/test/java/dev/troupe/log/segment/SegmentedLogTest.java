@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SegmentedLogTest {
@@ -96,6 +97,7 @@ class SegmentedLogTest {
   }
 
   /** It goes to the file in parts. */
+  @Tag("slow")
   @Test
   void largeBatchIsAtomic() throws IOException {
     FaultyStorage crashing = new FaultyStorage();

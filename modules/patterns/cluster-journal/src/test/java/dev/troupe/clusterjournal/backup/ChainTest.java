@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -383,6 +384,7 @@ class ChainTest {
     assertThatThrownBy(this::newest).hasMessageContaining("the content of another file");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {5, 6})
   void flippedBitIsHarmlessOrItsFileIsNamed(int format) throws IOException {

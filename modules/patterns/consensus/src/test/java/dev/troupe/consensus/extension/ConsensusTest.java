@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ConsensusTest {
@@ -119,6 +120,7 @@ class ConsensusTest {
     return outcome.join();
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 2, mustReach = "crash")
   void oneLeaderWorksAndAcknowledgedCommandsApplyOnceUnderFaults(long seed) {
     running.clear();

@@ -38,6 +38,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.serialization.jackson.JacksonMigration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.pcollections.PSortedMap;
@@ -46,6 +47,7 @@ import org.pcollections.TreePMap;
 /**
  * Runs the same random commands on a state that is converted incrementally and on one that is not.
  */
+@Tag("slow")
 class IncrementalStatePropertyTest {
   private static final int STEPS = 40;
   private static final List<String> TEXTS =

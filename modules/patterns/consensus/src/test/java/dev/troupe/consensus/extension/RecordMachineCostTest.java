@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -156,6 +157,7 @@ class RecordMachineCostTest {
     return new Cost(SERIALIZED.get(), PARSED.get());
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {100, 1_000, 10_000})
   void commandsAndQueriesSerializeAndParseOnlyTheChangedEntries(int size) {

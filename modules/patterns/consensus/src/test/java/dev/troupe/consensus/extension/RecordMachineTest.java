@@ -186,6 +186,7 @@ class RecordMachineTest {
     assertThat(sim.log()).anyMatch(line -> line.contains("Join threw an exception"));
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {1, 200})
   void rejectedCommandLeavesNoChangeThatItMadeInPlace(int earlierNames) {
@@ -237,6 +238,7 @@ class RecordMachineTest {
     allVotersHave(List.of("bob"));
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n2", "n3"})
   void voterThatDivergedUnderTheFormerFormatIsRebuiltFromTheMajority(String odd) {

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SharedHeartbeatsTest {
@@ -142,6 +143,7 @@ class SharedHeartbeatsTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void nodeThatIsRolledBackGetsItsHeartbeatsOneByOne() {
     try (var sim = cluster().start().runFor(ofSeconds(3))) {

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 
 /** The real bodies on simulated disks and links, under faults. */
 class PaxosSimulationTest {
@@ -135,6 +136,7 @@ class PaxosSimulationTest {
     survives(seed, FIVE, LinkSettings.LOCAL_NETWORK);
   }
 
+  @Tag("slow")
   @SimulationTest(
       seeds = 20,
       mustReach = {"crash", "proposer-backed-off", "unknown"})

@@ -154,6 +154,7 @@ class BootstrapSimulationTest {
   }
 
   /** Two disks of three are permanently lost, so the third can never form a quorum. */
+  @Tag("slow")
   @SimulationTest(seeds = 3)
   void survivorCanForceANewCluster(long seed) {
     try (var group = new Group(seed, "[n1, n2, n3]", "n1", "n2", "n3")) {

@@ -14,6 +14,7 @@ import dev.troupe.simulation.disk.DiskSettings;
 import dev.troupe.simulation.network.Latency;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,6 +70,7 @@ class CatchUpSimulationTest {
     assertThat(((Value) read(sim, node).orElseThrow()).result().text()).isEqualTo("" + words);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void restartedMemberNeedsNoSnapshotAndTheLogIsThenReleased(boolean wasLeader) {
@@ -98,6 +100,7 @@ class CatchUpSimulationTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void slowFollowerIsReportedRedirectsReadsAndDelaysNoWrite() {
     try (var sim = start(1 << 20)) {

@@ -15,11 +15,13 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** In simulated time: how soon a group writes again, and how much one force of a disk covers. */
 @Timeout(300)
+@Tag("slow")
 class ThroughputSimulationTest {
 
   /** At the settings shipped, from the crash of the leader to the first write of another. */

@@ -32,6 +32,7 @@ import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -221,6 +222,7 @@ class StateGroupTest {
   }
 
   /** The client retries a change that has no reply, and the group applies it once. */
+  @Tag("slow")
   @SimulationTest(seeds = 25, mustReach = "crash")
   void eachChangeIsAppliedOnce(long seed) {
     var asked = new TreeMap<String, List<Outcome<Reserved>>>();

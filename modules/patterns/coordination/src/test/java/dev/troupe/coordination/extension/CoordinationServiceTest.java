@@ -26,6 +26,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -219,6 +220,7 @@ class CoordinationServiceTest {
   }
 
   /** Only the folders are set. The second run's default journal would not keep the value. */
+  @Tag("slow")
   @Test
   void localSystemNeedsNoSettingsAndKeepsItsDataInTheEmbeddedJournal(@TempDir Path folder)
       throws Exception {

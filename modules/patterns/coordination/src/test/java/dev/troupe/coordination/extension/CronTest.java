@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,6 +100,7 @@ class CronTest {
     return all.reversed();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(
       strings = {"UTC", "Europe/Berlin", "America/Santiago", "Australia/Lord_Howe", "Asia/Tehran"})
@@ -181,6 +183,7 @@ class CronTest {
         .hasMessageContaining(message);
   }
 
+  @Tag("slow")
   @Test
   void mutatedExpressionTicksOrIsRejected() {
     String alphabet = "0123456789*?/-,#LW @é\t";

@@ -26,6 +26,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.Cancellable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +74,7 @@ class JobQueueTest {
     };
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void backlogOutlastsAnOutageWhoseCauseIsLogged(int featureLevel) {
@@ -289,6 +291,7 @@ class JobQueueTest {
     sim.eventually(ofSeconds(20), "the new worker runs it", () -> !seen.isEmpty());
   }
 
+  @Tag("slow")
   @Test
   void fiveAttemptsOutlastAnOutageOfTenSeconds() {
     start(3, "");

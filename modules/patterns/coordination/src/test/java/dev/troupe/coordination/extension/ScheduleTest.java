@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,6 +68,7 @@ class ScheduleTest {
     sim.runFor(ofSeconds(downSeconds)).nodes().forEach(SimulatedNode::restart);
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 3)
   void eachTickIsEnqueuedOnceWhileNodesCrash(long seed) {
     try (var sim = cluster(seed)) {
@@ -110,6 +112,7 @@ class ScheduleTest {
     }
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"365, 20", "-365, 20", "365, 150", "-365, 150"})
   void wrongClockNeitherAddsNorSuppressesATick(int days, int seconds) {

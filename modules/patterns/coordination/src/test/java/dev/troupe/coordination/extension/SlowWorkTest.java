@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.Cancellable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -123,6 +124,7 @@ class SlowWorkTest {
     assertThat(jobs()).extracting(Job.Details::state).containsExactly("dead");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"'', true, 5", "'', false, 5", "troupe.coordination.jobs.concurrency = 1, true, 1"})
   void onlyADefaultWorkerPassesAJobThatHangs(String settings, boolean blocks, int open) {

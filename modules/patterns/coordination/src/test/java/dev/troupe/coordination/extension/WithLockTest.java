@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.Patterns;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WithLockTest {
@@ -46,6 +47,7 @@ class WithLockTest {
         .whenComplete((value, failure) -> contend(system));
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 2, mustReach = "crash")
   void atMostOneOfTwoCallersOnEachNodeWorks(long seed) {
     working.clear();

@@ -16,8 +16,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 
 /** One holder works at a time, and another takes over when it fails. */
+@Tag("slow")
 class ExclusiveTest {
 
   /** The latest acquisition of each node. */

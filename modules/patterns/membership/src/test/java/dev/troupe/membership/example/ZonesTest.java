@@ -14,9 +14,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the manual's examples of the extension. */
+@Tag("slow")
 class ZonesTest {
 
   private static void start(ActorSystem<?> system, Consumer<Membership.Snapshot> routing) {

@@ -66,6 +66,7 @@ class GossipClusterTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 3)
   void bothSidesOfAHealedPartitionAgree(long seed) {
     try (Simulation simulation = cluster.of(seed, 20).messages(Messages.COPIED).start()) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the protocol state as plain Java. */
@@ -247,6 +248,7 @@ class GossipStateTest {
 
   // Messages
 
+  @Tag("slow")
   @Test
   void everyMessageKeepsToItsLimit() {
     for (int seed = 0; seed < 20; seed++) {
@@ -292,6 +294,7 @@ class GossipStateTest {
     assertThat(newcomer.view().size()).isEqualTo(301);
   }
 
+  @Tag("slow")
   @Test
   void noTenSecondsExceedTheBudget() {
     for (int seed = 0; seed < 5; seed++) {

@@ -107,6 +107,7 @@ class PoisonTest {
         .orElse(-1);
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 2)
   void forgeriesAreAcceptedWithoutSignatures(long seed) {
     believed(seed, node -> KeyRing.NONE);
@@ -132,6 +133,7 @@ class PoisonTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 2, mustReach = "gossip-refused")
   void aStrangerGetsNothingIntoAClusterWithASharedKey(long seed) {
     unheard(seed, node -> Rings.shared("a", "a"), Rings.shared("b", "b"));

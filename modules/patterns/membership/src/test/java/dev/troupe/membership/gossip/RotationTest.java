@@ -108,6 +108,7 @@ class RotationTest {
   }
 
   /** The wrong order fails, which shows that the order matters. */
+  @Tag("slow")
   @SimulationTest(seeds = 1, mustReach = "gossip-refused")
   void aKeyThatIsUsedBeforeItIsAcceptedIsRefused(long seed) {
     cluster.rings = perNode("k1", "k1");

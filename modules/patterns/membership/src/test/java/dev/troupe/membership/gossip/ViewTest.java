@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The tree against a plain map. */
@@ -15,6 +16,7 @@ class ViewTest {
 
   private final Random random = new Random(11);
 
+  @Tag("slow")
   @Test
   void aViewIsAMapWhateverComesAndGoes() {
     for (int run = 0; run < 10; run++) {

@@ -8,9 +8,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks invariants after every step of random heartbeats, silences and pauses. */
+@Tag("slow")
 class HealthLawsTest {
 
   private static final long MS = Story.MS;

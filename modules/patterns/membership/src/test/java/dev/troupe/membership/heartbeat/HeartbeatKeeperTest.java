@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the heartbeat actor in real time: delivery, subscriptions and serialization. */
@@ -47,6 +48,7 @@ class HeartbeatKeeperTest {
     return new TestNode(id, directory, 1);
   }
 
+  @Tag("slow")
   @Test
   void twoNodesFindEachOtherHealthyAndTheThirdIsUnknown() {
     var one = KIT.spawn(HeartbeatKeeper.create(node("n1"), settings, 1, METADATA));

@@ -173,6 +173,7 @@ class HeartbeatSimulationTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 5, mustReach = "cascade-halted")
   void whenHalfOfTwentyAreCutOffNobodyIsFailedAndAllAreHealthyAfterwards(long seed) {
     try (var watchers = Watchers.of(seed, TWENTY).settle()) {

@@ -16,6 +16,7 @@ import dev.troupe.time.version.Siblings;
 import dev.troupe.time.version.VersionVector;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replicas with different data, and no client traffic. */
@@ -132,6 +133,7 @@ class AntiEntropyTest {
   }
 
   /** The keys exceed one message, and one round of requests. */
+  @Tag("slow")
   @Test
   void replicaCatchesUpOnThousandsOfKeys() {
     try (var cluster = Cluster.comparing(1, NEVER)) {

@@ -156,6 +156,7 @@ class CartTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void storeRunsInALocalActorSystemWithoutAConfiguredJournal(@TempDir Path folder) {
     var folders =

@@ -98,6 +98,7 @@ class HandoffTest {
   }
 
   /** All hints arrive while the opening of the first page is being persisted. */
+  @Tag("slow")
   @SimulationTest(seeds = 2)
   void burstLosesNoHint(long seed) {
     int burst = 5_000;
@@ -189,6 +190,7 @@ class HandoffTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 5, mustReach = "hints-replayed")
   void pagesAreReplayedInTheirOrderAlsoOneThatACrashLeftOpen(long seed) {
     try (var cluster = Cluster.of(seed, FAST + ", bytes-per-second = 20000")) {
@@ -238,6 +240,7 @@ class HandoffTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 5, mustReach = "hints-replayed")
   void expiredHintIsCountedAndItsKeyMarked(long seed) {
     try (var cluster = Cluster.of(seed, FAST + ", window = 20s")) {
@@ -262,6 +265,7 @@ class HandoffTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 5, mustReach = "hints-left-over")
   void hintWithoutSpaceIsCountedAndItsKeyMarked(long seed) {
     try (var cluster =
@@ -289,6 +293,7 @@ class HandoffTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 5, mustReach = "hints-replayed")
   void leavingNodeHandsItsHintsOver(long seed) {
     try (var cluster = Cluster.of(seed, FAST)) {
@@ -347,6 +352,7 @@ class HandoffTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 3, mustReach = "hints-replayed")
   void handoverPrefersTheTargetItself(long seed) {
     try (var cluster = Cluster.of(seed, FAST + ", bytes-per-second = 3000")) {
@@ -374,6 +380,7 @@ class HandoffTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 3, mustReach = "hints-replayed")
   void handoverWithoutCandidatesEndsAtOnceAndKeepsTheHints(long seed) {
     try (var cluster = Cluster.of(seed, FAST)) {
@@ -395,6 +402,7 @@ class HandoffTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 1, mustReach = "homes-settled")
   void markedKeysAreRepairedAndUnmarked(long seed) {
     var hints = HintsSettingsTest.settings(FAST + ", window = 2s");

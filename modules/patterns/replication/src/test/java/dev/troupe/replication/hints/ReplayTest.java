@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReplayTest {
@@ -125,6 +126,7 @@ class ReplayTest {
    * Messages are lost, duplicated and delayed. Hints are sent in order, and settled when
    * acknowledged.
    */
+  @Tag("slow")
   @Test
   void everyHintArrivesDespiteMessageLoss() {
     for (int seed = 0; seed < 300; seed++) {

@@ -277,6 +277,7 @@ class MovingTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 1)
   void hintsForDepartedNodeAreDeleted(long seed) {
     try (var sim = start(seed)) {

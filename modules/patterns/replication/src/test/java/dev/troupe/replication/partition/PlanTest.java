@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes join and leave at random, and each plans for itself. */
@@ -63,6 +64,7 @@ class PlanTest {
         .toList();
   }
 
+  @Tag("slow")
   @Test
   void sharesBecomeEvenWithMinimalMoves() {
     var random = new Random(5);

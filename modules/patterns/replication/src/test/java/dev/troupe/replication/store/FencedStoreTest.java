@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A write of a replaced holder is never read, whichever replica it reaches, and when. */
@@ -60,6 +61,7 @@ class FencedStoreTest {
   }
 
   /** Otherwise the next fenced write might not see the token, and accept an older one. */
+  @Tag("slow")
   @SimulationTest(seeds = 1)
   void aTokenNeedsALevelThatAQuorumReadMeets(long seed) {
     String near = "zones { here = [n1, n2], there = [n3, n4, n5] }";

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReplicaStateTest {
@@ -228,6 +229,7 @@ class ReplicaStateTest {
   }
 
   /** Each replica adds at most its limit, in any order of merges. */
+  @Tag("slow")
   @Test
   void siblingsStayWithinTheLimitTimesTheReplicas() {
     for (int seed = 0; seed < 200; seed++) {

@@ -28,6 +28,7 @@ class StoreSimulationTest {
     Stores.withClients(seed, sim -> sim.nemesis(nemesis).runFor(CHAOS.plusSeconds(5)));
   }
 
+  @Tag("slow")
   @SimulationTest(
       seeds = 20,
       mustReach = {"siblings", "crash", "pause"})

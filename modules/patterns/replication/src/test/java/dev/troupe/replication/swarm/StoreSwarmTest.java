@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Tag;
  * a quorum acknowledged may be lost.
  */
 @Tag("swarm")
+@Tag("slow")
 class StoreSwarmTest {
 
   private static final Duration FAULTS = Duration.ofSeconds(20);

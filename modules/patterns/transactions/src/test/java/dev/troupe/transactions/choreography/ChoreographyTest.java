@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ChoreographyTest {
@@ -94,6 +95,7 @@ class ChoreographyTest {
   }
 
   /** Also checks that the owner sees no outcome before the last event. */
+  @Tag("slow")
   @Test
   void sagaCompletesOrCompensatesInAnyEventOrder() {
     var ends = new TreeSet<SagaStatus>();

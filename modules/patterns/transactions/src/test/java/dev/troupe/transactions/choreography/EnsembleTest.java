@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Choreographed orders, with a crash at every point. */
 @Execution(ExecutionMode.CONCURRENT) // each story is a simulation of its own
+@Tag("slow")
 class EnsembleTest {
 
   /**
@@ -34,7 +35,6 @@ class EnsembleTest {
     };
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"", "reserve", "charge", "book", "ship"})
   void refusalOfAnyActionCompensatesTheOthers(String refused) {
@@ -50,7 +50,6 @@ class EnsembleTest {
   }
 
   /** With this many orders, a retry timer shares a write with the start of a new request. */
-  @Tag("slow")
   @Test
   void requestIsNotRetriedInTheWriteThatBeginsIt() {
     var retries = new ArrayList<TraceEvent>();
@@ -110,7 +109,6 @@ class EnsembleTest {
     }
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"sagas", "payments"})
   void participantReactsOnceAfterACrashAtAnyPoint(String node) {

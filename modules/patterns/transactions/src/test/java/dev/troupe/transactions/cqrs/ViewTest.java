@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Random;
 import org.apache.pekko.persistence.query.EventEnvelope;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A view through crashes, database outages and version changes. */
@@ -37,6 +38,7 @@ class ViewTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(
       seeds = 6,
       mustReach = {"crashed", "rebuilt", "new version", "view-building"})

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -148,6 +149,7 @@ class OutboxTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 5)
   void overflowKeepsEveryMessageInOrderThroughFailuresAndCrashes(long seed) {
     var random = new Random(seed);
@@ -204,6 +206,7 @@ class OutboxTest {
   }
 
   /** Unsent events are retained although their actors delete them; untagged events are not. */
+  @Tag("slow")
   @Test
   void journalRetainsOnlyUnsentEvents() {
     String small =

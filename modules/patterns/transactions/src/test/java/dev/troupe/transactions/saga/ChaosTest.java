@@ -8,8 +8,10 @@ import dev.troupe.simulation.junit.SimulationTest;
 import dev.troupe.transactions.saga.Participant.Perform;
 import java.time.Duration;
 import java.util.EnumSet;
+import org.junit.jupiter.api.Tag;
 
 /** Runs many orders under all kinds of fault; afterwards an operator resumes the parked ones. */
+@Tag("slow")
 class ChaosTest {
 
   private static final int ORDERS = 12;

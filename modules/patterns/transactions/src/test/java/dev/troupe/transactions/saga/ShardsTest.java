@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes the numbers of shards and owners while sagas are in flight and starts are retried. */
+@Tag("slow")
 class ShardsTest {
 
   private static final List<String> HOMES = List.of("a", "b", "c");
@@ -149,7 +150,6 @@ class ShardsTest {
         .toList();
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 5)
   void sagaRunsOnceWhenTheNumberOfShardsChanges(long seed) {
     try (var sim = world(seed)) {
@@ -160,7 +160,6 @@ class ShardsTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 5)
   void sagaRunsOnceWhileOwnersAdoptANewListInAnyOrder(long seed) {
     try (var sim = world(seed)) {
@@ -175,7 +174,6 @@ class ShardsTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 5)
   void startIsAnsweredWhileSomeOwnersLackTheNewList(long seed) {
     try (var sim = world(seed, "ab")) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.transactions.saga.Participant.Perform;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Complete orders on simulated nodes, with at most one crash. */
@@ -11,6 +12,7 @@ class ShopTest {
 
   private static final Duration SOON = Duration.ofMinutes(1);
 
+  @Tag("slow")
   @Test
   void everyScriptedOrderHasItsExpectedOutcome() {
     for (Script script : Script.all()) {
@@ -23,6 +25,7 @@ class ShopTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void deadlineDuringAnOutageCompensatesTheSaga() {
     var silent = Script.all().stream().filter(s -> s.silent().contains("charge")).findFirst();

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Transactions over two external databases, while nodes crash and the databases fail or hang. */
@@ -91,6 +92,7 @@ class ResourceTest {
         });
   }
 
+  @Tag("slow")
   @SimulationTest(
       seeds = 5,
       mustReach = {

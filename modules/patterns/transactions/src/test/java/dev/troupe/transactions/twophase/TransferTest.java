@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -124,6 +125,7 @@ class TransferTest {
   }
 
   /** The coordinator is partitioned from all but the participant on its own node. */
+  @Tag("slow")
   @Test
   void commitIsNotAnnouncedBeforeItIsDecided() {
     var cut = new ArrayList<Runnable>();

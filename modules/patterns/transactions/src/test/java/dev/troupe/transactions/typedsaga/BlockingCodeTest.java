@@ -19,6 +19,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +73,7 @@ class BlockingCodeTest {
     assertThat(counter.state("sum").toCompletableFuture().get()).isEqualTo(100);
   }
 
+  @Tag("slow")
   @Test
   void slowFunctionIsNotStarvedByFastOnesWithItsKey() throws Exception {
     var slowCalls = new AtomicInteger();

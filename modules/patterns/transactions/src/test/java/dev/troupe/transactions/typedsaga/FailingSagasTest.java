@@ -95,6 +95,7 @@ class FailingSagasTest {
         .value();
   }
 
+  @Tag("slow")
   @Test
   void defaultRetriesOutlastANightAndLogTheCause() {
     try (var sim = start("shards = 1")) {

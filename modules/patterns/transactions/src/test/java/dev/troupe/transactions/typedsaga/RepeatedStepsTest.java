@@ -18,6 +18,7 @@ import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.Step;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -81,6 +82,7 @@ class RepeatedStepsTest extends OneNodeOfSagas {
             "listed 0", "listed 2", "listed 3", "0 []", "1 []", "2 [0, 2]", "3 [0, 2, 4]");
   }
 
+  @Tag("slow")
   @Test
   void participantGetsEachElementAsItsDataInEachRound() {
     participants =
@@ -114,6 +116,7 @@ class RepeatedStepsTest extends OneNodeOfSagas {
     assertThat(after(ofSeconds(1), 2).status()).isEqualTo(PARKED);
   }
 
+  @Tag("slow")
   @Test
   void eachRoundHasItsOwnKeyAndTheSagaDoesNotGrow() {
     var month = flow.sleep("month", ofDays(30));

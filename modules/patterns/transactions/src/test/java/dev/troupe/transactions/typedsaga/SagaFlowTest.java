@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.Patterns;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -169,6 +170,7 @@ class SagaFlowTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void deadlineThatPassedWithoutTheDefinitionEndsTheWaitAfterTheNextDeploy() {
     flow.deadline(ofMinutes(1)).await(APPROVAL, ofDays(30));

@@ -156,6 +156,7 @@ class SagasTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 3)
   void eachStepAppliesOnceAcrossCrashes(long seed) {
     var random = new SplittableRandom(seed);

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.IntSummaryStatistics;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -110,6 +111,7 @@ class SlowStepsTest extends OneNodeOfSagas {
    * The first 64 calls alone take longer than the timeout, and the provider performs every
    * duplicate.
    */
+  @Tag("slow")
   @Test
   void providerThatIsTooSlowForTheDefaultLimitCatchesUp() {
     var busyUntil = new AtomicLong();

@@ -231,6 +231,7 @@ class GroupEndpointsTest {
   }
 
   /** To look does nothing, so a client is not told that something may have been done. */
+  @Tag("slow")
   @Test
   void leaderThatMissesTheStatusQueryGetsNoChange() {
     member(N1, Optional.of(N2), Members.of(List.of(N1, N2)));

@@ -32,6 +32,7 @@ import java.util.function.Function;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the exact response for each reply of the group. */
@@ -160,6 +161,7 @@ class RegisterEndpointsTest {
     assertThat(put()).isEqualTo("409 {\"error\":\"another command has sequence 1\"}");
   }
 
+  @Tag("slow")
   @Test
   void missingGroupDidNothingAndSilentGroupIsUnknown() {
     assertThat(put())

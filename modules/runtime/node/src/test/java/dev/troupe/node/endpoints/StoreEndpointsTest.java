@@ -28,6 +28,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.persistence.testkit.javadsl.EventSourcedBehaviorTestKit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The store's endpoints, on the only running node of a ring of two. */
@@ -124,6 +125,7 @@ class StoreEndpointsTest {
     return hear(endpoints.put(key, level, new StoreBody(value, context.orElse(""))));
   }
 
+  @Tag("slow")
   @Test
   void siblingsAreAListAndAWriteWithTheirContextReplacesThem() {
     start("");
@@ -138,6 +140,7 @@ class StoreEndpointsTest {
         .isEqualTo(List.of("milk and eggs"));
   }
 
+  @Tag("slow")
   @Test
   void deletedKeyIsNotFoundAndReturnsItsContext() {
     start("");
@@ -150,6 +153,7 @@ class StoreEndpointsTest {
     assertThat((String) gone.fields().get("context")).startsWith("n1~");
   }
 
+  @Tag("slow")
   @Test
   void writeThatMissesItsLevelHasUnknownOutcome() {
     start("");
@@ -167,6 +171,7 @@ class StoreEndpointsTest {
             });
   }
 
+  @Tag("slow")
   @Test
   void contextOfAnotherKeyOrOneThatWasChangedIsABadRequest() {
     start("");

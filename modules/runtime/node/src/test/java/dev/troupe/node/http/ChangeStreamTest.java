@@ -25,6 +25,7 @@ import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.ServerBinding;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A stream resumes without missing a change, or reports that it cannot. */
@@ -145,6 +146,7 @@ class ChangeStreamTest {
     response.body().close();
   }
 
+  @Tag("slow")
   @Test
   void watchersLeaveConnectionsForOtherRequests() throws Exception {
     var watchers = new ArrayList<HttpResponse<Stream<String>>>();

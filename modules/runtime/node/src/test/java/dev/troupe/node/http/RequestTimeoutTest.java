@@ -16,6 +16,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A request that the HTTP server times out has an unknown outcome. */
@@ -34,6 +35,7 @@ class RequestTimeoutTest {
     kit.shutdownTestKit();
   }
 
+  @Tag("slow")
   @Test
   void timedOutRequestHasAnUnknownOutcome() throws Exception {
     List<Endpoint<String>> silent =

@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -144,6 +145,7 @@ class SagaVersionsTest {
         .toList();
   }
 
+  @Tag("slow")
   @Test
   void sagaRunsItsCallersVersionAndWaitsForANodeThatHasIt() {
     start(3, SagaVersionsTest::onlyFirst);
@@ -164,6 +166,7 @@ class SagaVersionsTest {
         .allMatch(it -> it.status() == SagaStatus.COMPLETED && it.steps().size() == 3);
   }
 
+  @Tag("slow")
   @Test
   void releaseThatOnlyKnowsAVersionFinishesItsSagasAfterARollback() {
     start(1, SagaVersionsTest::knowsSecond);
@@ -186,6 +189,7 @@ class SagaVersionsTest {
             new ShardVersions.Version(1, 0, 0, true), new ShardVersions.Version(2, 0, 0, true));
   }
 
+  @Tag("slow")
   @Test
   void buildThatContradictsARecordedVersionStartsNothing(@TempDir Path folder) {
     Path file = folder.resolve("types.txt");
@@ -213,6 +217,7 @@ class SagaVersionsTest {
     assertThat(approve("n1", 0, 4)).allMatch(it -> it.status() == SagaStatus.COMPLETED);
   }
 
+  @Tag("slow")
   @Test
   void sagasOfARemovedNameAreReportedUntilItIsDeployedAgain() {
     start(3, transactions -> null);
@@ -244,6 +249,7 @@ class SagaVersionsTest {
     return call("n1", any -> Transactions.get(systems.get("n1")).inventory().report()).rows();
   }
 
+  @Tag("slow")
   @Test
   void startAwaitsTheRecordsForItsOwnTimeout() {
     start(3, SagaVersionsTest::onlyFirst);

@@ -98,6 +98,7 @@ class BankTest {
     Variations.agree(new Bank(true), SEEDS, BankTest::history, h -> definition(h, true));
   }
 
+  @Tag("slow")
   @Test
   void verdictIsInvariantUnderEquivalentHistories() {
     Variations.stay(

@@ -16,6 +16,7 @@ import dev.troupe.checkers.history.Operation.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CounterBoundsTest {
@@ -68,12 +69,14 @@ class CounterBoundsTest {
         .hasMessageContaining("more than 64 bits");
   }
 
+  @Tag("slow")
   @Test
   void countersAgreeWithTheSumsOfAllSubsets() {
     Variations.agree(
         new CounterBounds(), SEEDS, CounterBoundsTest::counters, CounterBoundsTest::subsets);
   }
 
+  @Tag("slow")
   @Test
   void counterVerdictIsInvariantUnderEquivalentHistories() {
     Adds.stay(new CounterBounds(), CounterBoundsTest::counters, "3");

@@ -105,6 +105,7 @@ class ConvergenceTest {
         .contains("x was written after the settle mark");
   }
 
+  @Tag("slow")
   @Test
   void agreesWithItsDefinition() {
     Variations.agree(

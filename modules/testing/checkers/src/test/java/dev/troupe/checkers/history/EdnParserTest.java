@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -120,6 +121,7 @@ class EdnParserTest {
   }
 
   /** An independent parser reads the same from whatever both accept. */
+  @Tag("slow")
   @Test
   void generatedValuesAreReadAsByAnotherParser() {
     for (long seed = 0; seed < 20_000; seed++) {

@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What we export, we read as the same history. A process that goes on after unknown has a new
  * number in EDN, which keeps its remainder by the number of processes; Jepsen's own rule.
  */
+@Tag("slow")
 class EdnRoundTripTest {
   private static final ObjectMapper JSON = new ObjectMapper().setNodeFactory(Numbers.JSON);
   private static final int PROCESSES = 3;

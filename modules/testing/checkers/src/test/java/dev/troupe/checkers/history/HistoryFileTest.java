@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -261,6 +262,7 @@ class HistoryFileTest {
         .hasMessageContaining("jepsen.util");
   }
 
+  @Tag("slow")
   @Test
   void largeValueIsReadAndALineWithoutEndIsRejected() {
     String value = "\"" + "x".repeat(5_000_000) + "\"";
@@ -424,6 +426,7 @@ class HistoryFileTest {
   }
 
   /** A buffer ends anywhere: in a line, a line end, an escape sequence. */
+  @Tag("slow")
   @Test
   void longTextsAreReadAcrossTheirBuffers() {
     for (int size = (1 << 16) - 60; size < (1 << 16) + 5; size++) {

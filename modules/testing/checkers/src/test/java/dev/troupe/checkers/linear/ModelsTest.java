@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +63,7 @@ class ModelsTest {
   }
 
   /** Sequences share an array; none may see what another appended. */
+  @Tag("slow")
   @Test
   void sequencesThatShareAnArrayAreIndependent() {
     for (long seed = 0; seed < 300; seed++) {
@@ -96,6 +98,7 @@ class ModelsTest {
   }
 
   /** Rows share an array too, which must be each one's own whenever it is asked. */
+  @Tag("slow")
   @Test
   void versionsThatShareAnArrayAreIndependent() {
     for (long seed = 0; seed < 300; seed++) {

@@ -13,6 +13,7 @@ import dev.troupe.checkers.history.Operation.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
@@ -64,6 +65,7 @@ class PropertiesTest {
         });
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @FieldSource("SPECS")
   void namesOfValuesDoNotMatter(Spec spec) {

@@ -73,6 +73,7 @@ class ExactlyOnceTest {
         new ExactlyOnce(), 40_000, ExactlyOnceTest::history, ExactlyOnceTest::definition);
   }
 
+  @Tag("slow")
   @Test
   void verdictIsInvariantUnderEquivalentHistories() {
     Variations.stay(

@@ -40,11 +40,13 @@ class ClusterTest {
   }
 
   /** A region throws when a shard has moved unexpectedly, and Pekko restarts it. */
+  @Tag("slow")
   @Test
   void aRegionThatPekkoRestartsDoesNotFailTheRun() {
     Shop.runWithFaults(9, Duration.ofMinutes(1));
   }
 
+  @Tag("slow")
   @Test
   void rememberedEntitiesSurviveAPowerFailureOfAllNodes() {
     var world = shop.nodes(1, 3).config("pekko.cluster.sharding.remember-entities = on");

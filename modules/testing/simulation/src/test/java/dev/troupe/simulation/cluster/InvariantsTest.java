@@ -15,6 +15,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each cluster invariant holds until a fault breaks it. */
@@ -96,6 +97,7 @@ class InvariantsTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void itemAcknowledgedBeforePersistingIsLost() {
     var shop = new Shop();

@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which bytes survive a crash, for plain files and for the real log. */
@@ -313,6 +314,7 @@ class SimulatedDiskTest {
    * The log of {@code modules/foundation/log}, crashed in the middle of any write, loses nothing
    * committed.
    */
+  @Tag("slow")
   @Test
   void theLogKeepsEveryCommittedRecordOverAThousandSeeds() throws IOException {
     for (long seed = 0; seed < 1_000; seed++) {

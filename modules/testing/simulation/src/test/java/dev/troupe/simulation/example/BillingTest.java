@@ -7,6 +7,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class BillingTest {
 
   @AfterEach
@@ -34,7 +35,6 @@ class BillingTest {
   }
 
   @Test
-  @Tag("slow")
   void namedSettingFixesTheSplitBrain() {
     Billing.settings = Billing.ITS_OWN + "troupe.cluster.formation = on, troupe.voters = [a, b, c]";
 

@@ -19,6 +19,7 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,7 @@ class ClusterExplanationTest {
         .doesNotContain("at dev.troupe.simulation.");
   }
 
+  @Tag("slow")
   @Test
   void exceptionWithAnIdentityHashIsExplained() {
     Runnable failing =

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Tag;
  * have been written, and everything acknowledged afterwards is guaranteed again.
  */
 @Tag("swarm")
+@Tag("slow")
 class EmbeddedJournalSwarmTest {
 
   private static final int TICKS = 160;

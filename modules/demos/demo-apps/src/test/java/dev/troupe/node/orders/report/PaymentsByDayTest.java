@@ -26,6 +26,7 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the payments persisted is what the report shows. */
@@ -90,6 +91,7 @@ class PaymentsByDayTest {
     assertThat(read("ada", 1, 10).total()).isEqualTo(2);
   }
 
+  @Tag("slow")
   @Test
   void customerNameIsNotInterpretedAsSql() throws SQLException {
     paid("ada/1", 100, "2026-12-24T08:00:00Z", false);

@@ -25,10 +25,10 @@ import org.junit.jupiter.api.Test;
  * Seeded random histories, checked once by the checkers and once by their definitions, restated
  * with loops over raw lines.
  */
+@Tag("slow")
 class BruteForceTest {
   private static final int HISTORIES = 20_000;
 
-  @Tag("slow")
   @Test
   void everyInvoiceOnce() {
     agree(new EveryInvoiceOnce(), BruteForceTest::everyInvoiceOnce);

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The bound on a silence, against beats that are really sent: seeded random faults, rhythms and
  * delays, played in milliseconds.
  */
+@Tag("slow")
 class SilenceTest {
 
   private static final int RUNS = 400;

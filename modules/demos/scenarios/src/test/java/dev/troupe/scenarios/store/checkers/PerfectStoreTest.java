@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -108,6 +109,7 @@ class PerfectStoreTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void lostSiblingIsDetected() {
     int tried = 0;
@@ -136,6 +138,7 @@ class PerfectStoreTest {
     assertThat(tried).isGreaterThan(HISTORIES / 2);
   }
 
+  @Tag("slow")
   @Test
   void replacedValueAsASiblingIsDetected() {
     int tried = 0;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.core.settings.SettingsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ class PemKeysTest {
 
   @TempDir Path folder;
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({
     "genrsa -traditional, RSA PRIVATE",
@@ -31,6 +33,7 @@ class PemKeysTest {
     assertThat(files.read().expiry()).isInTheFuture();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({
     "0, 'serverAuth,clientAuth', not valid now",

@@ -214,6 +214,7 @@ class DiskSimulationTest {
   }
 
   /** This holds for any batch size and snapshot trigger, and with frequent restarts. */
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(
       strings = {

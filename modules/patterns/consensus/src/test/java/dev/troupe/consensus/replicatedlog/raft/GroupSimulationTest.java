@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Timeout;
  * histories of clients that are linearizable and exactly once.
  */
 @Timeout(600)
+@Tag("slow")
 class GroupSimulationTest {
 
   private static final Duration CHAOS = Duration.ofSeconds(10);
@@ -142,7 +143,6 @@ class GroupSimulationTest {
     assertThat(verdict.verdict()).as("%s %s", verdict, verdict.evidence()).isEqualTo(Verdict.HOLDS);
   }
 
-  @Tag("slow")
   @SimulationTest(
       seeds = 5,
       mustReach = {"crash", "pause", "kill", "leader-elected", "log-compacted"})
@@ -150,7 +150,6 @@ class GroupSimulationTest {
     run(seed, Nemesis.chaos().every(Duration.ofSeconds(3)).until(CHAOS));
   }
 
-  @Tag("slow")
   @SimulationTest(
       seeds = 4,
       mustReach = {"crash", "snapshot-installed"})

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The minds alone, over thousands of seeds: figure 3 after every step, sessions, reads. */
+@Tag("slow")
 class ModelTest {
 
   private static final List<String> THREE = List.of("n1", "n2", "n3");
@@ -77,7 +78,6 @@ class ModelTest {
   }
 
   /** From a majority to few that commit, and back, while voters change and everything fails. */
-  @Tag("slow")
   @Test
   void invariantsHoldWhileRulesChange() {
     var reached =
@@ -87,7 +87,6 @@ class ModelTest {
   }
 
   /** A node restarts under its old name, without its votes and acknowledged entries. */
-  @Tag("slow")
   @Test
   void invariantsHoldWhenDisksAreLost() {
     var reached = sweep(seeds(300), FIVE, "", FaultProfile.BAD_WITH_LOST_DISKS);
@@ -97,7 +96,6 @@ class ModelTest {
   }
 
   /** Until it is re-admitted, the new journal completes each commit quorum. */
-  @Tag("slow")
   @Test
   void invariantsHoldWhenDisksAreLostThatEveryCommitNeeds() {
     var all = "quorum { kind = flexible, second = 3 }";
@@ -106,7 +104,6 @@ class ModelTest {
   }
 
   /** n1 and either n2 or n3 are enough; without n1 it takes all the others but one. */
-  @Tag("slow")
   @Test
   void invariantsHoldWhileWeightedVotersChange() {
     var weighted =
@@ -119,7 +116,6 @@ class ModelTest {
   }
 
   /** Two commit: of five voters four elect, of three two. */
-  @Tag("slow")
   @Test
   void invariantsHoldWhileVotersOfAFlexibleQuorumChange() {
     var flexible =
