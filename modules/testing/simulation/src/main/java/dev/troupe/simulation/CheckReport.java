@@ -63,9 +63,9 @@ record CheckReport(ClusterCheck check, Simulation sim, Optional<Outages> workloa
                 all.add(
                     "whether the stream of %s, which seems finite, needed a restart after its failure"
                         .formatted(it)));
-    List<String> unread = activity.projections().unreadTags();
+    List<String> unread = activity.projections().unreadTags(sim.database());
     if (!unread.isEmpty()) {
-      all.add("the events with the tags %s, which no projection reads".formatted(unread));
+      all.add("the events with the tags %s, which no Pekko Projection reads".formatted(unread));
     }
     int types = sim.context().sharedState().writeTrap().types().size();
     if (types > StorageFaults.MAX_TYPES) {

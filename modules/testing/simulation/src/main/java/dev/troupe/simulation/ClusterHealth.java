@@ -51,6 +51,10 @@ record ClusterHealth(Simulation sim, Optional<Outages> workload, Duration timeou
     await(NO_RECOVERY, this::membership);
     Duration since = sim.time();
     await(NO_RECOVERY, () -> all(since));
+    // A later stage could restart a projection that has given up.
+    var behind = sim.database().activity().projections().behindNow();
+    Duration read = sim.time();
+    await(QuietMinute.BEHIND, () -> unlessBackingOff(read, behind.get()));
   }
 
   private Stream<String> all(Duration since) {
@@ -59,12 +63,14 @@ record ClusterHealth(Simulation sim, Optional<Outages> workload, Duration timeou
         .flatMap(it -> it);
   }
 
-  /** A supervisor whose backoff outlasts the wait may still start a stream again. */
   private Stream<String> streams(Duration since) {
-    var shared = sim.context().sharedState();
-    return shared.handledFailures().lastRestart().compareTo(since.plus(timeout)) > 0
-        ? Stream.empty()
-        : shared.streams().stopped().stream();
+    return unlessBackingOff(since, sim.context().sharedState().streams().stopped());
+  }
+
+  /** A restart whose backoff outlasts this wait may still help. The last minute waits for it. */
+  private Stream<String> unlessBackingOff(Duration since, List<String> problems) {
+    Duration restart = sim.context().sharedState().handledFailures().lastRestart();
+    return restart.compareTo(since.plus(timeout)) > 0 ? Stream.empty() : problems.stream();
   }
 
   private Stream<String> membership() {

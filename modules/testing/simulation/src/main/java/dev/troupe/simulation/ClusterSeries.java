@@ -220,14 +220,15 @@ final class ClusterSeries {
           ClusterStage.UPDATE.name(),
           "the nodes are %s one by one, with version %s"
               .formatted(replacesNodes ? "replaced" : "restarted", release),
-          () ->
-              complete(
-                  replacesNodes
-                      ? orchestrator.rollingUpdate(version, byNode)
-                      : orchestrator.updateInPlace(version, byNode)));
-    }
-    if (check.previous.isPresent()) {
-      sim.database().activity().projections().forgetStopped();
+          () -> {
+            complete(
+                replacesNodes
+                    ? orchestrator.rollingUpdate(version, byNode)
+                    : orchestrator.updateInPlace(version, byNode));
+            if (check.previous.isPresent()) {
+              sim.database().activity().projections().forgetStopped();
+            }
+          });
     }
   }
 

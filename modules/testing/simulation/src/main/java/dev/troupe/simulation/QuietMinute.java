@@ -16,7 +16,7 @@ record QuietMinute(Simulation sim, List<String> exits, Duration timeout) {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Duration MAX_BACKOFF = Duration.ofMinutes(15);
   private static final String KEEPS_FAILING = "something keeps failing without any fault";
-  private static final String BEHIND = "a projection does not catch up";
+  static final String BEHIND = "a projection does not catch up";
 
   void await() {
     var failures = sim.context().sharedState().handledFailures();

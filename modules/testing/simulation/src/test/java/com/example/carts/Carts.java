@@ -121,7 +121,7 @@ final class Carts {
     }
   }
 
-  private record Session(Connection connection) implements JdbcSession {
+  record Session(Connection connection) implements JdbcSession {
     static Session of(DataSource pool) {
       try {
         return new Session(pool.getConnection());

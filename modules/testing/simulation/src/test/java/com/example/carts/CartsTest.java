@@ -60,7 +60,8 @@ class CartsTest {
                         .node("n1")
                         .call("pause", it -> ProjectionManagement.get(it).pause(id)));
     assertThatThrownBy(() -> check.run(1))
-        .hasMessageContaining("a projection does not catch up: the projection of the tag 'carts'");
+        .hasMessageContainingAll(
+            "a projection does not catch up", "the projection of the tag 'carts'");
   }
 
   @Test

@@ -133,6 +133,18 @@ class FailingStreamsTest {
   }
 
   @Test
+  void similarStreamFromAnotherLineIsNoRestart() {
+    assertFails(
+        check(
+            system ->
+                ticks()
+                    .map(this::poison)
+                    .run(system)
+                    .whenComplete((done, failure) -> ticks().map(String::strip).run(system))),
+        "was not started again");
+  }
+
+  @Test
   void singleElementMayFail() {
     check(it -> Source.single("once").map(this::poison).run(it)).run(1);
     assertThat(poisoned).hasSize(3);
@@ -140,15 +152,17 @@ class FailingStreamsTest {
 
   @Test
   void streamThatTheApplicationStartsAgainPasses() {
-    check(this::runAgainAfterAFailure).run(1);
+    check(it -> runAgainAfterAFailure(ticks(), it)).run(1);
     assertThat(poisoned).hasSize(3);
   }
 
-  private void runAgainAfterAFailure(ActorSystem<?> system) {
-    ticks()
+  private void runAgainAfterAFailure(Source<String, Cancellable> source, ActorSystem<?> system) {
+    source
+        .async()
         .map(it -> poisoned.size() < 3 ? poison(it) : it)
         .run(system)
-        .whenComplete((done, failure) -> runAgainAfterAFailure(system));
+        .whenComplete(
+            (done, failure) -> runAgainAfterAFailure(ticks().initialDelay(ofSeconds(1)), system));
   }
 
   @Test

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class PostgresConnection implements InvocationHandler {
   private static final Pattern TAKES_SQL = Pattern.compile("prepare.*|execute.*|addBatch");
 
+  private static final Pattern ROLLBACK = Pattern.compile("(?i)\\s*+ROLLBACK\\b");
+
   private final Connection connection;
   private final Object target;
   private final BiConsumer<String, Optional<SQLException>> outcomes;
@@ -60,7 +62,11 @@ final class PostgresConnection implements InvocationHandler {
     }
     boolean takesSql = TAKES_SQL.matcher(method.getName()).matches();
     if (isAborted.get()) {
-      continueAborted(method.getName());
+      continueAborted(method.getName(), arguments == null ? sql : arguments[0]);
+    }
+    if (method.getName().equals("getConnection")) {
+      return new PostgresConnection(connection, connection, "", isAborted, outcomes)
+          .as(Connection.class);
     }
     try {
       if (takesSql && arguments != null && arguments[0] instanceof String given) {
@@ -85,13 +91,16 @@ final class PostgresConnection implements InvocationHandler {
   }
 
   /** After a failed statement, PostgreSQL runs no other until a rollback, and commits nothing. */
-  private void continueAborted(String method) throws SQLException {
-    if (method.equals("rollback")) {
+  private void continueAborted(String method, @Nullable Object argument) throws SQLException {
+    boolean executes = method.startsWith("execute");
+    if (method.equals("rollback")
+        || (executes && ROLLBACK.matcher(String.valueOf(argument)).lookingAt())) {
       isAborted.set(false);
-    } else if (method.equals("commit") || method.equals("setAutoCommit")) {
+    } else if (method.equals("commit")
+        || (method.equals("setAutoCommit") && Boolean.TRUE.equals(argument))) {
       isAborted.set(false);
       connection.rollback();
-    } else if (method.startsWith("execute")) {
+    } else if (executes) {
       throw new SQLException("an earlier statement has aborted this transaction", "25P02");
     }
   }

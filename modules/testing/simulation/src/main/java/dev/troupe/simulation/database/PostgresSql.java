@@ -31,6 +31,8 @@ final class PostgresSql {
   private static final Pattern INTERVAL =
       Pattern.compile(
           "(?i)\\b(INTERVAL)\\s++'(\\d++)\\s*+(second|minute|hour|day|month|year)s?'(?!')");
+  private static final Pattern TRUNCATE =
+      Pattern.compile("(?i)^TRUNCATE\\s++(?:TABLE\\s++)?(%s)$".formatted(NAME));
   private static final Pattern REFERENCE =
       Pattern.compile("(?i)\\bREFERENCES\\s++(%s)\\s*+(\\([^()]*+\\))".formatted(NAME));
 
@@ -72,6 +74,7 @@ final class PostgresSql {
     for (String statement : given) {
       String plain = CONCURRENTLY.matcher(statement).replaceFirst("$1");
       plain = OWN_TYPE.matcher(plain).replaceFirst("DROP DOMAIN IF EXISTS $1 CASCADE; $0");
+      plain = TRUNCATE.matcher(plain).replaceFirst("DELETE FROM $1"); // H2 could not roll it back
       plain = INTERVAL.matcher(plain).replaceAll("$1 '$2' $3");
       translated.add(withoutReturning(plain, columns));
     }

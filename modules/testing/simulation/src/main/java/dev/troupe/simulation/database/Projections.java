@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apiguardian.api.API;
@@ -53,11 +54,9 @@ public final class Projections {
     return List.copyOf(queries.keySet());
   }
 
-  /** Returns the tags of the rows that no projection selects, if there is a projection. */
-  public List<String> unreadTags() {
-    return queries.values().stream()
-        .map(Query::table)
-        .distinct()
+  /** Returns the tags of the rows that no projection selects. */
+  public List<String> unreadTags(SimulatedDatabase database) {
+    return Stream.of(database.events(), database.states())
         .flatMap(table -> table.rows(0, row -> !isSelected(table, row)).stream())
         .flatMap(row -> row.tags().stream())
         .distinct()

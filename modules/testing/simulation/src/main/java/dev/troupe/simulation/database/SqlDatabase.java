@@ -22,7 +22,7 @@ final class SqlDatabase {
   private static final AtomicLong NAMES = new AtomicLong();
 
   private final String url =
-      "jdbc:h2:mem:simulation%d;MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;NON_KEYWORDS=KEY,VALUE;DB_CLOSE_DELAY=-1;DB_CLOSE_ON_EXIT=FALSE"
+      "jdbc:h2:mem:simulation%d;MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;NON_KEYWORDS=KEY,VALUE;DEFAULT_NULL_ORDERING=HIGH;DB_CLOSE_DELAY=-1;DB_CLOSE_ON_EXIT=FALSE"
           .formatted(NAMES.incrementAndGet());
   private final Map<Connection, Host> owners = new LinkedHashMap<>();
 

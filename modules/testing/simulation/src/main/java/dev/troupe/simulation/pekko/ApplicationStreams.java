@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 import scala.Function1;
 
 /**
- * Follows the streams that the application runs itself, since Pekko does not even log their
- * failures. Streams with the same operators count as runs of one stream. If no such run ever
- * completes by itself, the stream is meant to run indefinitely, and must be started again after a
- * failure. A substream is part of the run that has created it. {@code StreamSites} calls the static
- * methods.
+ * Follows the streams that the application runs itself or as projections, since Pekko does not even
+ * log their failures. Streams with the same operators from the same line count as runs of one
+ * stream. If no such run ever completes by itself, the stream is meant to run indefinitely, and
+ * must be started again after a failure. A substream is part of the run that has created it. {@code
+ * StreamSites} calls the static methods.
  */
 @API(status = API.Status.INTERNAL)
 public final class ApplicationStreams {
@@ -49,7 +49,20 @@ public final class ApplicationStreams {
       this.node = node;
       this.line = line;
     }
+
+    Kind kind() {
+      return new Kind(line, operators);
+    }
+
+    /** A restart may add operators, such as a delay. */
+    boolean restarts(Run earlier) {
+      return node.equals(earlier.node)
+          && line.equals(earlier.line)
+          && operators.containsAll(earlier.operators);
+    }
   }
+
+  private record Kind(String line, List<Class<?>> operators) {}
 
   /** A call of the materializer. It has no run if a library has made it. */
   private record Start(Optional<Run> run, boolean isSubstream) {}
@@ -58,7 +71,7 @@ public final class ApplicationStreams {
   private final Deque<Start> starts = new ArrayDeque<>();
   private final Map<GraphStageLogic, Run> stages = new WeakHashMap<>(); // never iterated
   private final Set<Run> failed = new LinkedHashSet<>();
-  private final Set<List<Class<?>>> finite = new LinkedHashSet<>();
+  private final Set<Kind> finite = new LinkedHashSet<>();
   private final Set<String> excusedLines = new TreeSet<>();
   private @Nullable GraphStageLogic lastStarted;
   private boolean isFollowing;
@@ -75,13 +88,14 @@ public final class ApplicationStreams {
   /** Describes the endless streams that have failed on running nodes, and were not run again. */
   public List<String> stopped() {
     failed.stream()
-        .filter(it -> finite.contains(it.operators))
+        .filter(it -> finite.contains(it.kind()))
         .forEach(it -> excusedLines.add(it.line));
-    failed.removeIf(it -> !it.node.alive() || finite.contains(it.operators));
+    failed.removeIf(it -> !it.node.alive() || finite.contains(it.kind()));
     return failed.stream()
         .map(
             it ->
-                it.failure + ", and was not started again (if that is intended, add allowFailure)")
+                it.failure
+                    + ", and was not started again in the same place (if that is intended, add allowFailure)")
         .toList();
   }
 
@@ -130,8 +144,14 @@ public final class ApplicationStreams {
       }
       return new Start(parent, true);
     }
-    Optional<String> line = caller.flatMap(it -> CallerFrame.find(new StackTraceElement[] {it}));
+    Optional<String> line = caller.flatMap(ApplicationStreams::line);
     return new Start(line.map(it -> new Run(Incarnation.running(), it)), false);
+  }
+
+  private static Optional<String> line(StackTraceElement caller) {
+    return caller.getClassName().startsWith("org.apache.pekko.projection.")
+        ? Optional.of("a projection")
+        : CallerFrame.find(new StackTraceElement[] {caller});
   }
 
   public static void created(GraphStageLogic stage) {
@@ -160,12 +180,8 @@ public final class ApplicationStreams {
     Optional.ofNullable(starts.poll())
         .filter(it -> !it.isSubstream())
         .flatMap(Start::run)
-        .flatMap(
-            run ->
-                failed.stream()
-                    .filter(it -> it.node.equals(run.node) && it.operators.equals(run.operators))
-                    .findFirst())
-        .ifPresent(failed::remove);
+        .flatMap(run -> failed.stream().filter(run::restarts).findFirst())
+        .ifPresent(this::abort);
   }
 
   /** Called when a kill switch ends a stream. */
@@ -202,7 +218,7 @@ public final class ApplicationStreams {
       abort(run);
     } else if (cause == null || cause instanceof NonFailureCancellation) {
       if (run.openSinks == 0 && run.failure.isEmpty()) {
-        finite.add(run.operators);
+        finite.add(run.kind());
       }
     } else if (!SubSink.class.equals(
         to.getClass().getEnclosingClass())) { // else its parent decides

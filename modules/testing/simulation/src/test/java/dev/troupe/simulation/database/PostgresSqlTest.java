@@ -128,6 +128,23 @@ class PostgresSqlTest {
   }
 
   @Test
+  void onlyARollbackEndsAnAbortedTransaction() throws SQLException {
+    connection.setAutoCommit(false);
+    run("INSERT INTO totals VALUES ('a', 1, 1)");
+    run("SAVEPOINT inserted");
+    run("TRUNCATE totals");
+    assertThatThrownBy(() -> run("SELECT 1 / 0")).hasMessageContaining("zero");
+
+    try (var statement = connection.createStatement()) {
+      statement.getConnection().setAutoCommit(false);
+      assertThatThrownBy(() -> statement.getConnection().createStatement().execute("SELECT 1"))
+          .hasMessageContaining("aborted");
+    }
+    run("ROLLBACK TO SAVEPOINT inserted");
+    assertThat(run("SELECT id FROM totals")).containsExactly("a");
+  }
+
+  @Test
   void intervalMayHaveItsUnitInTheText() throws SQLException {
     assertThat(run("SELECT DATE '2026-03-03' - interval '2 days'")).containsExactly("2026-03-01");
   }
