@@ -6,6 +6,7 @@ import dev.troupe.core.calendar.DueWork;
 import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.StepStatus;
 import dev.troupe.transactions.typedsaga.Sagas;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -29,7 +31,8 @@ import org.apiguardian.api.API;
  * no port, and never ends the JVM. Your steps and jobs run on real threads, so they can block, and
  * use mocks or a database. Use it from one thread, and close it.
  *
- * <p>A wait fails with an {@link AssertionError} after 20 s, multiplied by {@code
+ * <p>A wait fails with an {@link AssertionError} after 20 s. Progress extends that of {@link #skip}
+ * and {@link #awaitStatus} to 200 s at most. Both are multiplied by {@code
  * pekko.actor.testkit.typed.timefactor}. The error shows the unfinished sagas.
  */
 @API(status = API.Status.EXPERIMENTAL)
@@ -110,7 +113,7 @@ public final class TroupeTestKit implements AutoCloseable {
    * @throws IllegalArgumentException if the time is negative
    */
   public void skip(Duration time) {
-    skipped.skip(time, () -> await(DueWork.survey(system())), () -> new Wait(system())::pause);
+    skipped.skip(time, () -> await(DueWork.survey(system())), () -> new Wait(system()));
   }
 
   /**
@@ -126,8 +129,14 @@ public final class TroupeTestKit implements AutoCloseable {
   public Saga.Standing awaitStatus(Sagas<?> sagas, String key, SagaStatus status) {
     var wait = new Wait(system());
     String expected = "the saga '%s' to be %s".formatted(key, status);
+    Optional<List<StepStatus>> before = Optional.empty();
     while (true) {
       Optional<Saga.Standing> found = wait.result(sagas.find(key));
+      var steps = found.map(saga -> saga.steps().stream().map(Saga.StepStanding::status).toList());
+      if (!steps.equals(before)) {
+        wait.progressed();
+        before = steps;
+      }
       if (found.filter(it -> it.status() == status).isPresent()) {
         return found.get();
       } else if (found.filter(it -> it.status().ended()).isPresent() || wait.isOver()) {

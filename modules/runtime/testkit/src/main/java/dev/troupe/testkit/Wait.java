@@ -1,6 +1,7 @@
 package dev.troupe.testkit;
 
 import dev.troupe.core.ask.Asks;
+import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.core.extension.Handles;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
@@ -17,7 +18,7 @@ import org.apache.pekko.actor.testkit.typed.TestKitSettings;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** One wait of a test, in real time. Its failure shows the unfinished sagas. */
-final class Wait {
+final class Wait implements SkippedTime.Waiter {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
   private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(3);
@@ -25,16 +26,23 @@ final class Wait {
 
   private final ActorSystem<?> system;
   private final Duration timeout;
-  private final long deadline;
+  private final long began = System.nanoTime();
+  private long progressedAt = began;
 
   Wait(ActorSystem<?> system) {
     this.system = system;
     this.timeout = TestKitSettings.create(system).dilated(TIMEOUT);
-    this.deadline = System.nanoTime() + timeout.toNanos();
   }
 
   boolean isOver() {
-    return System.nanoTime() - deadline >= 0;
+    long now = System.nanoTime();
+    return now - progressedAt >= timeout.toNanos()
+        || now - began >= MAX_TIMEOUTS * timeout.toNanos();
+  }
+
+  @Override
+  public void progressed() {
+    progressedAt = System.nanoTime();
   }
 
   void sleep() {
@@ -44,8 +52,8 @@ final class Wait {
     }
   }
 
-  /** Waits a moment for this work, unless the time is up. */
-  void pause(String work) {
+  @Override
+  public void pause(String work) {
     if (isOver()) {
       throw failure(work);
     }
@@ -68,7 +76,10 @@ final class Wait {
   }
 
   private AssertionError failure(String awaited) {
-    var text = new StringBuilder("Waited %d ms for %s.".formatted(timeout.toMillis(), awaited));
+    var text =
+        new StringBuilder(
+            "Waited %d ms for %s."
+                .formatted(Duration.ofNanos(System.nanoTime() - began).toMillis(), awaited));
     for (Sagas<?> sagas : Handles.<Sagas<?>>all(system, Sagas.class).values()) {
       for (var status : List.of(SagaStatus.PARKED, SagaStatus.COMPENSATING, SagaStatus.RUNNING)) {
         unfinished(sagas, status).forEach(it -> text.append("\nUnfinished: ").append(it));

@@ -1,6 +1,6 @@
 package dev.troupe.testkit;
 
-import static java.time.Duration.ofDays;
+import static java.time.Duration.ofHours;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.extension.Consensus;
@@ -30,12 +30,12 @@ class SkippedExpiryTest {
     }
   }
 
-  /** Calls on the days 0, 1, 31, 32 and 62. The call returns the number of its effects. */
+  /** Calls on the days 0, 1.5, 3, 4 and 34. The call returns the number of its effects. */
   private static void assertRepeatsOnlyAfterTheTtl(TroupeTestKit troupe, IntSupplier call) {
     var counts = new ArrayList<Integer>();
-    for (int days : List.of(1, 30, 1, 30, 0)) {
+    for (int hours : List.of(36, 36, 24, 720, 0)) {
       counts.add(call.getAsInt());
-      troupe.skip(ofDays(days));
+      troupe.skip(ofHours(hours));
     }
     assertThat(counts).containsExactly(1, 1, 2, 2, 3);
   }

@@ -5,16 +5,12 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.coordination.extension.JobQueue;
 import dev.troupe.core.extension.RetryPolicy;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -76,26 +72,5 @@ class SkippedJobsTest {
     troupe.skip(ofDays(11));
 
     assertThat(done).hasSize(10);
-  }
-
-  @Tag("slow")
-  @Test
-  void skipOutlastsItsTimeoutWhileJobsFinish() {
-    var fourSeconds = ConfigFactory.parseString("pekko.actor.testkit.typed.timefactor = 0.2");
-    try (var troupe = TroupeTestKit.create(fourSeconds)) {
-      var mails = queue(troupe);
-      for (int i = 0; i < 25; i++) {
-        mails.enqueue(i).toCompletableFuture().join();
-      }
-      mails.handle(
-          it -> {
-            TimeUnit.MILLISECONDS.sleep(200); // The job is slow; the test waits for nothing.
-            done.add(it.payload());
-          });
-
-      troupe.skip(Duration.ZERO);
-
-      assertThat(done).hasSize(25);
-    }
   }
 }

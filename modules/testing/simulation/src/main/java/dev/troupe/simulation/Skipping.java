@@ -2,11 +2,11 @@ package dev.troupe.simulation;
 
 import dev.troupe.core.calendar.DueWork;
 import dev.troupe.core.calendar.Outlook;
+import dev.troupe.core.calendar.SkippedTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 /** Runs the work that falls due in {@link Simulation#skip}. */
 record Skipping(Simulation sim) {
@@ -16,7 +16,7 @@ record Skipping(Simulation sim) {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   void skip(Duration time) {
-    sim.context().sharedState().skipped().skip(time, this::survey, this::waiter);
+    sim.context().sharedState().skipped().skip(time, this::survey, Wait::new);
   }
 
   private List<Outlook> survey() {
@@ -31,13 +31,23 @@ record Skipping(Simulation sim) {
     return all;
   }
 
-  private Consumer<String> waiter() {
-    Duration deadline = sim.time().plus(TIMEOUT);
-    return work -> {
-      if (sim.time().compareTo(deadline) > 0) {
-        throw sim.failure("skip has waited %s for %s", TIMEOUT, work);
+  private final class Wait implements SkippedTime.Waiter {
+    private final Duration began = sim.time();
+    private Duration progressedAt = began;
+
+    @Override
+    public void progressed() {
+      progressedAt = sim.time();
+    }
+
+    @Override
+    public void pause(String work) {
+      Duration waited = sim.time().minus(began);
+      if (sim.time().minus(progressedAt).compareTo(TIMEOUT) > 0
+          || waited.dividedBy(TIMEOUT) >= MAX_TIMEOUTS) {
+        throw sim.failure("skip has waited %s for %s", waited, work);
       }
       sim.runFor(POLL_INTERVAL);
-    };
+    }
   }
 }

@@ -7,10 +7,9 @@ import java.util.stream.Stream;
 /**
  * What some {@link DueWork} is doing, and when it has something to do again.
  *
- * @param busy describes work that is due or running. A new text counts as progress, except for a
- *     reason after a colon and a space
+ * @param busy describes work that is due or running
  * @param untilNext positive
- * @param progress changes whenever work has been done
+ * @param progress changes whenever work has been done, also while it is busy
  */
 public record Outlook(Optional<String> busy, Optional<Duration> untilNext, long progress) {
   public static final Outlook IDLE = new Outlook(Optional.empty(), Optional.empty(), 0);

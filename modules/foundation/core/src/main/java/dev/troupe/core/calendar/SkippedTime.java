@@ -6,10 +6,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -24,13 +22,25 @@ public final class SkippedTime extends Setup {
   /** Job queues round their due times up to this. */
   private static final Duration RESOLUTION = Duration.ofMillis(50);
 
-  /** Ends the wait for work that never stops changing. */
-  private static final int MAX_WAITS = 10_000;
+  /** Simulations that never skip use many keys, and must not pay for them. */
+  private static final int MAX_KEYS_BEFORE_A_SKIP = 1_000;
+
+  /** One wait for work that is due. */
+  public interface Waiter {
+    /** Waits a moment for this work, or throws if the timeout has passed. */
+    void pause(String work);
+
+    /** Starts the timeout again, up to {@link #MAX_TIMEOUTS} in all. */
+    void progressed();
+
+    int MAX_TIMEOUTS = 10;
+  }
 
   /** For each idempotency key, the skipped time at which it was first used, or used again. */
   private final Map<String, Duration> keyBirths = new ConcurrentSkipListMap<>();
 
   private volatile Duration total = Duration.ZERO;
+  private final AtomicLong skips = new AtomicLong();
 
   /** Returns the system's instance. Outside tests it stays at zero. */
   public static SkippedTime of(ActorSystem<?> system) {
@@ -39,6 +49,11 @@ public final class SkippedTime extends Setup {
 
   public Duration total() {
     return total;
+  }
+
+  /** Returns how many skips have begun. */
+  public long skips() {
+    return skips.get();
   }
 
   /**
@@ -51,7 +66,15 @@ public final class SkippedTime extends Setup {
   public static String key(ActorSystem<?> system, String scope, String key) {
     SkippedTime skipped = of(system);
     Duration now = skipped.total;
-    if (now.isZero() || key == null || key.isEmpty()) { // The caller rejects an invalid key.
+    if (skipped.equals(NONE)
+        || key == null
+        || key.isEmpty()) { // The caller rejects an invalid key.
+      return key;
+    }
+    if (now.isZero()) {
+      if (skipped.keyBirths.size() < MAX_KEYS_BEFORE_A_SKIP) {
+        skipped.keyBirths.put(scope + "/" + key, now);
+      }
       return key;
     }
     Duration ttl = new Keys(system.settings().config()).idempotencyTtl();
@@ -66,14 +89,13 @@ public final class SkippedTime extends Setup {
    * Moves from one due time to the next, and lets the work of each finish before it goes on.
    *
    * @param survey has each {@link DueWork} start what is due, and returns their replies
-   * @param waiter creates, whenever the work has changed, what waits a moment for the work that it
-   *     is given a description of. That throws if it has waited too long
+   * @param waiter creates the wait for each due time
    */
-  public void skip(
-      Duration time, Supplier<List<Outlook>> survey, Supplier<Consumer<String>> waiter) {
+  public void skip(Duration time, Supplier<List<Outlook>> survey, Supplier<Waiter> waiter) {
     if (time.isNegative()) {
       throw new IllegalArgumentException("Cannot skip %s: time only moves forward".formatted(time));
     }
+    skips.incrementAndGet();
     Duration end = total.plus(time);
     Optional<Duration> next = settle(survey, waiter);
     while (!total.equals(end)) {
@@ -93,27 +115,25 @@ public final class SkippedTime extends Setup {
    * @return the time until more work is due
    */
   private static Optional<Duration> settle(
-      Supplier<List<Outlook>> survey, Supplier<Consumer<String>> waiter) {
+      Supplier<List<Outlook>> survey, Supplier<Waiter> waiter) {
+    Waiter wait = waiter.get();
     Optional<List<Long>> before = Optional.empty();
-    Set<String> seen = new TreeSet<>();
-    Consumer<String> wait = waiter.get();
+    boolean wasIdle = false;
     while (true) {
       List<Outlook> all = survey.get();
       Outlook sum = all.stream().reduce(Outlook.IDLE, Outlook::plus);
       var progress = Optional.of(all.stream().map(Outlook::progress).toList());
-      if (sum.busy().isEmpty() && progress.equals(before)) {
+      boolean isIdle = sum.busy().isEmpty();
+      if (!progress.equals(before)) {
+        wait.progressed();
+      } else if (isIdle && wasIdle) {
         return sum.untilNext();
-      } else if (sum.busy().isPresent() || before.isPresent()) {
-        String work =
-            all.stream()
-                .flatMap(it -> it.busy().stream())
-                .map(it -> it.split(": ", 2)[0])
-                .toList()
-                .toString();
-        wait = seen.size() < MAX_WAITS && seen.add(work) ? waiter.get() : wait;
-        wait.accept(sum.busy().orElse("work that keeps arriving"));
       }
-      before = progress.filter(any -> sum.busy().isEmpty());
+      if (!isIdle || wasIdle) {
+        wait.pause(sum.busy().orElse("work that keeps arriving"));
+      }
+      before = progress;
+      wasIdle = isIdle;
     }
   }
 }

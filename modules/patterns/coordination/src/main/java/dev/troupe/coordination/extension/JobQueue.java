@@ -353,8 +353,8 @@ public final class JobQueue<T> {
         .thenApply(
             it ->
                 it.ready() > 0
-                    ? Outlook.busyWith(
-                        "the ready jobs of the queue %s (%d)".formatted(name, it.ready()))
+                    ? Outlook.busyWith("the ready jobs of the queue " + name)
+                        .plusProgress(it.ready())
                     : Outlook.IDLE);
   }
 

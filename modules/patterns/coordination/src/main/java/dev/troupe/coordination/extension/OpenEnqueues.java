@@ -17,7 +17,9 @@ final class OpenEnqueues {
 
   private Outlook outlook() {
     int count = open.get();
-    return count == 0 ? Outlook.IDLE : Outlook.busyWith("the jobs being enqueued (" + count + ")");
+    return count == 0
+        ? Outlook.IDLE
+        : Outlook.busyWith("a job that is being enqueued").plusProgress(count);
   }
 
   <T> CompletionStage<T> track(CompletionStage<T> request) {

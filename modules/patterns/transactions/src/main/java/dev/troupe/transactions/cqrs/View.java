@@ -175,15 +175,16 @@ record View(
         .sql(runners.operators, database::all)
         .thenCompose(
             all -> {
+              var idle =
+                  Outlook.IDLE.plusProgress(all.stream().mapToLong(Generation::events).sum());
               if (all.isEmpty()
                   || all.stream().anyMatch(it -> it.state() == Generation.State.BUILDING)) {
-                return CompletableFuture.completedStage(busy);
+                return CompletableFuture.completedStage(idle.plus(busy));
               }
-              var idle = Outlook.IDLE.plusProgress(all.getLast().events());
               return runners
                   .sql(runners.operators, this::unread)
                   .thenCompose(events -> events.runWith(Sink.headOption(), system))
-                  .thenApply(next -> next.isPresent() ? busy : idle);
+                  .thenApply(next -> next.isPresent() ? idle.plus(busy) : idle);
             });
   }
 

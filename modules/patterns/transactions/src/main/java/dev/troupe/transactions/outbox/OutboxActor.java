@@ -524,8 +524,8 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
 
   /** A message that waits for its retry is not due, because retries follow real time. */
   private CompletionStage<Outlook> outlook(OutboxState state) {
-    var busy = Outlook.busyWith("the outbox " + name);
     var idle = Outlook.IDLE.plusProgress(state.sent() + intake.tracker.unsaved());
+    var busy = idle.plus(Outlook.busyWith("the outbox " + name));
     return lacksStart(state)
             || inFlight.size() + intake.backlog.flowing() > 0
             || intake.deadLetters.hasWork()

@@ -41,7 +41,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  */
 final class SagaEffects {
 
-  private static final Duration RESEND_DELAY = Duration.ofSeconds(2);
+  static final Duration RESEND_DELAY = Duration.ofSeconds(2);
 
   /** Limits a shard to 100 resends a second, however many sagas wait for a deploy. */
   private static final Duration RESEND_SPACING = Duration.ofMillis(10);

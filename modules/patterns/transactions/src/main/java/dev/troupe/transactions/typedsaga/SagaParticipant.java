@@ -165,7 +165,9 @@ public final class SagaParticipant<T, S> {
                   Sagas.checkedId(
                       ":",
                       SkippedTime.key(
-                          built.placement.system(), "participant/" + built.name, unchecked));
+                          built.placement.system(),
+                          "participant/" + built.name + "/" + action,
+                          unchecked));
               var facts = Sagas.facts(built.data, data);
               return actor.<Participant.Reply>ask(
                   replyTo ->

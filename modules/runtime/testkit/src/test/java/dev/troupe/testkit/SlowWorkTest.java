@@ -1,0 +1,92 @@
+package dev.troupe.testkit;
+
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.typedsaga.SagaFlow;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The kit's waits follow real time, so the work in these tests takes some. */
+@Tag("slow")
+class SlowWorkTest {
+  private static final int CALLS = 25;
+
+  private final AtomicInteger calls = new AtomicInteger();
+
+  private static TroupeTestKit withTimeoutOfFourSeconds() {
+    return TroupeTestKit.create(
+        ConfigFactory.parseString("pekko.actor.testkit.typed.timefactor = 0.2"));
+  }
+
+  private int slowCall() throws InterruptedException {
+    TimeUnit.MILLISECONDS.sleep(200);
+    return calls.incrementAndGet();
+  }
+
+  @Test
+  void skipOutlastsItsTimeoutWhileJobsFinish() {
+    try (var troupe = withTimeoutOfFourSeconds()) {
+      var chain = CoordinationService.get(troupe.system()).jobQueue("chain", String.class);
+      chain.handle(
+          it -> {
+            if (slowCall() < CALLS) {
+              chain.enqueue("next").toCompletableFuture().join();
+            }
+          });
+      chain.enqueue("first").toCompletableFuture().join();
+
+      troupe.skip(Duration.ZERO);
+
+      assertThat(calls).hasValue(CALLS);
+    }
+  }
+
+  @Test
+  void waitForAStatusOutlastsItsTimeoutWhileStepsFinish() {
+    try (var troupe = withTimeoutOfFourSeconds()) {
+      var flow = new SagaFlow<>("order", 1, String.class);
+      for (int step = 1; step <= CALLS; step++) {
+        flow.step("step-" + step, it -> slowCall()).leavingNothing();
+      }
+      var orders = Transactions.get(troupe.system()).sagas(flow);
+      orders.start("o1", "").toCompletableFuture().join();
+
+      troupe.awaitStatus(orders, "o1", SagaStatus.COMPLETED);
+
+      assertThat(calls).hasValue(CALLS);
+    }
+  }
+
+  @Test
+  void participantThatStartsBetweenTwoSkipsIsCalledBeforeTheDeadline() {
+    try (var troupe = TroupeTestKit.create()) {
+      var transactions = Transactions.get(troupe.system());
+      var flow = new SagaFlow<>("order", 1, String.class).deadline(ofHours(1));
+      flow.step(Step.of("stock", "take").undoneBy("return"));
+      flow.step("ship", it -> {}).asPivot();
+      var orders = transactions.sagas(flow);
+      troupe.await(orders.start("o1", "book"));
+      troupe.skip(ofMinutes(1));
+
+      transactions
+          .participant("stock", String.class, Integer.class)
+          .statePer(item -> item, 1)
+          .action("take", (count, item) -> count - 1)
+          .compensation("return", (count, item) -> count + 1)
+          .start();
+      troupe.skip(ofHours(2));
+
+      troupe.awaitStatus(orders, "o1", SagaStatus.COMPLETED);
+    }
+  }
+}
