@@ -113,7 +113,7 @@ public final class TroupeTestKit implements AutoCloseable {
    * @throws IllegalArgumentException if the time is negative
    */
   public void skip(Duration time) {
-    skipped.skip(time, () -> await(DueWork.survey(system())), () -> new Wait(system()));
+    skipped.skip(time, () -> await(DueWork.survey(system())), new Wait(system()));
   }
 
   /**

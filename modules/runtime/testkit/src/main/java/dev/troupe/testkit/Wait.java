@@ -55,7 +55,12 @@ final class Wait implements SkippedTime.Waiter {
   @Override
   public void pause(String work) {
     if (isOver()) {
-      throw failure(work);
+      boolean hasProgress = System.nanoTime() - progressedAt < timeout.toNanos();
+      throw failure(
+          hasProgress
+              ? work
+                  + ", while work kept falling due. Skip less time, or fix what keeps being retried"
+              : work);
     }
     sleep();
   }

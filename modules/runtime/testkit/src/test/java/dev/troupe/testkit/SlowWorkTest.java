@@ -68,6 +68,43 @@ class SlowWorkTest {
   }
 
   @Test
+  void retryOfAJobThatFailsSlowlyDoesNotWaitForItsWorkersPause() {
+    try (var troupe = withTimeoutOfFourSeconds()) {
+      var mails = CoordinationService.get(troupe.system()).jobQueue("mails", String.class);
+      mails.handle(
+          it -> {
+            if (calls.incrementAndGet() < 3) {
+              TimeUnit.MILLISECONDS.sleep(1_500);
+              throw new IllegalStateException("the provider did not reply");
+            }
+          });
+      mails.enqueue("ada").toCompletableFuture().join();
+
+      troupe.skip(ofHours(1));
+
+      assertThat(calls).hasValue(3);
+    }
+  }
+
+  @Test
+  void unreadableJobWaitsForADeployWithoutHoldingUpASkip() {
+    try (var troupe = TroupeTestKit.create()) {
+      var service = CoordinationService.get(troupe.system());
+      troupe.await(service.jobQueue("mails", String.class).enqueue("not a number"));
+      service.jobQueue("mails", Integer.class).handle(it -> calls.incrementAndGet());
+      troupe.skip(ofHours(1));
+      assertThat(calls).hasValue(0);
+
+      troupe.restart();
+      CoordinationService.get(troupe.system())
+          .jobQueue("mails", String.class)
+          .handle(it -> calls.incrementAndGet());
+      troupe.skip(Duration.ZERO);
+      assertThat(calls).hasValue(1);
+    }
+  }
+
+  @Test
   void participantThatStartsBetweenTwoSkipsIsCalledBeforeTheDeadline() {
     try (var troupe = TroupeTestKit.create()) {
       var transactions = Transactions.get(troupe.system());
@@ -76,6 +113,16 @@ class SlowWorkTest {
       flow.step("ship", it -> {}).asPivot();
       var orders = transactions.sagas(flow);
       troupe.await(orders.start("o1", "book"));
+      troupe.skip(ofMinutes(1));
+      troupe
+          .actors()
+          .createTestProbe()
+          .awaitAssert(
+              ofMinutes(1),
+              () ->
+                  assertThat(troupe.await(orders.find("o1")).orElseThrow().note())
+                      .contains("no node runs"));
+      troupe.await(orders.start("o2", "pen"));
       troupe.skip(ofMinutes(1));
 
       transactions
@@ -87,6 +134,7 @@ class SlowWorkTest {
       troupe.skip(ofHours(2));
 
       troupe.awaitStatus(orders, "o1", SagaStatus.COMPLETED);
+      troupe.awaitStatus(orders, "o2", SagaStatus.COMPLETED);
     }
   }
 }

@@ -16,7 +16,7 @@ record Skipping(Simulation sim) {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   void skip(Duration time) {
-    sim.context().sharedState().skipped().skip(time, this::survey, Wait::new);
+    sim.context().sharedState().skipped().skip(time, this::survey, new Wait());
   }
 
   private List<Outlook> survey() {

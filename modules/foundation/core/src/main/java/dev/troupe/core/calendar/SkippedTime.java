@@ -1,13 +1,16 @@
 package dev.troupe.core.calendar;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.troupe.core.settings.Keys;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -25,7 +28,7 @@ public final class SkippedTime extends Setup {
   /** Simulations that never skip use many keys, and must not pay for them. */
   private static final int MAX_KEYS_BEFORE_A_SKIP = 1_000;
 
-  /** One wait for work that is due. */
+  /** The wait of one skip for the work that falls due. */
   public interface Waiter {
     /** Waits a moment for this work, or throws if the timeout has passed. */
     void pause(String work);
@@ -40,7 +43,6 @@ public final class SkippedTime extends Setup {
   private final Map<String, Duration> keyBirths = new ConcurrentSkipListMap<>();
 
   private volatile Duration total = Duration.ZERO;
-  private final AtomicLong skips = new AtomicLong();
 
   /** Returns the system's instance. Outside tests it stays at zero. */
   public static SkippedTime of(ActorSystem<?> system) {
@@ -51,11 +53,6 @@ public final class SkippedTime extends Setup {
     return total;
   }
 
-  /** Returns how many skips have begun. */
-  public long skips() {
-    return skips.get();
-  }
-
   /**
    * Returns the idempotency key to send in place of the caller's. That is another one only after a
    * test has skipped the key's TTL. The stored key expires by a clock that leases share, which a
@@ -63,7 +60,8 @@ public final class SkippedTime extends Setup {
    *
    * @param scope within which keys are compared
    */
-  public static String key(ActorSystem<?> system, String scope, String key) {
+  public static String key(
+      ActorSystem<?> system, String scope, String key, Function<Keys, Duration> ttlOf) {
     SkippedTime skipped = of(system);
     Duration now = skipped.total;
     if (skipped.equals(NONE)
@@ -77,25 +75,25 @@ public final class SkippedTime extends Setup {
       }
       return key;
     }
-    Duration ttl = new Keys(system.settings().config()).idempotencyTtl();
+    Duration ttl = ttlOf.apply(new Keys(system.settings().config()));
     // An unknown key may have been used before the first skip.
     Duration birth =
         skipped.keyBirths.merge(
             scope + "/" + key, now, (old, any) -> now.minus(old).compareTo(ttl) < 0 ? old : now);
-    return birth.compareTo(ttl) < 0 ? key : key + "@" + birth.toMillis();
+    return birth.compareTo(ttl) < 0
+        ? key
+        : UUID.nameUUIDFromBytes((birth + key).getBytes(UTF_8)).toString();
   }
 
   /**
    * Moves from one due time to the next, and lets the work of each finish before it goes on.
    *
    * @param survey has each {@link DueWork} start what is due, and returns their replies
-   * @param waiter creates the wait for each due time
    */
-  public void skip(Duration time, Supplier<List<Outlook>> survey, Supplier<Waiter> waiter) {
+  public void skip(Duration time, Supplier<List<Outlook>> survey, Waiter waiter) {
     if (time.isNegative()) {
       throw new IllegalArgumentException("Cannot skip %s: time only moves forward".formatted(time));
     }
-    skips.incrementAndGet();
     Duration end = total.plus(time);
     Optional<Duration> next = settle(survey, waiter);
     while (!total.equals(end)) {
@@ -114,9 +112,7 @@ public final class SkippedTime extends Setup {
    *
    * @return the time until more work is due
    */
-  private static Optional<Duration> settle(
-      Supplier<List<Outlook>> survey, Supplier<Waiter> waiter) {
-    Waiter wait = waiter.get();
+  private static Optional<Duration> settle(Supplier<List<Outlook>> survey, Waiter waiter) {
     Optional<List<Long>> before = Optional.empty();
     boolean wasIdle = false;
     while (true) {
@@ -125,12 +121,12 @@ public final class SkippedTime extends Setup {
       var progress = Optional.of(all.stream().map(Outlook::progress).toList());
       boolean isIdle = sum.busy().isEmpty();
       if (!progress.equals(before)) {
-        wait.progressed();
+        waiter.progressed();
       } else if (isIdle && wasIdle) {
         return sum.untilNext();
       }
       if (!isIdle || wasIdle) {
-        wait.pause(sum.busy().orElse("work that keeps arriving"));
+        waiter.pause(sum.busy().orElse("work that keeps arriving"));
       }
       before = progress;
       wasIdle = isIdle;

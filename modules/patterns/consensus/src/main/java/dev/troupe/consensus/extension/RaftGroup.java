@@ -176,7 +176,11 @@ public final class RaftGroup {
 
   /** See {@link SkippedTime#key}. */
   String currentKey(String key) {
-    return SkippedTime.key(system, "group/" + name, key);
+    return SkippedTime.key(
+        system,
+        "group/" + name,
+        key,
+        it -> it.idempotencyTtl(RecordExecutor.KEY_WINDOW, Duration.ZERO));
   }
 
   private <R> CompletionStage<R> fail(String reason, Function<String, RuntimeException> exception) {

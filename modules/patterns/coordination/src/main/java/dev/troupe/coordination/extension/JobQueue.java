@@ -14,10 +14,12 @@ import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.Handles;
+import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.Ownership;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.monitoring.Monitoring;
+import dev.troupe.core.settings.Keys;
 import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,8 +29,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.japi.function.Procedure;
@@ -221,7 +225,10 @@ public final class JobQueue<T> {
     try {
       String scope = "job/" + name.length() + "/" + name;
       return Requests.Once.of(
-              scope + "/" + SkippedTime.key(service.protocol().system(), scope, key), job)
+              scope
+                  + "/"
+                  + SkippedTime.key(service.protocol().system(), scope, key, Keys::idempotencyTtl),
+              job)
           .identifiedBy(timed(requestOf(Long.toString(payloads.json().fingerprint(payload)))));
     } catch (IllegalArgumentException unencodable) {
       throw RejectedException.byTroupe(unencodable.getMessage());
@@ -316,11 +323,12 @@ public final class JobQueue<T> {
   private Cancellable start(
       WorkerSettings settings,
       BiFunction<Attempt<T>, Ownership, ? extends CompletionStage<?>> work) {
+    var hasMetUnreadable = new AtomicBoolean();
     Worker.Reader reader =
         job -> {
           var attempt =
               new Attempt<>(
-                  job.job(), payloads.readOfAnyBuild(job.payload()), job.token(), job.attempt());
+                  job.job(), read(job.payload(), hasMetUnreadable), job.token(), job.attempt());
           return claim -> work.apply(attempt, claim);
         };
     var shutdown = new CompletableFuture<CompletionStage<Done>>();
@@ -341,15 +349,28 @@ public final class JobQueue<T> {
     var system = service.protocol().system();
     String title =
         "worker %d of the queue %s".formatted(service.workersStarted.incrementAndGet(), name);
-    var due = DueWork.register(system, title, this::outlook);
+    var due = DueWork.register(system, title, () -> outlook(hasMetUnreadable.get()));
     cancelled.thenRun(() -> Handles.remove(system, title, due));
     return handle;
   }
 
-  /** A ready job is work only if its queue has a worker. */
-  private CompletionStage<Outlook> outlook() {
+  private T read(String payload, AtomicBoolean hasMetUnreadable) {
+    try {
+      return payloads.readOfAnyBuild(payload);
+    } catch (JsonValues.UnreadableException e) {
+      hasMetUnreadable.set(true);
+      throw e;
+    }
+  }
+
+  /** A ready job is work only if its queue has a worker that may be able to read it. */
+  private CompletionStage<Outlook> outlook(boolean hasMetUnreadable) {
+    var lanes =
+        Stream.of(Claims.Lane.values())
+            .filter(it -> it != Claims.Lane.UNREADABLE || !hasMetUnreadable)
+            .toList();
     return service
-        .ask(new Claims.CountReady(name))
+        .ask(new Claims.CountReady(name, lanes))
         .thenApply(
             it ->
                 it.ready() > 0

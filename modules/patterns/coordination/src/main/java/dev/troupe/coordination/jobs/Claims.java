@@ -146,7 +146,7 @@ public final class Claims {
   }
 
   /** Asks how many jobs are ready, without waiting for one. Only a test that skips time does. */
-  public record CountReady(String queue) implements Ask<Job.Work> {}
+  public record CountReady(String queue, List<Lane> lanes) implements Ask<Job.Work> {}
 
   public record GetUsage(String queue) implements Ask<Usage> {}
 

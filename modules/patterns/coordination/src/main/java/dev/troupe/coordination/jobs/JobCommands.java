@@ -111,8 +111,8 @@ public final class JobCommands {
 
   /** Answers a query that needs no row. */
   public static Optional<?> answer(JobStore store, Ask<?> query) {
-    if (query instanceof Claims.CountReady(String queue)) {
-      return Optional.of(new Job.Work(store.ready(queue, List.of(Lane.values()))));
+    if (query instanceof Claims.CountReady(String queue, var lanes)) {
+      return Optional.of(new Job.Work(store.ready(queue, lanes)));
     }
     Optional<?> inHeap = store.heap().answer(query);
     return switch (query) {

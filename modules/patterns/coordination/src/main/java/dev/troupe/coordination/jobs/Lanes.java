@@ -42,6 +42,11 @@ final class Lanes {
     return pausedUntil.values().stream().min(Long::compare);
   }
 
+  /** Ends the pauses after failed retries, and returns whether there was one. */
+  boolean endPauses() {
+    return pausedUntil.keySet().removeIf(it -> it != Lane.UNREADABLE);
+  }
+
   void returned(RunningJob attempt, Cause cause, long now) {
     if (cause == Cause.UNREADABLE) {
       pausedUntil.put(Lane.UNREADABLE, now + UNREADABLE_PAUSE);

@@ -13,9 +13,12 @@ import dev.troupe.coordination.lease.HeldLease;
 import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.coordination.lease.LeaseHolder.News;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.calendar.DueWork;
+import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.FailureKind;
 import dev.troupe.core.extension.FailureReporter;
+import dev.troupe.core.extension.Handles;
 import dev.troupe.core.extension.Ownership;
 import dev.troupe.core.runner.Call;
 import dev.troupe.core.trace.Trace;
@@ -92,6 +95,8 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
     RETRY,
     RESUME,
     LANE_OPENS,
+    /** From a test that skips time, which would otherwise wait for paused lanes. */
+    SKIP,
     PERMIT,
     REPORTED,
     DRAIN,
@@ -108,6 +113,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   private final JobCalls calls;
   private final FailureReporter failures;
   private final Lanes laneLimits;
+  private final DueWork dueWork;
   private final RandomGenerator jitter;
 
   /** For how long after its request a claim is certain to be valid. */
@@ -214,6 +220,15 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
     this.laneLimits = new Lanes(client.settings().limit().permits());
     this.jitter = coordination.node().random("job-backoff");
     this.validityNanos = (long) (QueueClient.VISIBILITY_TIMEOUT.toNanos() * (1 - drift));
+    var self = context.getSelf();
+    this.dueWork =
+        DueWork.register(
+            context.getSystem(),
+            self.path().toString(),
+            () -> {
+              self.tell(Signal.SKIP);
+              return CompletableFuture.completedStage(Outlook.IDLE);
+            });
     var news = context.messageAdapter(News.class, LeaseNews::new);
     coordination.leases().tell(new LeaseHolder.Subscribe(news));
     timers.startTimerWithFixedDelay(Signal.TICK, QueueClient.VISIBILITY_TIMEOUT.dividedBy(3));
@@ -267,6 +282,11 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
       case Signal.TICK -> tick();
       case Signal.RETRY -> poll(true, false);
       case Signal.RESUME, Signal.LANE_OPENS -> poll(false, false);
+      case Signal.SKIP -> {
+        if (laneLimits.endPauses()) {
+          poll(false, false);
+        }
+      }
       case Signal.REPORTED -> reportsInFlight--;
       case Signal.PERMIT -> {
         awaitsPermit = false;
@@ -301,6 +321,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   private Behavior<Message> stopped() {
     running.values().forEach(RunningJob::interrupt);
     failures.stopped();
+    Handles.remove(getContext().getSystem(), getContext().getSelf().path().toString(), dueWork);
     return this;
   }
 

@@ -191,6 +191,11 @@ public final class Placement {
     return placed(name).filter(it -> it.location().get() != null).isPresent();
   }
 
+  /** Returns whether this node has started a name, or has found it on another. */
+  public boolean isStarted(String name) {
+    return actors.containsKey(name) || isLocated(name);
+  }
+
   /**
    * Returns the actor if this node lacks it, and uses another node's that runs on each of its
    * nodes.

@@ -17,8 +17,6 @@ final class DueSagas {
   private final SagaEffects effects;
 
   private Duration skippedAtRestart = Duration.ZERO;
-  private long skips;
-  private Instant resendsUntil = Instant.MIN;
   private long messages;
   private boolean isPaused = true;
 
@@ -50,28 +48,9 @@ final class DueSagas {
     }
   }
 
-  /**
-   * Resends follow real time. The test may have started their participant since its last skip, so
-   * each skip first waits for those that are pending.
-   */
-  private boolean awaitsResend(Instant now) {
-    if (skips != skipped.skips()) {
-      skips = skipped.skips();
-      resendsUntil = now.plus(SagaEffects.RESEND_DELAY);
-      timers.restart(SagaShard.ResendDue.class::isInstance);
-    }
-    return timers
-        .first(SagaShard.ResendDue.class::isInstance)
-        .filter(it -> !it.isAfter(resendsUntil))
-        .isPresent();
-  }
-
   Outlook outlook(SagaState state, Instant now) {
     if (isPaused) {
       return Outlook.busyWith("the end of the node's pause");
-    }
-    if (awaitsResend(now)) {
-      return Outlook.busyWith("a request that is sent again").plusProgress(messages);
     }
     Outlook due =
         Stream.concat(

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -41,7 +42,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  */
 final class SagaEffects {
 
-  static final Duration RESEND_DELAY = Duration.ofSeconds(2);
+  private static final Duration RESEND_DELAY = Duration.ofSeconds(2);
 
   /** Limits a shard to 100 resends a second, however many sagas wait for a deploy. */
   private static final Duration RESEND_SPACING = Duration.ofMillis(10);
@@ -158,12 +159,40 @@ final class SagaEffects {
     withdrawCalls();
   }
 
-  /** Describes a step whose current attempt has not ended. */
+  /** Describes a step that will end, or be sent again, without any time being skipped. */
   Optional<String> openStep(SagaState state) {
-    return inFlight.stream()
-        .flatMap(it -> state.table().asked(it).stream())
+    var resent = timers.messages(SagaShard.ResendDue.class).map(SagaShard.ResendDue::key);
+    return Stream.concat(
+            inFlight.stream().flatMap(it -> state.table().asked(it).stream()),
+            resent
+                .flatMap(it -> state.table().asked(it).stream())
+                .filter(it -> mayBeAnswered(state, it)))
+        .filter(it -> !lacksParticipant(it))
         .findFirst()
         .map(it -> "the step '%s' of the saga %s".formatted(it.name(), it.id().client()));
+  }
+
+  /** A participant that has refused to read a request would do so again. */
+  private boolean mayBeAnswered(SagaState state, PendingRequest asked) {
+    return state
+        .table()
+        .setbacks()
+        .of(asked.id())
+        .filter(it -> it.kind() == Setback.Kind.DRAINING || it.equals(absent(asked)))
+        .isPresent();
+  }
+
+  private boolean lacksParticipant(PendingRequest asked) {
+    String participant = asked.request().participant();
+    return isHosted(asked)
+        && !LocalStep.isLocal(participant)
+        && !host.orElseThrow().calls().serves(participant)
+        && !host.orElseThrow().placement().isStarted(actorOf(asked));
+  }
+
+  private static Setback absent(PendingRequest asked) {
+    String reason = "no node runs the participant '%s'".formatted(asked.request().participant());
+    return new Setback(Setback.Kind.NOT_DEPLOYED, reason);
   }
 
   void withdrawCalls() {
@@ -424,9 +453,8 @@ final class SagaEffects {
           Setback.Kind.DRAINING, "'%s' is moving to another node".formatted(participant));
     }
     if (isHosted(asked) && !node.placement().isLocated(actor)) {
-      String reason = "no node runs the participant '%s'".formatted(participant);
-      trace.waiting(asked.saga(), reason);
-      return new Setback(Setback.Kind.NOT_DEPLOYED, reason);
+      trace.waiting(asked.saga(), absent(asked).reason());
+      return absent(asked);
     }
     String reason =
         "'%s' did not reply to '%s' in time".formatted(participant, asked.request().what());

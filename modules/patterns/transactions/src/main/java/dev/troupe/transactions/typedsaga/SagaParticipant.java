@@ -12,6 +12,7 @@ import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.typedsaga.ParticipantState.Action;
 import dev.troupe.transactions.typedsaga.ParticipantState.Change;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -167,7 +168,8 @@ public final class SagaParticipant<T, S> {
                       SkippedTime.key(
                           built.placement.system(),
                           "participant/" + built.name + "/" + action,
-                          unchecked));
+                          unchecked,
+                          it -> it.idempotencyTtl("troupe.saga.sessions.window", Duration.ZERO)));
               var facts = Sagas.facts(built.data, data);
               return actor.<Participant.Reply>ask(
                   replyTo ->

@@ -98,6 +98,11 @@ public final class SagaTimers<M> {
     return running(which).map(Running::due).min(Instant::compareTo);
   }
 
+  /** Returns the pending messages of one type. */
+  public <T extends M> Stream<T> messages(Class<T> type) {
+    return running(type::isInstance).map(it -> type.cast(it.timer().message()));
+  }
+
   private Stream<Running<M>> running(Predicate<M> which) {
     return current.values().stream().filter(it -> which.test(it.timer().message()));
   }
