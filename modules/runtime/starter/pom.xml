@@ -13,6 +13,10 @@
   <name>Troupe :: starter</name>
   <description>One dependency and one include for an application that uses Troupe on a Pekko cluster.</description>
 
+  <properties>
+    <test.jvm.more>${test.jvm.long}</test.jvm.more>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>
