@@ -320,6 +320,7 @@ class ManualTest {
   void everyDocumentedCommandParses() {
     var wrong = new ArrayList<String>();
     var scenarios = Scripts.names(HOME.resolve("conf/scenarios"));
+    var commandLine = Troupe.commandLine();
     PAGES.forEach(
         (page, text) ->
             TYPED
@@ -329,7 +330,7 @@ class ManualTest {
                     command -> {
                       String[] words = words(command.group(1));
                       try {
-                        Troupe.commandLine().parseArgs(words);
+                        commandLine.parseArgs(words);
                       } catch (ParameterException e) {
                         wrong.add("%s: %s".formatted(command.group(), e.getMessage()));
                       }

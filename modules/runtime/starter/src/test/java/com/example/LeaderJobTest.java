@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Runs the application of the project's README. */
+@Tag("slow")
 class LeaderJobTest {
 
   private static final Path SETTINGS = Path.of("src/test/resources/com/example/application.conf");
@@ -57,7 +58,6 @@ class LeaderJobTest {
     return log.stream().filter(line -> line.startsWith("Running the job")).toList();
   }
 
-  @Tag("slow")
   @Test
   void withoutSettingsItRunsAsOneNodeAndSaysSo(@TempDir Path data) {
     var folder = ConfigFactory.parseMap(Map.of("troupe.data-directory", data.toString()));

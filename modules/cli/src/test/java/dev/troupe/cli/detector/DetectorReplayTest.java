@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class DetectorReplayTest {
 
   private static final Path SAMPLE = Path.of("../patterns/membership/samples/jittery.txt");
@@ -31,7 +32,6 @@ class DetectorReplayTest {
     return Troupe.execute(troupe, all.toArray(String[]::new));
   }
 
-  @Tag("slow")
   @Test
   void sampleIsReplayedToEveryDetectorAndPlotted() throws IOException {
     Path page = folder.resolve("page.html");
@@ -76,7 +76,6 @@ class DetectorReplayTest {
   }
 
   /** Read as milliseconds, times in seconds would make every detector look perfect. */
-  @Tag("slow")
   @Test
   void arrivalsInAnotherUnitAreNeverTakenForMilliseconds() throws IOException {
     String page = folder.resolve("page.html").toString();

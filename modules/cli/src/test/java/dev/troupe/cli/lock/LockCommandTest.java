@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class LockCommandTest {
 
   /** Each request waits only briefly, and rejoining the queue would lose the position. */
@@ -46,7 +47,6 @@ class LockCommandTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void lostLockTerminatesTheCommandsChildren() throws Exception {
     Path pid = folder.resolve("pid");

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** As an operator uses it, on a journal that it has made itself. */
 @Timeout(60)
+@Tag("slow")
 class LogCommandTest {
 
   private static final String EVENTS =
@@ -222,7 +223,6 @@ class LogCommandTest {
     assertThat(out.toString()).isEqualTo("68  18 bytes  (binary)\n");
   }
 
-  @Tag("slow")
   @Test
   void folderWithoutALogIsRejected() throws IOException {
     for (String command : new String[] {"verify", "dump", "repair", "export"}) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code troupe mutants} refuses, tells and returns. */
 @Timeout(300)
+@Tag("slow")
 class MutantsCommandTest {
 
   @TempDir Path folder;
@@ -30,7 +31,6 @@ class MutantsCommandTest {
     System.clearProperty("troupe.home");
   }
 
-  @Tag("slow")
   @Test
   void unknownPatternSuggestsTheClosestAndListsAll() {
     assertThat(mutants(ProjectCopy.HOME, "fencing-tokens", "--list")).isEqualTo(2);
@@ -63,7 +63,6 @@ class MutantsCommandTest {
     assertThat(first).startsWith("a sample of 3, --seed 5\n").endsWith("\n3 mutants\n");
   }
 
-  @Tag("slow")
   @Test
   void survivingMutantExitsWith1AndTheTableIsWritten() throws IOException {
     Path home = ProjectCopy.with(folder, List.of("caught", "harmless"));

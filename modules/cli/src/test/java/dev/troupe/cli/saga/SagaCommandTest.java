@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What an operator types, what a node is asked by it, and what is shown. */
 @Timeout(60)
+@Tag("slow")
 class SagaCommandTest {
 
   private static final String PAGE =
@@ -69,7 +70,6 @@ class SagaCommandTest {
         .matches(" *order +2 +35 +no node can run this version");
   }
 
-  @Tag("slow")
   @Test
   void showPrintsEveryStep() {
     node.answers(200, SAGA);

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Mutants from end to end: what is caught, and all that must not pass for it. */
 @Timeout(300)
+@Tag("slow")
 class MutantRunnerTest {
 
   @TempDir Path output;
@@ -27,7 +28,6 @@ class MutantRunnerTest {
     return new MutantRunner(ProjectCopy.HOME, output, limit).runMutant(mutant);
   }
 
-  @Tag("slow")
   @Test
   void mutantIsCaughtByTheTestThatFails() throws Exception {
     Result results = runMutant("caught", Duration.ofMinutes(2));
@@ -40,7 +40,6 @@ class MutantRunnerTest {
     assertThat(Files.readString(results.folder().resolve("log"))).contains("AssertionFailedError");
   }
 
-  @Tag("slow")
   @Test
   void sweepNamesTheCheckAndTheSeedAndHoldsWithoutTheMutant() {
     Mutant mutant =
@@ -54,7 +53,6 @@ class MutantRunnerTest {
             });
   }
 
-  @Tag("slow")
   @Test
   void harmlessChangeSurvives() {
     assertThat(verdict("harmless")).isInstanceOf(Verdict.Survived.class);
@@ -80,7 +78,6 @@ class MutantRunnerTest {
         .contains("cannot find symbol");
   }
 
-  @Tag("slow")
   @Test
   void killerThatFailsWithoutTheMutantDoesNotCount() {
     assertThat(verdict("red-killer"))
@@ -90,7 +87,6 @@ class MutantRunnerTest {
         .contains("RedKiller.failsAlways fails without it");
   }
 
-  @Tag("slow")
   @Test
   void killerThatDoesNotLinkIsNotRun() {
     assertThat(verdict("unlinked-killer"))
@@ -100,7 +96,6 @@ class MutantRunnerTest {
         .contains("RedKiller.doesNotLink", "NoSuchMethodError");
   }
 
-  @Tag("slow")
   @Test
   void missingKillerIsNotRun() {
     assertThat(verdict("no-such-test"))
@@ -108,7 +103,6 @@ class MutantRunnerTest {
             new Verdict.NotRun("GenerationTest#thereIsNoSuchTest in time: there is no such test"));
   }
 
-  @Tag("slow")
   @Test
   void mutantThatHangsIsCaughtOnlyWhenItsPatchSaysSo() {
     assertThat(verdict("hangs"))

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each fault of the environment, from the text of a script to its effect on a simulated node. */
+@Tag("slow")
 class EnvironmentFaultsTest {
 
   private static final Stage STAGE = SimulatedStage.fast();
@@ -124,7 +125,6 @@ class EnvironmentFaultsTest {
         .noneMatch(second -> second >= 2 && second <= 20);
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"callback-throws", "callback-hangs"})
   void outboxRetriesWhileItsSinkFails(String fault) throws IOException {
@@ -159,7 +159,6 @@ class EnvironmentFaultsTest {
         .hasMessageContaining("this workload has no clients");
   }
 
-  @Tag("slow")
   @Test
   void reportDrawsAndExplainsTheFaults() throws IOException {
     Script script =

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Entities on real ActorSystems that terminate or crash, and restart on the same disk. */
 @Timeout(120)
+@Tag("slow")
 class EventSourcedRestartTest {
 
   @TempDir Path folder;
@@ -51,7 +52,6 @@ class EventSourcedRestartTest {
     assertThat(folder.resolve("snapshots")).isNotEmptyDirectory();
   }
 
-  @Tag("slow")
   @Test
   void everyAcknowledgedEventIsThereAfterAPowerFailure() throws Exception {
     FaultyStorage journal = new FaultyStorage();

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What only the embedded journal guarantees. The cluster journal's suite tests both journals. */
 @Timeout(120)
+@Tag("slow")
 class LogReadJournalTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -151,7 +152,6 @@ class LogReadJournalTest {
     assertThat(now(running.run(kit.system()))).isEqualTo(Done.getInstance());
   }
 
-  @Tag("slow")
   @Test
   void liveQueriesEmitTheEventsOfAllIdsInWriteOrder() {
     var ids = follow(journal.persistenceIds());
@@ -176,7 +176,6 @@ class LogReadJournalTest {
   }
 
   /** More events than one page holds. */
-  @Tag("slow")
   @Test
   void resultOfSeveralPagesIsComplete() {
     var ids = IntStream.range(0, 250).mapToObj(i -> "id-" + i).toList();
@@ -192,7 +191,6 @@ class LogReadJournalTest {
     assertThat(all(journal.currentEventsByTag("fruit", Offset.noOffset()))).hasSizeGreaterThan(250);
   }
 
-  @Tag("slow")
   @Test
   void offsetStaysValidAfterCleaningAndRestart() throws IOException {
     var kept = recorder("kept");
@@ -215,7 +213,6 @@ class LogReadJournalTest {
   }
 
   /** Retention deletes most events, but they are kept for a consumer that has not seen them. */
-  @Tag("slow")
   @Test
   void registeredConsumerMissesNoDeletedEvent() {
     now(journal.seen("view", Offset.noOffset()));

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tags, event adapters and per-actor plugin settings work with this journal. */
 @Timeout(120)
+@Tag("slow")
 class PekkoFeaturesTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -184,7 +185,6 @@ class PekkoFeaturesTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void anAdapterOfTheBehaviourGetsItsManifestsBackAlsoWithTags() throws IOException {
     Supplier<Recorder> recorder =

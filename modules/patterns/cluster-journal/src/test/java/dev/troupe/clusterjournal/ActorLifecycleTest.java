@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Actors that stop, restart or are replaced with requests in flight, and requests that are large.
  */
 @SuppressWarnings("deprecation") // the released entry points must keep working
+@Tag("slow")
 class ActorLifecycleTest implements SwarmEntity.Listener {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -123,7 +124,6 @@ class ActorLifecycleTest implements SwarmEntity.Listener {
     assertThat(sim.timesReached("recovered")).isEqualTo(3);
   }
 
-  @Tag("slow")
   @Test
   void deletionsOfActorsThatStopAtOnceAreApplied() {
     var models =
@@ -138,7 +138,6 @@ class ActorLifecycleTest implements SwarmEntity.Listener {
     assertThat(sim.timesReached("recovered")).isEqualTo(30);
   }
 
-  @Tag("slow")
   @Test
   void actorThatRestartsWithAWriteInFlightKeepsWriting() {
     ActorRef actor = spawn(app, cart);
@@ -163,7 +162,6 @@ class ActorLifecycleTest implements SwarmEntity.Listener {
     assertThat(failures).hasSize(1);
   }
 
-  @Tag("slow")
   @Test
   void fencedActorsDoNotFailOthers() {
     var replaced = Stream.generate(() -> spawn(app, cart)).limit(15).toList();
@@ -177,7 +175,6 @@ class ActorLifecycleTest implements SwarmEntity.Listener {
     assertThat(other.acknowledged).hasSize(1);
   }
 
-  @Tag("slow")
   @Test
   void claimOfAStoppedActorDoesNotFenceItsSuccessor() {
     spawn(app, other);
@@ -205,7 +202,6 @@ class ActorLifecycleTest implements SwarmEntity.Listener {
     sim.mustReach("rejected");
   }
 
-  @Tag("slow")
   @Test
   void largestStateThatCanBeWrittenCanBeRestored(@TempDir Path folder) {
     // Below feature level 2, the largest state is the largest that fits into one command.

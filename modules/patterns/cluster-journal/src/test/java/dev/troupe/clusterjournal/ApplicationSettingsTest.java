@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulation runs the journal with an application's own node names. */
+@Tag("slow")
 class ApplicationSettingsTest {
 
   private static final String PRODUCTION =
@@ -28,7 +29,6 @@ class ApplicationSettingsTest {
     return carts.world(1, count).config(PRODUCTION);
   }
 
-  @Tag("slow")
   @Test
   void productionNamesAreMappedToSimulatedNodes() {
     List<Object> seen = new ArrayList<>();
@@ -48,7 +48,6 @@ class ApplicationSettingsTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void tooFewNodesAreRejected() {
     assertThatThrownBy(nodes(2)::start)
@@ -61,7 +60,6 @@ class ApplicationSettingsTest {
         .hasMessageContainingAll("troupe.voters", "no majority can form");
   }
 
-  @Tag("slow")
   @Test
   void checksOfTheUnusedDatabaseRefuse() {
     try (Simulation sim = nodes(3).start()) {

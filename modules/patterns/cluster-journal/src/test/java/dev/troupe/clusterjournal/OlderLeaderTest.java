@@ -10,9 +10,11 @@ import dev.troupe.clusterjournal.protocol.Journal.Snapshot;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** During a rolling upgrade, the leader may run an older build. */
+@Tag("slow")
 class OlderLeaderTest {
 
   @Test

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Groups that split must give the same replies as one that never splits. */
+@Tag("slow")
 class SplitTest {
 
   /** Four in each quarter of the slices. */
@@ -154,7 +155,6 @@ class SplitTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void writersAndReadersNoticeNothing() throws IOException {
     for (int seed = 1; seed <= Integer.getInteger("troupe.seeds", 40); seed++) {

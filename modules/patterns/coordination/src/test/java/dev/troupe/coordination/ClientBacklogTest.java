@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node's backlog of ordinary changes does not block its renewals and releases. */
+@Tag("slow")
 class ClientBacklogTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -100,7 +101,6 @@ class ClientBacklogTest {
     assertThat(received.indexOf(await(Lease.Renewed.class))).isLessThan(150);
   }
 
-  @Tag("slow")
   @Test
   void batchesKeepTheOrderOfTheirChangesAndARenewalOvertakesThem() {
     send(5_000, ORDINARY);
@@ -114,7 +114,6 @@ class ClientBacklogTest {
         .isSorted();
   }
 
-  @Tag("slow")
   @Test
   void renewalsDoNotStarveOtherChanges() {
     send(300, new Lease.Renew(List.of(lease)));
@@ -122,7 +121,6 @@ class ClientBacklogTest {
     assertThat(received.indexOf(await(Job.Enqueued.class))).isLessThan(150);
   }
 
-  @Tag("slow")
   @Test
   void changeThatTimesOutInTheBacklogIsNeverApplied() {
     send(300, UNBATCHED);
@@ -134,7 +132,6 @@ class ClientBacklogTest {
   }
 
   @Test
-  @Tag("slow")
   void fullBacklogAcceptsRenewalsAndKeepsReleasesInOrder() {
     send(200, ORDINARY);
     send(1, new Lock.Acquire("door", lease, ""));

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The client actors recover from failures of the application and of the network. */
+@Tag("slow")
 class RecoveryTest {
 
   private record Task(BiConsumer<ActorContext<?>, Coordination> action) {}
@@ -221,7 +222,6 @@ class RecoveryTest {
     return lease;
   }
 
-  @Tag("slow")
   @Test
   void pekkoLeaseUsesTheHeartbeatTimeoutIfItIsSet() {
     Map<String, Long> ttls =

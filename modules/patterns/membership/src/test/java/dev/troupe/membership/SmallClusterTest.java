@@ -11,8 +11,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 
 /** The emergent leader of three or four members. */
+@Tag("slow")
 class SmallClusterTest {
   private static final class Members implements AutoCloseable {
     final Map<String, Membership.Snapshot> views = new TreeMap<>();

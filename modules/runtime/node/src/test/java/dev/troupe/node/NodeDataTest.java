@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class NodeDataTest {
 
   @TempDir Path folder;
@@ -51,7 +52,6 @@ class NodeDataTest {
   }
 
   /** What was written since the last index is indexed by the check, before the journal opens. */
-  @Tag("slow")
   @Test
   void eventIsFoundByItsTagAfterACrash() throws IOException {
     Path crashed = Files.createDirectories(folder.resolve("journal"));

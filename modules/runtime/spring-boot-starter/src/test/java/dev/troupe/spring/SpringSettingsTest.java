@@ -21,6 +21,7 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.DefaultResourceLoader;
 
+@Tag("slow")
 class SpringSettingsTest {
 
   private Config load(Map<String, Object> variables, Map<String, Object> properties) {
@@ -131,7 +132,6 @@ class SpringSettingsTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void unresolvedPlaceholderIsRejected() {
     assertThatThrownBy(() -> load(Map.of(), Map.of("troupe.data-directory", "${DATA_DIR}/troupe")))

@@ -21,18 +21,17 @@ import org.apache.pekko.cluster.typed.Cluster;
 import org.junit.jupiter.api.Tag;
 
 /** The application's own entities move while they are busy. */
+@Tag("slow")
 class EntityHandoffTest {
   private static final EntityTypeKey<Add> CART = EntityTypeKey.create(Add.class, "cart");
 
   record Add(int item) implements Wire {}
 
-  @Tag("slow")
   @SimulationTest(seeds = 2)
   void plannedStopAndRebalanceLoseNoMessage(long seed) {
     check(seed, new Shop(item -> "c" + item % 15));
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 1, also = 4)
   void shardThatIsPlacedDuringAPlannedStopLosesNoMessage(long seed) {
     check(seed, new Shop(item -> "c" + Math.min(Math.max(item, 500), 600)));

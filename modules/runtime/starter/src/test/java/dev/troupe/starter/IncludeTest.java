@@ -15,11 +15,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class IncludeTest {
 
   private final List<Integer> counts = new ArrayList<>();
 
-  @Tag("slow")
   @Test
   void includeAloneGivesAClusterOfOneNodeThatKeepsItsData() {
     var world = Simulation.seeded(1).config("include required(classpath(\"troupe.conf\"))");

@@ -21,11 +21,13 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A skip waits for outboxes and views, so a test can assert on what they have not done. */
 @ExtendWith(TroupeExtension.class)
+@Tag("slow")
 class SkippedConsumersTest {
   record Booked(int days) implements Wire {}
 

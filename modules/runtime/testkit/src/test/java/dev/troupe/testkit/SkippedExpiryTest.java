@@ -13,11 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Keys last 48 hours. A test that says "never twice" must not pass if production would repeat. */
 @ExtendWith(TroupeExtension.class)
+@Tag("slow")
 class SkippedExpiryTest {
   private final AtomicInteger effects = new AtomicInteger();
 

@@ -11,10 +11,12 @@ import dev.troupe.core.extension.RetryPolicy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(TroupeExtension.class)
+@Tag("slow")
 class SkippedJobsTest {
   private final List<Integer> done = new CopyOnWriteArrayList<>();
 

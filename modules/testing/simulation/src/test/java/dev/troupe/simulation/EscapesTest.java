@@ -22,11 +22,13 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.io.Udp;
 import org.apache.pekko.japi.function.Procedure;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 
 /** Real sockets and thread pools fail a run at once, and the error names the line. */
+@Tag("slow")
 class EscapesTest {
 
   private static final Executor POOL = ForkJoinPool.commonPool();

@@ -10,9 +10,11 @@ import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An actor that an exception stops fails the run, unless the test allows that exception. */
+@Tag("slow")
 class FailuresTest {
 
   static final class Broken extends RuntimeException {

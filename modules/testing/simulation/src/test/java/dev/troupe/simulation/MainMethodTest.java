@@ -31,6 +31,7 @@ import scala.concurrent.duration.Duration;
 import scala.io.StdIn$;
 
 /** Applications that are classic, or create their own ActorSystem, run unchanged. */
+@Tag("slow")
 class MainMethodTest {
 
   private static final String CLUSTER = "pekko.actor.provider = cluster";
@@ -101,7 +102,6 @@ class MainMethodTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void configOfMainIsBelowTheTestsSettingsAndSurvivesARollingUpdate() {
     var own =

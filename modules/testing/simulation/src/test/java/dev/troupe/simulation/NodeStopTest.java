@@ -15,9 +15,11 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A crash, a kill and an exit leave different data on the disk. */
+@Tag("slow")
 class NodeStopTest {
 
   private static final int SEEDS = 30;

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The features of Pekko Typed work as usual, in virtual time. */
+@Tag("slow")
 class PekkoFeaturesTest {
 
   record Stop() implements Wire {}
@@ -27,7 +28,6 @@ class PekkoFeaturesTest {
     notes.add(what + " at " + node.monotonic().nanos() / 1_000_000 + " ms");
   }
 
-  @Tag("slow")
   @Test
   void aSupervisedActorRestartsAfterItsBackoff() {
     try (Simulation sim = Simulation.seeded(1).nodes(1, node -> failing(node)).start()) {

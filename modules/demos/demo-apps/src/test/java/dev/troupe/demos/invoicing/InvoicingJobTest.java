@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the job and its sender on the test's thread, with manual time. The test is the ledger. */
+@Tag("slow")
 class InvoicingJobTest {
   private static final FencingToken TOKEN = new FencingToken(3);
   private static final FencingToken NEWER = new FencingToken(4);
@@ -185,7 +186,6 @@ class InvoicingJobTest {
     assertThat(node.traced()).containsExactly("batch-started");
   }
 
-  @Tag("slow")
   @Test
   void smallBatchWaitsOnlyUntilTheBatchDelay() {
     due(raised(), 1);

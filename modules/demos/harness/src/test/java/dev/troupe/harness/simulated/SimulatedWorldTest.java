@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A script's deeds mean what {@link dev.troupe.harness.world.World} says. */
+@Tag("slow")
 class SimulatedWorldTest {
 
   private static final Duration BEAT = Duration.ofMillis(100);
@@ -83,7 +84,6 @@ class SimulatedWorldTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void rulesAreDirected() {
     world.link("ear", "mouth", new LinkRule.Drop());

@@ -23,6 +23,7 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
+@Tag("slow")
 class ReportTest {
   private static final String HOSTILE =
       "<script>alert(1)</script>\"'&amp;</svg>]]>\u0000\u001b[31m\ud800<img src=x onerror=alert(1)>";
@@ -37,7 +38,6 @@ class ReportTest {
     assertThat(charts(page)).hasSize(8);
   }
 
-  @Tag("slow")
   @Test
   void bothSidesAndTheirVerdictsAreThere() {
     String html = Pages.html(SampleRun.input());
@@ -106,7 +106,6 @@ class ReportTest {
     Pages.parsed(Files.readString(file));
   }
 
-  @Tag("slow")
   @Test
   void twoMinutesOfFiveNodesAndTheirMessagesStayUnderTwoMegabytes() throws Exception {
     ReportInput sample = SampleRun.input(120, "Ada", "Long.");
@@ -187,7 +186,6 @@ class ReportTest {
         .contains("too long to keep the messages");
   }
 
-  @Tag("slow")
   @Test
   void runThatGoesWrongAllTheTimeStaysUnderTwoMegabytes() throws Exception {
     ReportInput sample = SampleRun.input();

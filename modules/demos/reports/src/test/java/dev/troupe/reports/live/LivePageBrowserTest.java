@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page as a person sees it. */
+@Tag("slow")
 class LivePageBrowserTest {
 
   private static final String SAID = "document.getElementById('say').textContent";
@@ -133,7 +134,6 @@ class LivePageBrowserTest {
   }
 
   /** By the nodes' own times, however late the page hears of them. */
-  @Tag("slow")
   @Test
   void timeWithoutALeaderIsShown() throws Exception {
     long now = world.traceMicros();
@@ -147,7 +147,6 @@ class LivePageBrowserTest {
     browser.until(SAID + ".startsWith('node-2 leads in generation 3. Down: node-1.')");
   }
 
-  @Tag("slow")
   @Test
   void linksAndClocksAreHealedByClick() throws Exception {
     browser.click("From node-1 to node-2: passes. Break");

@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a client in the simulation learns, and that it learns it once. */
+@Tag("slow")
 class SimulatedApiTest {
 
   private final Job job = Invoicing.job();

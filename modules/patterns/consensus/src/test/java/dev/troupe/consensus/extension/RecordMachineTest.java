@@ -49,6 +49,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.MDC;
 
+@Tag("slow")
 class RecordMachineTest {
   private static final List<String> VOTERS = List.of("n1", "n2", "n3");
 
@@ -186,7 +187,6 @@ class RecordMachineTest {
     assertThat(sim.log()).anyMatch(line -> line.contains("Join threw an exception"));
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {1, 200})
   void rejectedCommandLeavesNoChangeThatItMadeInPlace(int earlierNames) {
@@ -238,7 +238,6 @@ class RecordMachineTest {
     allVotersHave(List.of("bob"));
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n2", "n3"})
   void voterThatDivergedUnderTheFormerFormatIsRebuiltFromTheMajority(String odd) {
@@ -307,7 +306,6 @@ class RecordMachineTest {
   }
 
   @Test
-  @Tag("slow")
   void commandThatHangsIsRejectedAndLaterOnesRun(@TempDir Path folder) {
     code =
         it ->

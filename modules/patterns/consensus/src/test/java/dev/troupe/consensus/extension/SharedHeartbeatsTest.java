@@ -21,6 +21,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class SharedHeartbeatsTest {
   private static final List<String> JOBS = IntStream.range(0, 12).mapToObj(i -> "j" + i).toList();
 
@@ -143,7 +144,6 @@ class SharedHeartbeatsTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void nodeThatIsRolledBackGetsItsHeartbeatsOneByOne() {
     try (var sim = cluster().start().runFor(ofSeconds(3))) {

@@ -24,6 +24,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 
 /** The real bodies on simulated disks and links, under faults. */
+@Tag("slow")
 class PaxosSimulationTest {
   private static final Duration CHAOS = Duration.ofSeconds(20);
   private static final PaxosSettings FIVE =
@@ -136,7 +137,6 @@ class PaxosSimulationTest {
     survives(seed, FIVE, LinkSettings.LOCAL_NETWORK);
   }
 
-  @Tag("slow")
   @SimulationTest(
       seeds = 20,
       mustReach = {"crash", "proposer-backed-off", "unknown"})

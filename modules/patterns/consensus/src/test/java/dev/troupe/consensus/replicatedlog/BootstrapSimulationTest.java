@@ -24,6 +24,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.junit.jupiter.api.Tag;
 
 /** Nodes with empty disks never make a second group beside one that has written. */
+@Tag("slow")
 class BootstrapSimulationTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -131,7 +132,6 @@ class BootstrapSimulationTest {
   }
 
   /** n2 lacks the second word, and n3 has forgotten it: together they are no majority. */
-  @Tag("slow")
   @SimulationTest(seeds = 5)
   void voterWithAnEmptyDiskCannotHelpElectALeader(long seed) {
     try (var group = new Group(seed, "[n1, n2, n3]", "n1", "n2", "n3")) {
@@ -154,7 +154,6 @@ class BootstrapSimulationTest {
   }
 
   /** Two disks of three are permanently lost, so the third can never form a quorum. */
-  @Tag("slow")
   @SimulationTest(seeds = 3)
   void survivorCanForceANewCluster(long seed) {
     try (var group = new Group(seed, "[n1, n2, n3]", "n1", "n2", "n3")) {

@@ -19,9 +19,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commits cost few messages, and yet no query on a follower waits for a timer. */
+@Tag("slow")
 class CommitCostTest {
   private static final int COMMITS = 100;
 

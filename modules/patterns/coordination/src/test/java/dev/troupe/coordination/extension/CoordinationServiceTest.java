@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class CoordinationServiceTest {
 
   record Price(int cents) {}
@@ -220,7 +221,6 @@ class CoordinationServiceTest {
   }
 
   /** Only the folders are set. The second run's default journal would not keep the value. */
-  @Tag("slow")
   @Test
   void localSystemNeedsNoSettingsAndKeepsItsDataInTheEmbeddedJournal(@TempDir Path folder)
       throws Exception {

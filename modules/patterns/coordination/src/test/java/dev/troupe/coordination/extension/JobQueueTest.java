@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class JobQueueTest {
   private final List<String> seen = new ArrayList<>();
   private final List<Ownership> claims = new ArrayList<>();
@@ -74,7 +75,6 @@ class JobQueueTest {
     };
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void backlogOutlastsAnOutageWhoseCauseIsLogged(int featureLevel) {
@@ -291,7 +291,6 @@ class JobQueueTest {
     sim.eventually(ofSeconds(20), "the new worker runs it", () -> !seen.isEmpty());
   }
 
-  @Tag("slow")
   @Test
   void fiveAttemptsOutlastAnOutageOfTenSeconds() {
     start(3, "");

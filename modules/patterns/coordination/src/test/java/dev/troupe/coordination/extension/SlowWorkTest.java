@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs and work under a lock that block, or outlast their timeout, their claim or their worker. */
+@Tag("slow")
 class SlowWorkTest {
   private static final String DRAIN =
       """
@@ -124,7 +125,6 @@ class SlowWorkTest {
     assertThat(jobs()).extracting(Job.Details::state).containsExactly("dead");
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"'', true, 5", "'', false, 5", "troupe.coordination.jobs.concurrency = 1, true, 1"})
   void onlyADefaultWorkerPassesAJobThatHangs(String settings, boolean blocks, int open) {

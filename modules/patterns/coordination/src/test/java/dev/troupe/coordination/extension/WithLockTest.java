@@ -26,6 +26,7 @@ import org.apache.pekko.pattern.Patterns;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class WithLockTest {
 
   private final List<HeldLock> working = new ArrayList<>();
@@ -47,7 +48,6 @@ class WithLockTest {
         .whenComplete((value, failure) -> contend(system));
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 2, mustReach = "crash")
   void atMostOneOfTwoCallersOnEachNodeWorks(long seed) {
     working.clear();

@@ -13,9 +13,11 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** However calls interleave, the lease has at most one holder, and none after its release. */
+@Tag("slow")
 class TroupeLeaseTest {
 
   private final Map<String, TroupeLease> leases = new TreeMap<>();

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests the gossip actor in the simulation. */
 @Timeout(300)
+@Tag("slow")
 class GossipClusterTest {
 
   private static final String CONTACTS =
@@ -30,7 +31,6 @@ class GossipClusterTest {
 
   private final Cluster cluster = new Cluster(CONTACTS);
 
-  @Tag("slow")
   @SimulationTest(
       seeds = 8,
       mustReach = {"crash", "kill", "pause", "partition", "left", "member-failed", "refuted"})
@@ -66,7 +66,6 @@ class GossipClusterTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 3)
   void bothSidesOfAHealedPartitionAgree(long seed) {
     try (Simulation simulation = cluster.of(seed, 20).messages(Messages.COPIED).start()) {

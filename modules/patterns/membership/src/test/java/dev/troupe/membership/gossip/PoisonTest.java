@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
  * Nine honest nodes, and a tenth, either a member or an outsider, that forges gossip about them.
  */
 @Timeout(300)
+@Tag("slow")
 class PoisonTest {
 
   private static final int HONEST = 9;
@@ -84,7 +85,6 @@ class PoisonTest {
     return node -> Rings.perNode(node, HONEST + 1);
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 1, mustReach = "gossip-refused")
   void maliciousMembersForgeriesAreRejected(long seed) {
     try (var simulation = start(seed, each(), each().apply(LIAR), HONEST_FOR)) {
@@ -107,7 +107,6 @@ class PoisonTest {
         .orElse(-1);
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 2)
   void forgeriesAreAcceptedWithoutSignatures(long seed) {
     believed(seed, node -> KeyRing.NONE);
@@ -133,7 +132,6 @@ class PoisonTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 2, mustReach = "gossip-refused")
   void aStrangerGetsNothingIntoAClusterWithASharedKey(long seed) {
     unheard(seed, node -> Rings.shared("a", "a"), Rings.shared("b", "b"));
@@ -144,13 +142,11 @@ class PoisonTest {
     unheard(seed, node -> Rings.shared("a", "a"), KeyRing.NONE);
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 1, mustReach = "gossip-refused")
   void aStrangerGetsNothingIntoAClusterOfMembersThatSign(long seed) {
     unheard(seed, node -> Rings.perNode(node, HONEST), each().apply(LIAR));
   }
 
-  @Tag("slow")
   @Test
   void signaturesAreTheSameInEachRun() {
     List<String> hashes = new ArrayList<>();

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the actors in the simulation, with pauses, crashes, slow links and partitions. */
+@Tag("slow")
 class HeartbeatSimulationTest {
 
   private static final HeartbeatSettings FIVE = HeartbeatSettingsTest.shipped(5, "default");
@@ -173,7 +174,6 @@ class HeartbeatSimulationTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 5, mustReach = "cascade-halted")
   void whenHalfOfTwentyAreCutOffNobodyIsFailedAndAllAreHealthyAfterwards(long seed) {
     try (var watchers = Watchers.of(seed, TWENTY).settle()) {
@@ -250,14 +250,12 @@ class HeartbeatSimulationTest {
   }
 
   /** All nodes start at once. Jitter spreads their heartbeats out. */
-  @Tag("slow")
   @Test
   void withoutJitterAllBeatsComeInOneSlot() {
     assertThat(peak(0)).isEqualTo(19);
     assertThat(peak(TWENTY.jitter())).isLessThan(10);
   }
 
-  @Tag("slow")
   @Test
   void fiveNodesPassAnHourAtTheDefaultProfileWithoutAFalseVerdict() {
     try (var watchers = Watchers.of(1, FIVE)) {

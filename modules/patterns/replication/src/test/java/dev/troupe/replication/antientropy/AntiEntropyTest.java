@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replicas with different data, and no client traffic. */
+@Tag("slow")
 class AntiEntropyTest {
 
   private static final int FAST = 100_000_000;
@@ -133,7 +134,6 @@ class AntiEntropyTest {
   }
 
   /** The keys exceed one message, and one round of requests. */
-  @Tag("slow")
   @Test
   void replicaCatchesUpOnThousandsOfKeys() {
     try (var cluster = Cluster.comparing(1, NEVER)) {

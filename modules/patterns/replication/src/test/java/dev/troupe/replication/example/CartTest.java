@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the manual's cart on the {@link Replication} extension. */
+@Tag("slow")
 class CartTest {
 
   static Simulation start(long seed, int nodes, String config) {
@@ -138,7 +139,6 @@ class CartTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void dataStaysOnTheNodesWhenTheDefaultJournalIsShared() {
     String shared =
@@ -156,7 +156,6 @@ class CartTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void storeRunsInALocalActorSystemWithoutAConfiguredJournal(@TempDir Path folder) {
     var folders =

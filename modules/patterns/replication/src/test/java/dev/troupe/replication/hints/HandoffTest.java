@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
  * Hinted handoff on simulated nodes: a replica is unavailable, and others store the writes that it
  * misses.
  */
+@Tag("slow")
 class HandoffTest {
 
   private static final VersionVector NOTHING = VersionVector.EMPTY;
@@ -98,7 +99,6 @@ class HandoffTest {
   }
 
   /** All hints arrive while the opening of the first page is being persisted. */
-  @Tag("slow")
   @SimulationTest(seeds = 2)
   void burstLosesNoHint(long seed) {
     int burst = 5_000;
@@ -148,7 +148,6 @@ class HandoffTest {
   }
 
   /** All hints are on disk, and the coordinator then crashes repeatedly during a slow replay. */
-  @Tag("slow")
   @SimulationTest(seeds = 4, mustReach = "hints-replayed")
   void replayResumesWithItsPageAfterACrash(long seed) {
     try (var cluster = Cluster.of(seed, FAST + ", bytes-per-second = 4000")) {
@@ -190,7 +189,6 @@ class HandoffTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 5, mustReach = "hints-replayed")
   void pagesAreReplayedInTheirOrderAlsoOneThatACrashLeftOpen(long seed) {
     try (var cluster = Cluster.of(seed, FAST + ", bytes-per-second = 20000")) {
@@ -240,7 +238,6 @@ class HandoffTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 5, mustReach = "hints-replayed")
   void expiredHintIsCountedAndItsKeyMarked(long seed) {
     try (var cluster = Cluster.of(seed, FAST + ", window = 20s")) {
@@ -265,7 +262,6 @@ class HandoffTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 5, mustReach = "hints-left-over")
   void hintWithoutSpaceIsCountedAndItsKeyMarked(long seed) {
     try (var cluster =
@@ -293,7 +289,6 @@ class HandoffTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 5, mustReach = "hints-replayed")
   void leavingNodeHandsItsHintsOver(long seed) {
     try (var cluster = Cluster.of(seed, FAST)) {
@@ -337,7 +332,6 @@ class HandoffTest {
     return cluster.<Hints.Command, HandedOver>ask(keeper, Hints.KEY, Hints.HandOver::new);
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 3, mustReach = "hints-replayed")
   void handoverTriesTheNextNodeAfterATimeout(long seed) {
     try (var cluster = Cluster.of(seed, FAST)) {
@@ -352,7 +346,6 @@ class HandoffTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 3, mustReach = "hints-replayed")
   void handoverPrefersTheTargetItself(long seed) {
     try (var cluster = Cluster.of(seed, FAST + ", bytes-per-second = 3000")) {
@@ -380,7 +373,6 @@ class HandoffTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 3, mustReach = "hints-replayed")
   void handoverWithoutCandidatesEndsAtOnceAndKeepsTheHints(long seed) {
     try (var cluster = Cluster.of(seed, FAST)) {
@@ -402,7 +394,6 @@ class HandoffTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 1, mustReach = "homes-settled")
   void markedKeysAreRepairedAndUnmarked(long seed) {
     var hints = HintsSettingsTest.settings(FAST + ", window = 2s");

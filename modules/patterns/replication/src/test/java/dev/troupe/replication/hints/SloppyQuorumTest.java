@@ -13,8 +13,10 @@ import dev.troupe.simulation.junit.SimulationTest;
 import dev.troupe.time.version.VersionVector;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** Two of a key's three replicas are down. */
+@Tag("slow")
 class SloppyQuorumTest {
 
   private static final String KEY = "k";

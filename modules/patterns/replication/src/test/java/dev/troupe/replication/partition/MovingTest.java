@@ -40,6 +40,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 
 /** Nodes join and leave while clients read and write. */
+@Tag("slow")
 class MovingTest {
 
   private static final StoreSettings THREE = store("n1, n2, n3");
@@ -137,7 +138,6 @@ class MovingTest {
   }
 
   /** Faults hit nodes that copy, that are copied from, or that have just adopted an epoch. */
-  @Tag("slow")
   @SimulationTest(
       seeds = 5,
       also = 44,
@@ -158,7 +158,6 @@ class MovingTest {
   }
 
   /** Another client has overwritten or deleted an entry. Each node keeps its last valid ring. */
-  @Tag("slow")
   @SimulationTest(seeds = 1)
   void malformedRingIsIgnored(long seed) {
     try (var sim = start(seed)) {
@@ -195,7 +194,6 @@ class MovingTest {
   }
 
   /** No client reads or writes these keys, so only copying can bring them. */
-  @Tag("slow")
   @SimulationTest(seeds = 2)
   void rejoiningNodeCopiesBeforeServingReads(long seed) {
     try (var sim = start(seed)) {
@@ -221,7 +219,6 @@ class MovingTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 5)
   void joinsAndLeaveLoseNoWrite(long seed) {
     try (var sim = start(seed)) {
@@ -277,7 +274,6 @@ class MovingTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 1)
   void hintsForDepartedNodeAreDeleted(long seed) {
     try (var sim = start(seed)) {

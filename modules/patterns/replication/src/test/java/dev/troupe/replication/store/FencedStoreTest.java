@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A write of a replaced holder is never read, whichever replica it reaches, and when. */
+@Tag("slow")
 class FencedStoreTest {
 
   private static final String KEY = "ledger";
@@ -61,7 +62,6 @@ class FencedStoreTest {
   }
 
   /** Otherwise the next fenced write might not see the token, and accept an older one. */
-  @Tag("slow")
   @SimulationTest(seeds = 1)
   void aTokenNeedsALevelThatAQuorumReadMeets(long seed) {
     String near = "zones { here = [n1, n2], there = [n3, n4, n5] }";

@@ -17,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /** A replica returns with an empty disk, in a store without hints. */
+@Tag("slow")
 class LostDiskTest {
 
   private static final VersionVector NOTHING = VersionVector.EMPTY;
@@ -104,7 +105,6 @@ class LostDiskTest {
   }
 
   /** Disks are lost one at a time, each after the previous replica has finished copying. */
-  @Tag("slow")
   @SimulationTest(
       seeds = 10,
       mustReach = {"siblings", "pause"})

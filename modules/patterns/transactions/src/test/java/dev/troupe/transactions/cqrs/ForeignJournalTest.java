@@ -33,9 +33,11 @@ import org.apache.pekko.persistence.query.javadsl.EventsByTagQuery;
 import org.apache.pekko.persistence.query.scaladsl.ReadJournal;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Views on journals and connection pools that behave unlike Troupe's own and H2's. */
+@Tag("slow")
 class ForeignJournalTest {
 
   /**

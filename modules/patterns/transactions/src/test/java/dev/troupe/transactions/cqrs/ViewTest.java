@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A view through crashes, database outages and version changes. */
+@Tag("slow")
 class ViewTest {
 
   /** Checks that no read returns a smaller total than an earlier one. */
@@ -38,7 +39,6 @@ class ViewTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(
       seeds = 6,
       mustReach = {"crashed", "rebuilt", "new version", "view-building"})

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An outbox whose handler or map blocks, hangs or succeeds late. */
+@Tag("slow")
 class OutboxCallsTest {
   private final List<String> started = new ArrayList<>();
   private final CompletableFuture<String> reply = new CompletableFuture<>();
@@ -136,7 +137,6 @@ class OutboxCallsTest {
     assertThat(started).containsExactly("slow", "tea");
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void rollingRestartRepeatsNoSlowSend(int workers) {

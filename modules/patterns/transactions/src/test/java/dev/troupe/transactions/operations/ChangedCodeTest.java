@@ -18,11 +18,13 @@ import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Step;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The application's code changes while sagas are stored, or its functions fail. */
+@Tag("slow")
 class ChangedCodeTest {
 
   @Test

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * restart.
  */
 @SuppressWarnings("deprecation") // Retry must keep working
+@Tag("slow")
 class SagaShardTest {
 
   private static final Duration LONG = Duration.ofSeconds(30);
@@ -124,7 +125,6 @@ class SagaShardTest {
     return later;
   }
 
-  @Tag("slow")
   @Test
   void recoveredSagasResendAFewAtATime() {
     var asked = askedAfterACrash(Duration.ofMinutes(1));

@@ -8,11 +8,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Complete orders on simulated nodes, with at most one crash. */
+@Tag("slow")
 class ShopTest {
 
   private static final Duration SOON = Duration.ofMinutes(1);
 
-  @Tag("slow")
   @Test
   void everyScriptedOrderHasItsExpectedOutcome() {
     for (Script script : Script.all()) {
@@ -25,7 +25,6 @@ class ShopTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void deadlineDuringAnOutageCompensatesTheSaga() {
     var silent = Script.all().stream().filter(s -> s.silent().contains("charge")).findFirst();

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transfers that reach a participant while it writes others. */
+@Tag("slow")
 class ManyTransfersTest {
 
   private static final int MANY = 150;
@@ -74,7 +75,6 @@ class ManyTransfersTest {
   /**
    * However many commit between two ticks; otherwise the group's state would grow without bound.
    */
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void allCommitsAreAcknowledgedAndExpire(int featureLevel) {

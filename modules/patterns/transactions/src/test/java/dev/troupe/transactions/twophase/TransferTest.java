@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Single transfers, with retries and partitions. */
+@Tag("slow")
 class TransferTest {
 
   private static void end(Tellers bank, String name, Order... orders) {
@@ -125,7 +126,6 @@ class TransferTest {
   }
 
   /** The coordinator is partitioned from all but the participant on its own node. */
-  @Tag("slow")
   @Test
   void commitIsNotAnnouncedBeforeItIsDecided() {
     var cut = new ArrayList<Runnable>();

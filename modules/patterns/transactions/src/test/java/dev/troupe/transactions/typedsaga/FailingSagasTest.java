@@ -37,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retries, dead letters, deploys and shutdowns, with a service that each test controls. */
+@Tag("slow")
 class FailingSagasTest {
 
   private static final Step SEND = Step.of("post", "send");
@@ -95,7 +96,6 @@ class FailingSagasTest {
         .value();
   }
 
-  @Tag("slow")
   @Test
   void defaultRetriesOutlastANightAndLogTheCause() {
     try (var sim = start("shards = 1")) {
@@ -216,7 +216,6 @@ class FailingSagasTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void poisonSagasAtMostDoubleTheMedianLatencyOfTheOthers() {
     post =

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sagas and participants that are spread over nodes, and passivated. */
+@Tag("slow")
 class PartitionsTest {
   private static final Signal<Boolean> GO = new Signal<>("go", Boolean.class);
   private static final String TINY =
@@ -114,7 +115,6 @@ class PartitionsTest {
     return call(sim, it -> stock(it).state("item-" + item));
   }
 
-  @Tag("slow")
   @Test
   void noneOfFiveNodesRunsMoreThanThirtyPercentAndOneWrongClockEndsNoWait() {
     try (var sim = start(1, 5, CLUSTER)) {
@@ -135,7 +135,6 @@ class PartitionsTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 2)
   void passivatedSagasAreListedSignalledAndWokenOnceAcrossCrashes(long seed) {
     var random = new Random(seed);
@@ -214,7 +213,6 @@ class PartitionsTest {
         .start();
   }
 
-  @Tag("slow")
   @Test
   void concurrentChangesOfLargePassivatedStatesApplyOnce() {
     String text = "x".repeat(20_000) + "\u20ac\ud83d\ude00";

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class SagasTest {
 
   record Payment(String account, int cents) {}
@@ -156,7 +157,6 @@ class SagasTest {
     }
   }
 
-  @Tag("slow")
   @SimulationTest(seeds = 3)
   void eachStepAppliesOnceAcrossCrashes(long seed) {
     var random = new SplittableRandom(seed);
@@ -232,7 +232,6 @@ class SagasTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void sagasAreRejectedOnAClusterWithoutASharedJournal() {
     var world =

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The store's endpoints, on the only running node of a ring of two. */
+@Tag("slow")
 class StoreEndpointsTest {
   private static final Optional<String> NONE = Optional.empty();
   private static final Optional<String> ONE = Optional.of("one");
@@ -125,7 +126,6 @@ class StoreEndpointsTest {
     return hear(endpoints.put(key, level, new StoreBody(value, context.orElse(""))));
   }
 
-  @Tag("slow")
   @Test
   void siblingsAreAListAndAWriteWithTheirContextReplacesThem() {
     start("");
@@ -140,7 +140,6 @@ class StoreEndpointsTest {
         .isEqualTo(List.of("milk and eggs"));
   }
 
-  @Tag("slow")
   @Test
   void deletedKeyIsNotFoundAndReturnsItsContext() {
     start("");
@@ -153,7 +152,6 @@ class StoreEndpointsTest {
     assertThat((String) gone.fields().get("context")).startsWith("n1~");
   }
 
-  @Tag("slow")
   @Test
   void writeThatMissesItsLevelHasUnknownOutcome() {
     start("");
@@ -171,7 +169,6 @@ class StoreEndpointsTest {
             });
   }
 
-  @Tag("slow")
   @Test
   void contextOfAnotherKeyOrOneThatWasChangedIsABadRequest() {
     start("");

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Deploys and rollbacks of a saga whose version 2 has one more step. */
+@Tag("slow")
 class SagaVersionsTest {
   private static final Signal<Boolean> APPROVAL = new Signal<>("approval", Boolean.class);
 
@@ -145,7 +146,6 @@ class SagaVersionsTest {
         .toList();
   }
 
-  @Tag("slow")
   @Test
   void sagaRunsItsCallersVersionAndWaitsForANodeThatHasIt() {
     start(3, SagaVersionsTest::onlyFirst);
@@ -166,7 +166,6 @@ class SagaVersionsTest {
         .allMatch(it -> it.status() == SagaStatus.COMPLETED && it.steps().size() == 3);
   }
 
-  @Tag("slow")
   @Test
   void releaseThatOnlyKnowsAVersionFinishesItsSagasAfterARollback() {
     start(1, SagaVersionsTest::knowsSecond);
@@ -189,7 +188,6 @@ class SagaVersionsTest {
             new ShardVersions.Version(1, 0, 0, true), new ShardVersions.Version(2, 0, 0, true));
   }
 
-  @Tag("slow")
   @Test
   void buildThatContradictsARecordedVersionStartsNothing(@TempDir Path folder) {
     Path file = folder.resolve("types.txt");
@@ -217,7 +215,6 @@ class SagaVersionsTest {
     assertThat(approve("n1", 0, 4)).allMatch(it -> it.status() == SagaStatus.COMPLETED);
   }
 
-  @Tag("slow")
   @Test
   void sagasOfARemovedNameAreReportedUntilItIsDeployedAgain() {
     start(3, transactions -> null);
@@ -249,7 +246,6 @@ class SagaVersionsTest {
     return call("n1", any -> Transactions.get(systems.get("n1")).inventory().report()).rows();
   }
 
-  @Tag("slow")
   @Test
   void startAwaitsTheRecordsForItsOwnTimeout() {
     start(3, SagaVersionsTest::onlyFirst);

@@ -10,9 +10,11 @@ import dev.troupe.checkers.Verdict;
 import dev.troupe.checkers.bounds.SetBounds;
 import dev.troupe.checkers.history.Operation.Type;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Several objects in one history, against a history for each. */
+@Tag("slow")
 class EachKeyTest {
 
   @Test

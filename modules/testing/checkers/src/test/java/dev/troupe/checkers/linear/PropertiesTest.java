@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** What must not change a verdict, and what a counterexample must be. */
+@Tag("slow")
 class PropertiesTest {
   private static final int HISTORIES = 500;
   private static final int STRANGER = 99;
@@ -65,7 +66,6 @@ class PropertiesTest {
         });
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @FieldSource("SPECS")
   void namesOfValuesDoNotMatter(Spec spec) {

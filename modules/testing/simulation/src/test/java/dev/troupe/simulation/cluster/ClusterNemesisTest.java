@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The effects of a nemesis on nodes that form a Pekko Cluster. */
+@Tag("slow")
 class ClusterNemesisTest {
 
   private final List<String> faults = new ArrayList<>();
@@ -56,7 +57,6 @@ class ClusterNemesisTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void rollingRestartRestartsOneNodeAtATime() {
     var rolling = Nemesis.cluster().with(Fault.ROLLING_RESTART).every(Duration.ofMinutes(1));
@@ -70,7 +70,6 @@ class ClusterNemesisTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void coordinatorsNodeIsKilledPausedOrIsolated() {
     var lost = Nemesis.cluster().with(Fault.SINGLETON_LOST);
@@ -93,7 +92,6 @@ class ClusterNemesisTest {
   }
 
   /** The first seed node reaches no other, and forms a second cluster. */
-  @Tag("slow")
   @Test
   void seedNodesThatRestartTogetherFormAClusterOfTheirOwn() {
     var restart = Nemesis.cluster().with(Fault.SEEDS_RESTART).lasting(Duration.ofSeconds(3));

@@ -26,11 +26,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pekko's own cluster, unmodified, on simulated nodes. */
+@Tag("slow")
 class ClusterTest {
 
   private final Shop shop = new Shop();
 
-  @Tag("slow")
   @SimulationTest(
       seeds = 4,
       also = {20, 46, 82},
@@ -40,13 +40,11 @@ class ClusterTest {
   }
 
   /** A region throws when a shard has moved unexpectedly, and Pekko restarts it. */
-  @Tag("slow")
   @Test
   void aRegionThatPekkoRestartsDoesNotFailTheRun() {
     Shop.runWithFaults(9, Duration.ofMinutes(1));
   }
 
-  @Tag("slow")
   @Test
   void rememberedEntitiesSurviveAPowerFailureOfAllNodes() {
     var world = shop.nodes(1, 3).config("pekko.cluster.sharding.remember-entities = on");

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each cluster invariant holds until a fault breaks it. */
+@Tag("slow")
 class InvariantsTest {
 
   private static final Duration LONGER_THAN_THE_RESOLVER_WAITS = Duration.ofSeconds(70);
@@ -97,7 +98,6 @@ class InvariantsTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void itemAcknowledgedBeforePersistingIsLost() {
     var shop = new Shop();

@@ -19,8 +19,10 @@ import org.apache.pekko.cluster.ddata.DistributedData;
 import org.apache.pekko.cluster.singleton.ClusterSingletonManager$Internal$HandOverToMe$;
 import org.apache.pekko.coordination.lease.LeaseSettings;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class WatchdogTest {
 
   private final Shop shop = new Shop();

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Explanations of two nodes that share a database, but no cluster. */
+@Tag("slow")
 class ClusterExplanationTest {
 
   @TempDir private Path folder;
@@ -90,7 +91,6 @@ class ClusterExplanationTest {
         .doesNotContain("at dev.troupe.simulation.");
   }
 
-  @Tag("slow")
   @Test
   void exceptionWithAnIdentityHashIsExplained() {
     Runnable failing =

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the payments persisted is what the report shows. */
+@Tag("slow")
 class PaymentsByDayTest {
 
   private static final RequestKey KEY = new RequestKey("shard", 1);
@@ -91,7 +92,6 @@ class PaymentsByDayTest {
     assertThat(read("ada", 1, 10).total()).isEqualTo(2);
   }
 
-  @Tag("slow")
   @Test
   void customerNameIsNotInterpretedAsSql() throws SQLException {
     paid("ada/1", 100, "2026-12-24T08:00:00Z", false);

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Seeded random verdicts, checked once by the checkers and once by their definitions, in loops. */
+@Tag("slow")
 class WatchBruteForceTest {
 
   private static final int HISTORIES = 1_500;

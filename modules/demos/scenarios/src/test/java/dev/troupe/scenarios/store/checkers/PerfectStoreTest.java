@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * Seeded histories of a perfect store, which knows each value's causal history as a set, hold; with
  * one thing changed they break, by the checker of that property.
  */
+@Tag("slow")
 class PerfectStoreTest {
   private static final int HISTORIES = 2_000;
   private static final List<Checker> ALL =
@@ -109,7 +110,6 @@ class PerfectStoreTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void lostSiblingIsDetected() {
     int tried = 0;
@@ -138,7 +138,6 @@ class PerfectStoreTest {
     assertThat(tried).isGreaterThan(HISTORIES / 2);
   }
 
-  @Tag("slow")
   @Test
   void replacedValueAsASiblingIsDetected() {
     int tried = 0;

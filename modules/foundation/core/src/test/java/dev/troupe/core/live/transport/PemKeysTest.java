@@ -12,11 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class PemKeysTest {
 
   @TempDir Path folder;
 
-  @Tag("slow")
   @ParameterizedTest
   @CsvSource({
     "genrsa -traditional, RSA PRIVATE",
@@ -33,7 +33,6 @@ class PemKeysTest {
     assertThat(files.read().expiry()).isInTheFuture();
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @CsvSource({
     "0, 'serverAuth,clientAuth', not valid now",
