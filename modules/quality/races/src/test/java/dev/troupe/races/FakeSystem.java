@@ -70,6 +70,11 @@ public abstract class FakeSystem extends ActorSystem<Void>
   }
 
   @Override
+  public org.apache.pekko.actor.ActorSystem classicSystem() {
+    return FakeClassicSystem.INSTANCE;
+  }
+
+  @Override
   public Scheduler scheduler() {
     return this;
   }

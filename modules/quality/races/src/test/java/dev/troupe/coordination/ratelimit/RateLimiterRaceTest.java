@@ -16,11 +16,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class RateLimiterRaceTest {
+
+  /** Loads the settings before the model checker instruments that code. */
+  @BeforeAll
+  static void loadSettings() throws ReflectiveOperationException {
+    FakeSystem.create().classicSystem();
+  }
 
   @Test
   void concurrentLimitersShareOneClaimer() {
