@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.core.settings.Keys;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,7 @@ public final class SkippedTime extends Setup {
   /** Job queues round their due times up to this. */
   private static final Duration RESOLUTION = Duration.ofMillis(50);
 
-  /** Simulations that never skip use many keys, and must not pay for them. */
-  private static final int MAX_KEYS_BEFORE_A_SKIP = 1_000;
+  private static final int EARLY_KEY_BITS = 1 << 18;
 
   /** The wait of one skip for the work that falls due. */
   public interface Waiter {
@@ -41,6 +41,9 @@ public final class SkippedTime extends Setup {
 
   /** For each idempotency key, the skipped time at which it was first used, or used again. */
   private final Map<String, Duration> keyBirths = new ConcurrentSkipListMap<>();
+
+  /** Hashes of the keys used before the first skip, so that a run without one does not grow. */
+  private final BitSet earlyKeys = new BitSet();
 
   private volatile Duration total = Duration.ZERO;
 
@@ -69,17 +72,20 @@ public final class SkippedTime extends Setup {
         || key.isEmpty()) { // The caller rejects an invalid key.
       return key;
     }
-    if (now.isZero()) {
-      if (skipped.keyBirths.size() < MAX_KEYS_BEFORE_A_SKIP) {
-        skipped.keyBirths.put(scope + "/" + key, now);
+    String name = scope + "/" + key;
+    int bit = Math.floorMod(name.hashCode(), EARLY_KEY_BITS);
+    synchronized (skipped.earlyKeys) {
+      if (now.isZero()) {
+        skipped.earlyKeys.set(bit);
+        return key;
+      } else if (skipped.earlyKeys.get(bit)) {
+        skipped.keyBirths.putIfAbsent(name, Duration.ZERO);
       }
-      return key;
     }
     Duration ttl = ttlOf.apply(new Keys(system.settings().config()));
-    // An unknown key may have been used before the first skip.
     Duration birth =
         skipped.keyBirths.merge(
-            scope + "/" + key, now, (old, any) -> now.minus(old).compareTo(ttl) < 0 ? old : now);
+            name, now, (old, any) -> now.minus(old).compareTo(ttl) < 0 ? old : now);
     return birth.compareTo(ttl) < 0
         ? key
         : UUID.nameUUIDFromBytes((birth + key).getBytes(UTF_8)).toString();
