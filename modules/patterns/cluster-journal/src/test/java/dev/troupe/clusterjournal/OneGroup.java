@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.Archive.Section;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Answers;
@@ -64,6 +65,10 @@ final class OneGroup implements GroupFiles.Helper {
       bytes += storage.size(file);
     }
     return bytes;
+  }
+
+  Layout layout() {
+    return machine.layout();
   }
 
   void featureLevelIs(int level) {

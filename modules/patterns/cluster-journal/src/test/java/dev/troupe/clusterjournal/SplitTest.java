@@ -216,6 +216,20 @@ class SplitTest {
     assertThat(split.groups.get(1).ask(ofTheUpperHalf)).isEqualTo(whole.ask(ofTheUpperHalf));
   }
 
+  /** The new group's own record can be missing, if its nodes stop right after the split. */
+  @Test
+  void layoutOfTheOldGroupNamesTheNewOneFromTheStartOfTheSplit() throws IOException {
+    begin(1);
+    OneGroup first = split.groups.getFirst();
+    assertThat(first.layout().voters(1)).isEmpty();
+    new Splitter(split, 0, 2, Splitting.PARCEL_BYTES).begin();
+    split.settle();
+    assertThat(first.layout().voters(1)).as("while it copies").isPresent();
+    split.lead(2);
+    first.saveAndRestart();
+    assertThat(first.layout().voters(1)).as("afterwards").isPresent();
+  }
+
   /** The cursor names a persistence id, which must not outlive its erasure. */
   @Test
   void checkpointDropsTheCursorOfACompletedSplit() throws IOException {

@@ -53,9 +53,12 @@ public final class JournalMachine implements StateMachine {
     return files;
   }
 
-  /** Returns the journal's layout as far as this member has applied its log. Any thread. */
+  /**
+   * Returns the journal's layout as far as this member has applied its log. It includes the groups
+   * that this one redirects to, since they register themselves only later. Any thread.
+   */
   public Layout layout() {
-    return state.layout.layout();
+    return state.layout.layout().with(state.ownership.receivers());
   }
 
   /** Sets the one listener. Any thread. */

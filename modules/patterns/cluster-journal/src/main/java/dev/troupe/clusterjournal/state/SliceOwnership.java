@@ -1,5 +1,7 @@
 package dev.troupe.clusterjournal.state;
 
+import dev.troupe.clusterjournal.protocol.Admin.Layout;
+import dev.troupe.clusterjournal.protocol.Admin.Membership;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Refused;
 import dev.troupe.clusterjournal.protocol.Slices;
@@ -22,8 +24,10 @@ import dev.troupe.clusterjournal.protocol.Split.Taking;
 import dev.troupe.log.lsm.LsmTree;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * One group's side of a {@code Split}: which slices it has given away, and whether it has received
@@ -44,7 +48,7 @@ final class SliceOwnership {
   private final SliceTransfer parcels;
 
   /** Cached, because every change needs it. */
-  private Standing standing = Standing.NONE;
+  private volatile Standing standing = Standing.NONE;
 
   /**
    * @param index returns the index of the log entry that is being applied
@@ -71,6 +75,15 @@ final class SliceOwnership {
 
   Standing standing() {
     return standing;
+  }
+
+  /** Returns the groups to which this one gives or has given slices, without voters. Any thread. */
+  Layout receivers() {
+    Standing now = standing;
+    var groups =
+        Stream.concat(now.given().stream(), now.giving().map(Giving::share).stream())
+            .map(it -> new Membership(it.group(), 0, List.of()));
+    return new Layout(0, groups.toList());
   }
 
   /** Returns a redirection or {@link NotYet}, unless the group serves all of these slices. */
