@@ -81,10 +81,14 @@ record ClusterHealth(Simulation sim, Optional<Outages> workload, Duration timeou
 
   private Stream<String> services() {
     var locations = sim.context().sharedState().locations();
-    return Stream.concat(
-        locations.orphanedSingletons().stream().map(it -> "the singleton " + it + " runs nowhere"),
-        sim.cluster().withoutReplicator().stream()
-            .map(it -> "Distributed Data has stopped on " + it));
+    return Stream.of(
+            locations.orphanedSingletons().stream()
+                .map(it -> "the singleton " + it + " runs nowhere"),
+            locations.typesWithoutRegion().stream()
+                .map(it -> it + " runs nowhere, because no running node has its role"),
+            sim.cluster().withoutReplicator().stream()
+                .map(it -> "Distributed Data has stopped on " + it))
+        .flatMap(it -> it);
   }
 
   private Stream<String> unanswered(Duration since) {

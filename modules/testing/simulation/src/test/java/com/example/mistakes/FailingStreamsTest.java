@@ -9,11 +9,17 @@ import dev.troupe.simulation.ClusterStage;
 import dev.troupe.simulation.SimulationFailure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ShardedDaemonProcess;
 import org.apache.pekko.stream.ActorAttributes;
 import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.RestartSettings;
@@ -57,6 +63,31 @@ class FailingStreamsTest {
     assertThatThrownBy(() -> check.run(1))
         .isInstanceOf(SimulationFailure.class)
         .hasMessageContainingAll(parts);
+  }
+
+  @Test
+  void daemonProcessPassesOnlyIfANodeHasItsRole() {
+    Consumer<ActorSystem<?>> start =
+        it ->
+            ShardedDaemonProcess.get(it)
+                .init(
+                    String.class,
+                    "items",
+                    1,
+                    number -> Behaviors.ignore(),
+                    ShardedDaemonProcessSettings.create(it).withRole("read-model"),
+                    Optional.empty());
+    assertFails(check(start), "sharded-daemon-process-items runs nowhere", "its role");
+    check(start).config("pekko.cluster.roles = [read-model]").run(1);
+  }
+
+  @Test
+  void entitiesPassOnlyIfANodeHasTheirRole() {
+    var carts =
+        Entity.of(EntityTypeKey.create(String.class, "CartProxy"), it -> Behaviors.ignore());
+    Consumer<ActorSystem<?>> start = it -> ClusterSharding.get(it).init(carts.withRole("write"));
+    assertFails(check(start), "CartProxy runs nowhere", "its role");
+    check(start).config("pekko.cluster.roles = [write]").run(1);
   }
 
   @Test

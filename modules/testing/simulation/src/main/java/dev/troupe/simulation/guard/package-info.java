@@ -61,6 +61,7 @@
  *   <li>In a node of {@code Release.ofMain}: the creation of the ActorSystem, and the waits of the
  *       main method ({@code ProcessSites}).
  *   <li>The failures that Pekko restarts, resumes or retries ({@code RetrySites}).
+ *   <li>The sharded daemon processes that a node declares ({@code DaemonSites}).
  *   <li>The start and end of streams, and the elements that they drop ({@code StreamSites}).
  *   <li>Any message, timer or task from another thread, no matter what created the thread.
  *   <li>A step that exceeds a limit of real time, for any reason.

@@ -1,6 +1,7 @@
 package dev.troupe.simulation.pekko;
 
 import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorRefWithCell;
@@ -22,6 +24,7 @@ public final class ActorLocations {
   private static final String MANAGER = "singletonManager";
   private static final String PROXY = "singletonProxy";
   private static final String OWN_DATA_CENTER = "-no-dc";
+  private static final String REGION_PROXY = "Proxy";
   private static final String SHARDING = "sharding";
   private static final String COORDINATOR = "Coordinator";
   private static final String SHARDING_PACKAGE = "org.apache.pekko.cluster.sharding.";
@@ -33,6 +36,8 @@ public final class ActorLocations {
   private final Instances singletons = new Instances();
   private final Instances entities = new Instances();
   private final Instances proxies = new Instances();
+  private final Instances regions = new Instances();
+  private final Instances daemons = new Instances();
   private final Instances stoppedReplicators = new Instances();
   private final Map<ActorCell, Incarnation> managers = new LinkedHashMap<>();
 
@@ -61,6 +66,8 @@ public final class ActorLocations {
       entities.add(partition(actor), incarnation);
     } else if (isEntity(cell)) {
       entities.add(entity(actor), incarnation);
+    } else if (is(SHARDING_PACKAGE + "ShardRegion", cell)) {
+      regions.add(actor.name(), incarnation);
     } else if (actor.name().startsWith(PROXY) && actor.name().endsWith(OWN_DATA_CENTER)) {
       String name = actor.name();
       proxies.add(
@@ -187,6 +194,28 @@ public final class ActorLocations {
     orphans.addAll(proxies.names());
     orphans.removeAll(withManagerIn("Oldest"::equals));
     return orphans;
+  }
+
+  /** Called when a node declares a sharded daemon process; see {@code DaemonSites}. */
+  public static void needsRegion(String type) {
+    Incarnation node = Incarnation.running();
+    if (node != null) {
+      String region = URLEncoder.encode(type, StandardCharsets.UTF_8);
+      node.node().sharedState().locations().daemons.add(region, node);
+    }
+  }
+
+  /** Returns the daemon processes and proxied types of entities that have no region on any node. */
+  public List<String> typesWithoutRegion() {
+    List<String> running = regions.names();
+    Set<String> coordinators = withManagerIn(state -> true);
+    var proxied =
+        running.stream()
+            .filter(it -> it.endsWith(REGION_PROXY) && !coordinators.contains(it + COORDINATOR))
+            .map(it -> it.substring(0, it.length() - REGION_PROXY.length()));
+    return Stream.concat(daemons.names().stream(), proxied)
+        .filter(it -> !running.contains(it))
+        .toList();
   }
 
   /** Returns whether a manager has handed over a shard coordinator that no other has taken. */
