@@ -13,6 +13,9 @@ import dev.troupe.simulation.junit.SimulationTest;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Sagas;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -21,6 +24,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The simulation has no TLS and no management port; {@code RepackagedJarTest} has both. */
 @Tag("slow")
@@ -95,6 +99,14 @@ class ProductionProfileTest {
 
   private static void check(String settings) {
     ProductionSettings.check(ConfigFactory.load(ConfigFactory.parseString(settings)));
+  }
+
+  @Test
+  void keyOfTheCertificateAuthorityIsRefused(@TempDir Path folder) throws IOException {
+    String settings = INCLUDE + "troupe.cluster.tls.directory = \"%s\"".formatted(folder);
+    assertThatThrownBy(() -> check(settings)).hasMessageNotContaining("ca.key");
+    Files.createFile(folder.resolve("ca.key"));
+    assertThatThrownBy(() -> check(settings)).hasMessageContaining("ca.key, which can issue");
   }
 
   @Test

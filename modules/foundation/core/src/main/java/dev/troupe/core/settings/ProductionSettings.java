@@ -95,6 +95,12 @@ public final class ProductionSettings {
           "%sdirectory: a folder with tls.key, tls.crt and ca.crt. These do not exist: %s"
               .formatted(TLS, String.join(", ", absent)));
     }
+    Path signingKey = Path.of(config.getString(TLS + "ca-file")).resolveSibling("ca.key");
+    if ((inCluster || inManagement) && Files.exists(signingKey)) {
+      missing.add(
+          "%sdirectory: a folder without %s, which can issue certificates for your cluster. Move it off the nodes"
+              .formatted(TLS, signingKey));
+    }
   }
 
   private boolean isEmpty(String key) {

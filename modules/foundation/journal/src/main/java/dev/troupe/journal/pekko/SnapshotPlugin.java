@@ -23,7 +23,11 @@ import scala.runtime.BoxedUnit;
 @API(status = API.Status.INTERNAL)
 public abstract class SnapshotPlugin extends SnapshotStore {
 
+  private static final String OF_REPLICATED_ACTOR =
+      "org.apache.pekko.persistence.typed.internal.ReplicatedSnapshotMetadata";
+
   private final EventCodec codec = new EventCodec((ExtendedActorSystem) context().system());
+  private volatile boolean hasReportedReplicatedActor;
 
   /** Returns the newest matching snapshot, as {@link #decode} makes it. */
   protected abstract CompletionStage<Optional<SelectedSnapshot>> load(
@@ -63,8 +67,22 @@ public abstract class SnapshotPlugin extends SnapshotStore {
     sink.putByte(extra.isDefined() ? 1 : 0);
     if (extra.isDefined()) {
       codec.putObject(sink, extra.get());
+      reportReplicatedActor(metadata.persistenceId(), extra.get());
     }
     return FutureConverters.asScala(save(metadata, sink.bytes()));
+  }
+
+  /** Rejecting the snapshot would not help, since the actor waits for that reply too. */
+  private void reportReplicatedActor(String id, Object metadata) {
+    if (!hasReportedReplicatedActor && metadata.getClass().getName().equals(OF_REPLICATED_ACTOR)) {
+      hasReportedReplicatedActor = true;
+      context()
+          .system()
+          .log()
+          .error(
+              "{} uses Replicated Event Sourcing with snapshots. Pekko drops a replicated event that arrives during a snapshot, and the replica then receives no more until it restarts. Remove its snapshots",
+              id);
+    }
   }
 
   protected final SelectedSnapshot decode(String id, long sequenceNr, long at, ByteBuffer content) {

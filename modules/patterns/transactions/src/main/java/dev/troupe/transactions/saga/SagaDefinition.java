@@ -70,8 +70,8 @@ public record SagaDefinition(
   private static void check(String name, Step step, boolean before, boolean timed) {
     refuse(
         before && step.undo().isEmpty() && !step.leavesNothing(),
-        "%s: '%s' may have to be compensated: add undoneBy or leavingNothing, or make it"
-            + " the pivot",
+        "%s: '%s' may have to be compensated: add compensatedBy (on a Step, undoneBy) or"
+            + " leavingNothing, or make it the pivot",
         name,
         step.name());
     refuse(

@@ -8,6 +8,7 @@ import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.saga.StepNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ import org.apiguardian.api.API;
  * @param <T> the saga's data
  * @param <R> the step's result
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class FlowStep<T, R> {
 
   private final SagaFlow<T> flow;
@@ -39,6 +40,7 @@ public final class FlowStep<T, R> {
   private Step listing;
   private boolean isPivot;
   private boolean runsWithPrevious;
+  private List<String> group = List.of();
 
   FlowStep(SagaFlow<T> flow, Class<R> type, Step step) {
     this.flow = flow;
@@ -162,6 +164,16 @@ public final class FlowStep<T, R> {
 
   void joinPrevious() {
     runsWithPrevious = true;
+  }
+
+  /** Sets the names of the steps that run together, including this one. */
+  void belongsTo(List<String> together) {
+    group = together;
+  }
+
+  /** Returns whether the step with this name in a saga runs at the same time as this one. */
+  boolean runsBeside(String other) {
+    return !group.isEmpty() && (group.contains(other) || group.contains(StepNames.declared(other)));
   }
 
   boolean runsWithPrevious() {

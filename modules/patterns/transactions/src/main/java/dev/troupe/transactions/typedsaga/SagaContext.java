@@ -19,7 +19,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
 /** What a function of a {@link SagaFlow} knows: the saga's data, and the earlier steps' results. */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class SagaContext<T> {
 
   private final ActorSystem<?> system;
@@ -74,12 +74,23 @@ public final class SagaContext<T> {
    * That of a repeated step is from the current round, or from the last.
    */
   public <R> Optional<R> find(FlowStep<T, R> step) {
-    return results().of(step);
+    return results().of(readable(step));
   }
 
   /** Returns the results of an earlier step with {@link FlowStep#forEach}, in order. */
   public <R> List<R> getAll(FlowStep<T, R> step) {
-    return results().ofElements(step);
+    return results().ofElements(readable(step));
+  }
+
+  /** Whether a step that runs beside this one has its result yet would depend on timing. */
+  private <R> FlowStep<T, R> readable(FlowStep<T, R> step) {
+    String reader = invocation.step().name();
+    if (!invocation.isCompensation() && step.runsBeside(reader)) {
+      throw new IllegalArgumentException(
+          "The step '%s' reads the result of '%s', which runs together with it: run them one after the other"
+              .formatted(reader, step.name()));
+    }
+    return step;
   }
 
   /**

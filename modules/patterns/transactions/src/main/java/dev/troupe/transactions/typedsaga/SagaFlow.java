@@ -35,7 +35,7 @@ import org.apiguardian.api.API;
  *
  * @param <T> the saga's data
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class SagaFlow<T> {
 
   interface Code<T> {
@@ -176,7 +176,7 @@ public final class SagaFlow<T> {
 
   /**
    * Runs these steps at the same time, and compensates them at the same time. The next step starts
-   * when all have succeeded. They must not use each other's results.
+   * when all have succeeded. A step that reads the result of another of them fails.
    *
    * @param together consecutive steps of this flow, in their order. None may wait, be the pivot, or
    *     have a condition or elements
@@ -199,6 +199,8 @@ public final class SagaFlow<T> {
               .formatted(group.stream().map(FlowStep::name).toList()));
     }
     group.stream().skip(1).forEach(FlowStep::joinPrevious);
+    List<String> names = group.stream().map(FlowStep::name).toList();
+    group.forEach(it -> it.belongsTo(names));
     return this;
   }
 

@@ -116,6 +116,20 @@ class FlowShapesTest extends OneNodeOfSagas {
   }
 
   @Test
+  void stepThatReadsAResultOfItsOwnGroupFails() {
+    var stock = flow.step("stock", String.class, it -> "stock").leavingNothing();
+    var score =
+        flow.step("score", it -> calls.add("score " + it.find(stock)))
+            .retried(RetryPolicy.DEFAULT.withMaxAttempts(2), ofSeconds(1))
+            .leavingNothing();
+    flow.together(stock, score);
+    start(1);
+
+    assertThat(after(ofSeconds(10), 0).note()).contains("'score' reads the result of 'stock'");
+    assertThat(calls).isEmpty();
+  }
+
+  @Test
   void stepsThatCannotRunTogetherAreNamed() {
     var first = flow.step("first", it -> {}).leavingNothing();
     var pause = flow.sleep("pause", ofSeconds(1));
