@@ -1,15 +1,21 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>dev.troupe</groupId>
   <artifactId>troupe</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Troupe</name>
   <description>The catalog of patterns of distributed systems as Apache Pekko actor protocols</description>
+  <url>${release.url}</url>
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
+    <url>${release.url}</url>
+    <connection>scm:git:${release.url}</connection>
+  </scm>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -55,6 +61,10 @@
   </modules>
 
   <properties>
+    <!-- The version of Troupe. -Drevision=VERSION overrides it. -->
+    <revision>0.5.0</revision>
+    <!-- The project's public address, which Maven Central requires. scripts/release sets it. -->
+    <release.url/>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The time of all entries of the jars, which makes them reproducible. Set it to the date of each release. -->
     <project.build.outputTimestamp>2026-12-26T00:00:00Z</project.build.outputTimestamp>
@@ -578,6 +588,22 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
+          <executions>
+            <execution>
+              <id>default-jar</id>
+              <configuration>
+                <archive>
+                  <manifest>
+                    <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+                  </manifest>
+                  <manifestEntries>
+                    <!-- Each module sets this property. -->
+                    <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+                  </manifestEntries>
+                </archive>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -613,6 +639,29 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- The installed POMs have the version as a number, and neither a parent nor anything about this build. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.8.0</version>
+        <configuration>
+          <flattenMode>ossrh</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+          <pomElements>
+            <profiles>remove</profiles>
+          </pomElements>
+        </configuration>
+        <executions>
+          <execution>
+            <id>flatten</id>
+            <phase>${documentation.phase}</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <!-- With `mvn install` a library brings its sources and their documentation. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -629,10 +678,46 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- Lists the internal types, which the Javadoc omits. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <id>internal-files</id>
+            <phase>${documentation.phase}</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.javadoc.skip}</skip>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <pathconvert property="internal.files" pathsep="," dirsep="/">
+                  <fileset dir="src/main/java" erroronmissingdir="false">
+                    <containsregexp expression="^@API\(status = API.Status.INTERNAL"/>
+                  </fileset>
+                  <chainedmapper>
+                    <regexpmapper from=".*/src/main/java/(.*)" to="\1" handledirsep="true"/>
+                    <filtermapper>
+                      <replacestring from="package-info.java" to="*.java"/>
+                    </filtermapper>
+                  </chainedmapper>
+                </pathconvert>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <version>3.12.0</version>
         <configuration>
+          <!-- On the class path: the names of Scala's jars are not valid module names. -->
+          <legacyMode>true</legacyMode>
+          <sourceFileExcludes>${internal.files}</sourceFileExcludes>
+          <additionalOptions>-sourcepath '${project.build.sourceDirectory}'</additionalOptions>
           <doclint>all,-missing</doclint>
           <quiet>true</quiet>
           <notimestamp>true</notimestamp>
@@ -730,7 +815,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
-            <version>3.1.0</version>
             <executions>
               <execution>
                 <id>lint-files</id>
@@ -814,34 +898,50 @@
       </build>
     </profile>
     <profile>
-      <!-- Builds signed jars with sources and Javadoc; see modules/docs/internals/contributing.md. -->
+      <!-- Maven Central requires a jar of Javadoc also of a library that has only internal types. -->
+      <id>only-internal</id>
+      <activation>
+        <file>
+          <exists>src/main/javadoc/README.txt</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>documentation</id>
+                <phase>${documentation.phase}</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                  <classesDirectory>src/main/javadoc</classesDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- For scripts/release. -->
       <id>release</id>
       <properties>
         <documentation.phase>package</documentation.phase>
       </properties>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.6.3</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <rules>
-                    <requireReleaseVersion/>
-                    <requireProperty>
-                      <property>project.scm.url</property>
-                      <message>Maven Central needs url and scm: add them to pom.xml and modules/bom/pom.xml</message>
-                    </requireProperty>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-gpg-plugin</artifactId>

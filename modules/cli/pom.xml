@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-cli</artifactId>
@@ -14,6 +14,7 @@
   <description>The command line.</description>
 
   <properties>
+    <module.name>dev.troupe.cli</module.name>
     <!-- No library: nobody programs against it. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The nodes that tests start log like those of scripts/troupe. No absolute path: it might have blanks. -->
@@ -261,7 +262,6 @@
         <!-- The archive that needs nothing but a JDK: the same script, jars and settings as in a checkout. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
         <executions>
           <execution>
             <id>archive</id>
@@ -273,31 +273,39 @@
               <target>
                 <property name="unpacked" value="troupe-${project.version}"/>
                 <property name="home" location="${project.basedir}/../.."/>
-                <property name="settings" location="${project.build.directory}/archive-conf"/>
-                <delete dir="${settings}"/>
-                <copy todir="${settings}" encoding="UTF-8">
+                <property name="files" location="${project.build.directory}/archive"/>
+                <delete dir="${files}"/>
+                <copy todir="${files}/conf" encoding="UTF-8">
                   <fileset dir="${home}/conf" excludes="build/"/>
                   <filterchain>
                     <replacestring from="scripts/troupe" to="bin/troupe"/>
                     <replacestring from="modules/cli/target/data" to="data"/>
                   </filterchain>
                 </copy>
+                <copy todir="${files}/bin">
+                  <fileset dir="${home}/scripts" includes="troupe jdk"/>
+                </copy>
+                <copy todir="${files}/lib">
+                  <fileset dir="${project.build.directory}/lib"/>
+                </copy>
+                <copy todir="${files}" file="${home}/LICENSE"/>
+                <!-- The same time for all files makes the archives reproducible. -->
+                <touch datetime="${project.build.outputTimestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX">
+                  <fileset dir="${files}"/>
+                  <dirset dir="${files}"/>
+                </touch>
                 <tar destfile="${project.build.directory}/${unpacked}.tar.gz" compression="gzip" longfile="posix">
-                  <tarfileset dir="${home}/scripts" includes="troupe" prefix="${unpacked}/bin" filemode="755"/>
-                  <tarfileset dir="${home}/scripts" includes="jdk" prefix="${unpacked}/bin"/>
-                  <tarfileset dir="${project.build.directory}/lib" prefix="${unpacked}/lib"/>
-                  <tarfileset dir="${settings}" prefix="${unpacked}/conf"/>
-                  <tarfileset dir="${home}" includes="LICENSE" prefix="${unpacked}"/>
+                  <tarfileset dir="${files}" includes="bin/troupe" prefix="${unpacked}" filemode="755"/>
+                  <tarfileset dir="${files}" excludes="bin/troupe" prefix="${unpacked}"/>
                 </tar>
                 <tar destfile="${project.build.directory}/production/${unpacked}-production.tar.gz" compression="gzip" longfile="posix">
-                  <tarfileset dir="${home}/scripts" includes="troupe" prefix="${unpacked}/bin" filemode="755"/>
-                  <tarfileset dir="${home}/scripts" includes="jdk" prefix="${unpacked}/bin"/>
-                  <tarfileset dir="${project.build.directory}/lib" prefix="${unpacked}/lib"
-                      excludes="troupe-demo-apps-* troupe-scenarios-* troupe-harness-* troupe-reports-* troupe-mutants-*
-                                troupe-simulation-* troupe-checkers-* h2-* j2html-* byte-buddy-agent-* java-diff-utils-*"/>
-                  <tarfileset dir="${settings}" excludes="node.conf scenarios/" prefix="${unpacked}/conf"/>
-                  <tarfileset dir="${home}" includes="LICENSE" prefix="${unpacked}"/>
+                  <tarfileset dir="${files}" includes="bin/troupe" prefix="${unpacked}" filemode="755"/>
+                  <tarfileset dir="${files}" prefix="${unpacked}"
+                      excludes="bin/troupe conf/node.conf conf/scenarios/ lib/troupe-demo-apps-* lib/troupe-scenarios-*
+                                lib/troupe-harness-* lib/troupe-reports-* lib/troupe-mutants-* lib/troupe-simulation-*
+                                lib/troupe-checkers-* lib/h2-* lib/j2html-* lib/byte-buddy-agent-* lib/java-diff-utils-*"/>
                 </tar>
+                <delete dir="${files}"/>
               </target>
             </configuration>
           </execution>

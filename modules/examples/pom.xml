@@ -12,7 +12,7 @@
   <properties>
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <troupe.version>0.1.0-SNAPSHOT</troupe.version>
+    <troupe.version>0.5.0</troupe.version>
   </properties>
 
   <dependencies>
@@ -110,4 +110,22 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- -Dtroupe.repository=URL takes Troupe from that Maven repository, if it is not installed. -->
+      <id>troupe-repository</id>
+      <activation>
+        <property>
+          <name>troupe.repository</name>
+        </property>
+      </activation>
+      <repositories>
+        <repository>
+          <id>troupe</id>
+          <url>${troupe.repository}</url>
+        </repository>
+      </repositories>
+    </profile>
+  </profiles>
 </project>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-demo-apps</artifactId>
@@ -14,6 +14,7 @@
   <description>The demo applications that a node can host: invoicing, mailing, accounts and the shop.</description>
 
   <properties>
+    <module.name>dev.troupe.demos</module.name>
     <!-- No library: nobody programs against it. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <tests.forks>${tests.forks.shared}</tests.forks>

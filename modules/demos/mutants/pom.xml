@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-mutants</artifactId>
@@ -14,6 +14,7 @@
   <description>The mutation tester: applies known bugs, and verifies that a test or sweep catches each.</description>
 
   <properties>
+    <module.name>dev.troupe.mutants</module.name>
     <!-- No library: nobody programs against it. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-scenarios</artifactId>
@@ -14,6 +14,7 @@
   <description>The workloads, naive twins and checks of the scenarios.</description>
 
   <properties>
+    <module.name>dev.troupe.scenarios</module.name>
     <!-- No library: nobody programs against it. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The nodes that tests start log like those of scripts/troupe. -->

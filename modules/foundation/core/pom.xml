@@ -6,12 +6,16 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-core</artifactId>
   <name>Troupe :: core</name>
   <description>The ports of a node, the wire marker, the idempotent receiver, retention.</description>
+
+  <properties>
+    <module.name>dev.troupe.core</module.name>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -82,6 +86,15 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>src/main/filtered</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <!-- The other modules' tests use TestNode. -->

@@ -6,12 +6,16 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-journal</artifactId>
   <name>Troupe :: journal</name>
   <description>The log as a Pekko Persistence journal and snapshot store.</description>
+
+  <properties>
+    <module.name>dev.troupe.journal</module.name>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-log</artifactId>
@@ -14,6 +14,7 @@
   <description>Write-ahead log in segments over a Storage port. Plain Java.</description>
 
   <properties>
+    <module.name>dev.troupe.log</module.name>
     <tests.forks>${tests.forks.shared}</tests.forks>
   </properties>
 

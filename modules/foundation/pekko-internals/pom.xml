@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-pekko-internals</artifactId>
@@ -14,6 +14,7 @@
   <description>Troupe's uses of Pekko's internal API. Not for applications.</description>
 
   <properties>
+    <module.name>dev.troupe.pekko</module.name>
     <tests.forks>${tests.forks.shared}</tests.forks>
   </properties>
 

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-text</artifactId>
@@ -14,6 +14,7 @@
   <description>Strict UTF-8 decoding and string validation. Plain Java.</description>
 
   <properties>
+    <module.name>dev.troupe.text</module.name>
     <tests.forks>${tests.forks.shared}</tests.forks>
   </properties>
 

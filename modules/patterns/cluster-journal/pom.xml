@@ -6,12 +6,16 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-cluster-journal</artifactId>
   <name>Troupe :: cluster journal</name>
   <description>A Pekko Persistence journal that is replicated with Raft across the nodes of a cluster.</description>
+
+  <properties>
+    <module.name>dev.troupe.clusterjournal</module.name>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-consensus</artifactId>
@@ -14,6 +14,7 @@
   <description>Quorums, leader election, the replicated log and Paxos.</description>
 
   <properties>
+    <module.name>dev.troupe.consensus</module.name>
     <tests.forks>${tests.forks.shared}</tests.forks>
   </properties>
 

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-coordination</artifactId>
@@ -14,6 +14,7 @@
   <description>Leases, locks, keys, jobs, rate limits and fencing tokens.</description>
 
   <properties>
+    <module.name>dev.troupe.coordination</module.name>
     <tests.forks>${tests.forks.shared}</tests.forks>
   </properties>
 

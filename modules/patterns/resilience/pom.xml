@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-resilience</artifactId>
@@ -14,6 +14,7 @@
   <description>Retries, deadlines, circuit breakers and bulkheads.</description>
 
   <properties>
+    <module.name>dev.troupe.resilience</module.name>
     <tests.forks>${tests.forks.shared}</tests.forks>
   </properties>
 

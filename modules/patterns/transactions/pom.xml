@@ -6,12 +6,16 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-transactions</artifactId>
   <name>Troupe :: transactions</name>
   <description>Work that spans several services: sagas, two-phase commit, the outbox, and views of events.</description>
+
+  <properties>
+    <module.name>dev.troupe.transactions</module.name>
+  </properties>
 
   <dependencies>
     <dependency>

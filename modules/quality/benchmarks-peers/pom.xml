@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-benchmarks-peers</artifactId>
@@ -14,6 +14,7 @@
   <description>Benchmarks that compare Troupe with other libraries. Built only in the profile "peers".</description>
 
   <properties>
+    <module.name>dev.troupe.benchmarks.peers</module.name>
     <!-- No library: nobody programs against it. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-benchmarks</artifactId>
@@ -14,6 +14,7 @@
   <description>Benchmarks of nodes on real JVMs, of whole simulations, and of the simulation kernel.</description>
 
   <properties>
+    <module.name>dev.troupe.benchmarks</module.name>
     <!-- No library: nobody programs against it. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The agent is there from the start, so that it need not be attached. -->

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-races</artifactId>
@@ -14,6 +14,7 @@
   <description>Tests of the thread-safe library classes under Lincheck's model checker.</description>
 
   <properties>
+    <module.name>dev.troupe.races</module.name>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <test.jvm.more>-XX:+EnableDynamicAgentLoading --add-opens=java.base/java.util.regex=ALL-UNNAMED</test.jvm.more>
     <tests.forks>${tests.forks.shared}</tests.forks>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-management</artifactId>
@@ -14,6 +14,7 @@
   <description>Health checks, the endpoint table and the live page of an application, on Pekko Management.</description>
 
   <properties>
+    <module.name>dev.troupe.management</module.name>
     <tests.forks>${tests.forks.shared}</tests.forks>
   </properties>
 

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-node</artifactId>
@@ -14,6 +14,7 @@
   <description>A cluster node: hosts the protocols, HTTP API, Pekko cluster wiring.</description>
 
   <properties>
+    <module.name>dev.troupe.node</module.name>
     <!-- No library: nobody programs against it. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-spring-boot-starter</artifactId>
@@ -14,6 +14,7 @@
   <description>Runs Troupe in a Spring Boot application: settings, beans, lifecycle, health, metrics and traces.</description>
 
   <properties>
+    <module.name>dev.troupe.spring</module.name>
     <!-- That of this version of Spring Boot. -->
     <spring.version>7.1.0</spring.version>
     <tests.forks>1</tests.forks>

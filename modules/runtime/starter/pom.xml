@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-starter</artifactId>
@@ -14,6 +14,7 @@
   <description>One dependency and one include for an application that uses Troupe on a Pekko cluster.</description>
 
   <properties>
+    <module.name>dev.troupe.starter</module.name>
     <test.jvm.more>${test.jvm.long}</test.jvm.more>
   </properties>
 

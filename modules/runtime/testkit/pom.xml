@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-testkit</artifactId>
@@ -14,6 +14,7 @@
   <description>Unit tests of sagas, jobs and schedules on the real extensions, with time that can be skipped.</description>
 
   <properties>
+    <module.name>dev.troupe.testkit</module.name>
     <tests.forks>1</tests.forks>
   </properties>
 

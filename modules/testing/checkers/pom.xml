@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-checkers</artifactId>
@@ -14,6 +14,7 @@
   <description>Consistency checkers for histories. Plain Java, usable on its own.</description>
 
   <properties>
+    <module.name>dev.troupe.checkers</module.name>
     <tests.forks>${tests.forks.shared}</tests.forks>
   </properties>
 

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-simulation</artifactId>
@@ -14,6 +14,7 @@
   <description>Deterministic simulation of Pekko Typed behaviors and Pekko Cluster.</description>
 
   <properties>
+    <module.name>dev.troupe.simulation</module.name>
     <!-- The agent is there from the start, so that it need not be attached. -->
     <test.jvm.more>-javaagent:${net.bytebuddy:byte-buddy-agent:jar}</test.jvm.more>
   </properties>

@@ -15,9 +15,9 @@ import dev.troupe.cli.support.Memory;
 import dev.troupe.cli.work.JobsCommand;
 import dev.troupe.cli.work.OutboxCommand;
 import dev.troupe.cli.work.ViewCommand;
+import dev.troupe.core.TroupeVersion;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.log.storage.StorageLockedException;
-import dev.troupe.node.Node;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -38,7 +38,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
     name = Troupe.NAME,
     description =
         "Patterns of distributed systems as Apache Pekko actor protocols: run them, and break them.",
-    version = {"troupe " + Node.VERSION, "Java ${java.version} (${java.vendor})"},
     subcommands = {
       NodeCommand.class,
       SagaCommand.class,
@@ -121,6 +120,8 @@ public final class Troupe extends CommandGroup {
 
   public static CommandLine commandLine() {
     var root = new CommandLine(new Troupe());
+    root.getCommandSpec()
+        .version("troupe " + TroupeVersion.NUMBER, "Java ${java.version} (${java.vendor})");
     if (HAS_DEMOS) {
       DemoCommands.ALL.forEach(root::addSubcommand);
     }

@@ -3,6 +3,7 @@ package dev.troupe.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.cli.support.Installation;
+import dev.troupe.core.TroupeVersion;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -312,7 +313,8 @@ class CommandLineTest {
   void versionPrintsTroupeAndJava() {
     assertThat(troupe("--version")).isZero();
     assertThat(out.toString())
-        .startsWith("troupe 0.1.0")
+        .startsWith("troupe " + TroupeVersion.NUMBER + "\n")
+        .containsPattern("troupe \\d+\\.\\d+")
         .contains("Java " + System.getProperty("java.version"));
   }
 

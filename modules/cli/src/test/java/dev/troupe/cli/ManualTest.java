@@ -126,6 +126,26 @@ class ManualTest {
 
   /** The site's navigation is made from the first page. */
   @Test
+  void everyDependencyOnTroupeHasTheVersionOfThisBuild() {
+    var revision = Pattern.compile("<revision>(.+)<").matcher(read(HOME.resolve("pom.xml")));
+    assertThat(revision.find()).isTrue();
+    var version =
+        Pattern.compile(
+            "(?:troupe-[a-z-]+(?::|\" % \"|</artifactId><version>)|<troupe\\.version>)(\\d[\\w.-]*)");
+    var files = new TreeMap<>(PAGES);
+    files.put(Path.of("../examples/pom.xml"), read(Path.of("../examples/pom.xml")));
+    var found =
+        files.entrySet().stream()
+            .flatMap(
+                it ->
+                    version
+                        .matcher(it.getValue())
+                        .results()
+                        .map(m -> entry(it.getKey(), m.group(1))));
+    assertThat(found).isNotEmpty().allMatch(it -> it.getValue().equals(revision.group(1)));
+  }
+
+  @Test
   void everyPageIsListedOnTheFirstPage() {
     Path first = DOCS.resolve("README.md");
     assertThat(PAGES.keySet())

@@ -1,6 +1,7 @@
 package dev.troupe.management;
 
 import com.typesafe.config.Config;
+import dev.troupe.core.TroupeVersion;
 import dev.troupe.core.access.AccessRole;
 import dev.troupe.core.access.Tokens;
 import dev.troupe.core.extension.Troupe;
@@ -21,7 +22,6 @@ import dev.troupe.management.http.RouteAccess.Anonymous;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -51,14 +51,12 @@ public final class TroupeRoutes implements ManagementRouteProvider {
             : config.getStringList("troupe.store.nodes").stream().map(NodeId::new).toList();
     var extensions =
         ExtensionEndpoints.from(config, replicas).table(system, node, Optional.empty());
-    String version =
-        Objects.toString(getClass().getPackage().getImplementationVersion(), "unknown");
     table =
         SystemEndpoints.addTo(extensions, system, true)
             .with(MetricsEndpoint.ENDPOINTS, new MetricsEndpoint(Monitoring.get(system).meters()))
             .with(
                 IndexEndpoints.ENDPOINTS,
-                new IndexEndpoints(node.id(), version, this::declared, "/troupe"));
+                new IndexEndpoints(node.id(), TroupeVersion.NUMBER, this::declared, "/troupe"));
   }
 
   /** An application that only uses the journal needs no valid {@code troupe.node-name}. */

@@ -39,9 +39,6 @@ import org.apache.pekko.remote.RemoteTransportException;
 /** A running node: one actor system, the protocols of its roles, and the HTTP API. */
 public final class Node {
 
-  /** The version of Troupe. */
-  public static final String VERSION = "0.1.0";
-
   /** If joining takes longer, the API starts anyway and can report what the node is waiting for. */
   private static final Duration JOINING_FIRST = Duration.ofSeconds(3);
 

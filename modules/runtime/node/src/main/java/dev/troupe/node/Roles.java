@@ -3,6 +3,7 @@ package dev.troupe.node;
 import com.typesafe.config.Config;
 import dev.troupe.consensus.paxos.PaxosKeeper;
 import dev.troupe.consensus.paxos.PaxosSettings;
+import dev.troupe.core.TroupeVersion;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.SettingsException;
@@ -149,7 +150,7 @@ public record Roles(SortedMap<String, Role> byName, Health.Start health, Member 
     }
     if (!config.getStringList("troupe.gossip.contacts").isEmpty()) {
       var settings = member.settings(id, GossipSettings.from(config));
-      var profile = new Profile(roles, Node.VERSION, 0, List.of());
+      var profile = new Profile(roles, TroupeVersion.NUMBER, 0, List.of());
       actors.put(Gossip.KEY.name(), node -> member.create(node, settings, profile));
     }
     Starter starter =
@@ -174,7 +175,7 @@ public record Roles(SortedMap<String, Role> byName, Health.Start health, Member 
           "troupe.heartbeat.nodes",
           "every node that sends heartbeats must be listed: add this node's id, " + id);
     }
-    var about = new Heartbeat.Metadata(0, String.join(" ", roles), Node.VERSION);
+    var about = new Heartbeat.Metadata(0, String.join(" ", roles), TroupeVersion.NUMBER);
     return node ->
         HeartbeatKeeper.create(
             node, settings, Math.max(1, node.wall().now().toEpochMilli()), about, health);

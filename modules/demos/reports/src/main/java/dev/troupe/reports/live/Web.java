@@ -1,6 +1,7 @@
 package dev.troupe.reports.live;
 
 import com.sun.net.httpserver.HttpExchange;
+import dev.troupe.management.application.PageEndpoints;
 import dev.troupe.simulation.chart.Html;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +47,7 @@ final class Web {
   }
 
   static String page() {
-    return read("live.html");
+    return PageEndpoints.withVersion(read("live.html"));
   }
 
   static String style() {

@@ -1,7 +1,9 @@
 package dev.troupe.management.application;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import dev.troupe.core.TroupeVersion;
 import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.Response;
@@ -25,6 +27,11 @@ public final class PageEndpoints {
 
   private PageEndpoints() {}
 
+  /** Fills in the version of Troupe where a page asks for it. */
+  public static String withVersion(String page) {
+    return page.replace("{troupe-version}", TroupeVersion.NUMBER);
+  }
+
   private static CompletionStage<Response> file(String name) {
     boolean isValid = name.matches("[a-z]+\\.(html|css|js)");
     try (var in =
@@ -33,8 +40,8 @@ public final class PageEndpoints {
         throw new RequestFailed(404, "the live page has no such file");
       }
       String type = name.endsWith(".js") ? "javascript" : name.replaceFirst(".*\\.", "");
-      return completedStage(
-          new Response(200, new Page("text/" + type + "; charset=utf-8", in.readAllBytes())));
+      byte[] body = withVersion(new String(in.readAllBytes(), UTF_8)).getBytes(UTF_8);
+      return completedStage(new Response(200, new Page("text/" + type + "; charset=utf-8", body)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,5 +1,6 @@
 package dev.troupe.node.http;
 
+import dev.troupe.core.TroupeVersion;
 import dev.troupe.core.access.Tokens;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.node.NodeContext;
@@ -12,7 +13,6 @@ import dev.troupe.management.http.EndpointServer;
 import dev.troupe.management.http.IndexEndpoints;
 import dev.troupe.management.http.MetricsEndpoint;
 import dev.troupe.management.http.RouteAccess;
-import dev.troupe.node.Node;
 import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.endpoints.NodeEndpoints;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class Api {
             .with(MetricsEndpoint.ENDPOINTS, new MetricsEndpoint(Monitoring.get(system).meters()))
             .with(
                 IndexEndpoints.ENDPOINTS,
-                new IndexEndpoints(node.id(), Node.VERSION, Api::declared, "/"));
+                new IndexEndpoints(node.id(), TroupeVersion.NUMBER, Api::declared, "/"));
     return handler(system, SystemEndpoints.addTo(endpoints, system, !tokens.isEmpty()), tokens);
   }
 
@@ -67,7 +67,7 @@ public final class Api {
 
   /** Returns the response to {@code GET /openapi.json}. */
   public static Response openApi() {
-    return new Response(200, OpenApi.of(declared(), Node.VERSION, "/"));
+    return new Response(200, OpenApi.of(declared(), TroupeVersion.NUMBER, "/"));
   }
 
   /** A plain function, because {@link Endpoints} routes, and Pekko's directives only add cost. */
