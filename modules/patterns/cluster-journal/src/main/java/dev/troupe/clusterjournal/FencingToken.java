@@ -15,7 +15,7 @@ import org.apiguardian.api.API;
  *
  * <p>Tokens keep rising after a forced new cluster and a restore.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class FencingToken {
 
   private FencingToken() {}

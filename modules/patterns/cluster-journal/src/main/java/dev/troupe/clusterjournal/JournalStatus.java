@@ -17,7 +17,7 @@ import org.apiguardian.api.API;
  * @param lastBackup the newest scheduled backup on a reachable node
  * @param problems what is degraded, each with its remedy; empty if the journal is healthy
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public record JournalStatus(
     long journalId,
     int toleratedFailures,

@@ -49,7 +49,7 @@ import org.apiguardian.api.API;
  * troupe.conf} starts it with the actor system. A stage fails with {@link RejectedException} if it
  * needs a protocol that does not run.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class Membership implements Extension {
   private static final String CONTACTS = "troupe.gossip.contacts";
   private static final String MONITORED = "troupe.heartbeat.nodes";

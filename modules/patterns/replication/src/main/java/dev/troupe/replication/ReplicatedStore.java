@@ -28,7 +28,7 @@ import org.apiguardian.api.API;
  * an invalid key or value, with {@link UnavailableException} if nothing was written, and with
  * {@link OutcomeUnknownException} if a write may still appear. Immutable.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class ReplicatedStore<V> {
 
   /**

@@ -30,7 +30,7 @@ import org.apiguardian.api.API;
  * The Pekko extension for the Dynamo-style store. Get it on every node when the node starts,
  * because that starts the node's replicas. They always use its embedded journal. Thread-safe.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class Replication implements Extension {
 
   private static final String NODES = "troupe.store.nodes";

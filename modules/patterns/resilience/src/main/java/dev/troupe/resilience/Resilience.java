@@ -17,7 +17,7 @@ import org.apache.pekko.actor.typed.Extension;
 import org.apiguardian.api.API;
 
 /** The Pekko extension that guards calls to named {@link Dependency dependencies}. Thread-safe. */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class Resilience implements Extension {
 
   private static final PerSystem<Resilience> INSTANCE = new PerSystem<>(Resilience::new);

@@ -30,7 +30,7 @@ import org.apiguardian.api.API;
  * node runs its own outboxes and views, and sagas need a single node. Starting a name again returns
  * a handle to the running one.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class Transactions implements Extension {
 
   /** Named in {@code troupe.conf}, so that a build without sagas reports the unfinished ones. */

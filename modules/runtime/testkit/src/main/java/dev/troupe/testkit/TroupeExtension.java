@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * Gives each JUnit 5 test a {@link TroupeTestKit} of its own as a parameter, and closes it. The
  * {@code BeforeEach} and {@code AfterEach} methods get the same one.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class TroupeExtension implements ParameterResolver, AfterEachCallback {
   private static final ExtensionContext.Namespace OWN =
       ExtensionContext.Namespace.create(TroupeExtension.class);

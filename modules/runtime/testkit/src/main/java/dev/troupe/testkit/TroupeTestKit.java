@@ -35,7 +35,7 @@ import org.apiguardian.api.API;
  * and {@link #awaitStatus} to 200 s at most. Both are multiplied by {@code
  * pekko.actor.testkit.typed.timefactor}. The error shows the unfinished sagas.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class TroupeTestKit implements AutoCloseable {
   private final Path folder;
   private final Config config;

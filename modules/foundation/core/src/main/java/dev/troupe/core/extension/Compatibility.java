@@ -24,7 +24,7 @@ import org.apiguardian.api.API;
  * A test that fails if a change of your records or sagas is unsafe to deploy. It keeps the shapes
  * of the types, and the steps of each saga's versions, in a file, which you commit.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class Compatibility {
   private static final String HEADER =
       "# The shapes of stored and sent types, from Compatibility.check. Commit this file.";

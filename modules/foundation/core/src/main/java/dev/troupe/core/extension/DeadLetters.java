@@ -12,7 +12,7 @@ import org.apiguardian.api.API;
  * deadLetterQueue()}. Thread-safe. Each stage has a timeout, and fails with a {@link
  * TroupeException}.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public interface DeadLetters {
   /**
    * One dead letter.

@@ -7,7 +7,7 @@ import org.apiguardian.api.API;
 /**
  * The exclusive right to do some work: a leadership, a lock, or the claim on a job. Thread-safe.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public interface Ownership {
   /** Returns the fencing token, which is higher than that of every earlier owner. */
   long token();

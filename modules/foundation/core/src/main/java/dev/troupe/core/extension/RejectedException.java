@@ -9,7 +9,7 @@ import org.apiguardian.api.API;
  * <p>Throw one to refuse a job, saga step, outbox message or view event, which is then not retried.
  * Those that Troupe throws do not count as such a refusal: see {@link RetryPolicy#isFinal}.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class RejectedException extends TroupeException {
   final boolean isByTroupe;
 

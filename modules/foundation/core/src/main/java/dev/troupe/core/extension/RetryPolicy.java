@@ -18,7 +18,7 @@ import org.apiguardian.api.API;
  * @param maxDelay at least the initial delay. More than 200 days counts as 200 days
  * @param jitter the fraction by which a delay may be shortened, from 0 to 1
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public record RetryPolicy(
     int maxAttempts, Duration initialDelay, double multiplier, Duration maxDelay, double jitter) {
 

@@ -29,7 +29,7 @@ import org.apiguardian.api.API;
  * The Pekko extension that holds this node's identity: {@code troupe.node-name} and {@code
  * troupe.voters}. The extensions of the patterns build on it. Thread-safe.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class Troupe implements Extension {
 
   private static final String NAME = "troupe.node-name";

@@ -14,7 +14,7 @@ import org.apiguardian.api.API;
  * <p>It logs through SLF4J, to the logger {@code dev.troupe.event.NAME}, and limits the rate of
  * each event. {@link TroupeMetrics} publishes the metrics.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class Monitoring implements Extension, Trace {
 
   private static final PerSystem<Monitoring> INSTANCE = new PerSystem<>(Monitoring::new);

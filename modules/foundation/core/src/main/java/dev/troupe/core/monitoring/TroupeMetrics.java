@@ -21,7 +21,7 @@ import org.apiguardian.api.API;
  * <p>Counters include what happened before the binding. The meters are removed when the actor
  * system terminates. Actor systems that run at the same time need separate registries.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class TroupeMetrics implements MeterBinder {
 
   private final ActorSystem<?> system;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * trace on any node and after any restart. This is the only class that needs {@code
  * opentelemetry-api}, which is an optional dependency.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class TroupeTracing {
   private static final String PARENT = "traceparent";
   private static final String STATE = "tracestate";

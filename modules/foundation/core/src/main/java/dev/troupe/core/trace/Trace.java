@@ -13,11 +13,11 @@ public interface Trace {
    * Reports a measurement, such as a request's duration or a queue's length. These are frequent and
    * feed only metrics, so a trace ignores them by default.
    */
-  @API(status = API.Status.EXPERIMENTAL)
+  @API(status = API.Status.STABLE)
   default void measure(String what, Object... details) {}
 
   /** Returns a trace that reports to this one, and then to the other. */
-  @API(status = API.Status.EXPERIMENTAL)
+  @API(status = API.Status.STABLE)
   default Trace andThen(Trace other) {
     return new Trace() {
       @Override

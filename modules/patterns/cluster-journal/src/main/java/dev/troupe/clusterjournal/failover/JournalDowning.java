@@ -15,7 +15,7 @@ import scala.concurrent.duration.FiniteDuration;
  * The downing provider whose decisions are committed by the cluster journal. Switch it on with
  * {@code include required(classpath("troupe-failover.conf"))}.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class JournalDowning extends DowningProvider {
 
   /** Lets Distributed Data see a removal before the shard coordinator writes to all members. */

@@ -23,7 +23,7 @@ import org.apiguardian.api.API;
  * starts once all its voters have done so. A second call with the same name starts nothing. A name
  * has 1 to 64 letters, digits or {@code -}.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class Consensus implements Extension {
 
   private static final PerSystem<Consensus> INSTANCE = new PerSystem<>(Consensus::new);

@@ -10,7 +10,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
 /** This node's leadership in one term. Thread-safe. */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class LeaderLease implements Ownership {
 
   private final ActorSystem<?> system;

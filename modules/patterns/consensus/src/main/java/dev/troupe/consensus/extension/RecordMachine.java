@@ -26,7 +26,7 @@ import org.apiguardian.api.API;
  *
  * @param <S> the state, which must be immutable
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class RecordMachine<S extends Record> {
 
   /** A command or a query with a reply of type {@code R}. */

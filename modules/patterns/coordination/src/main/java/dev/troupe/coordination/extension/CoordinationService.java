@@ -47,7 +47,7 @@ import org.apiguardian.api.API;
  * Renewals also overtake the other waiting changes. Waiting writes of keys and jobs share a log
  * entry.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class CoordinationService implements Extension {
 
   /** The extension's id, for Pekko's configuration. */

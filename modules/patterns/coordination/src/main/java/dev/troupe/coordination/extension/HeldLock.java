@@ -6,7 +6,7 @@ import org.apache.pekko.Done;
 import org.apiguardian.api.API;
 
 /** A lock as its holder sees it. Thread-safe. */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public interface HeldLock extends Ownership {
 
   /** Returns the fencing token, which is higher than that of every earlier holder. */

@@ -39,7 +39,7 @@ import org.apache.pekko.japi.function.Procedure;
 import org.apiguardian.api.API;
 
 /** A queue of jobs with payloads of one type. Each job runs at least once. Immutable. */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class JobQueue<T> {
 
   /** One attempt at a job, with its fencing token. The first attempt has the number 1. */

@@ -24,7 +24,7 @@ import org.apache.pekko.stream.javadsl.SourceQueueWithComplete;
 import org.apiguardian.api.API;
 
 /** The keys, with values of one type. Reads and writes are linearizable. Thread-safe. */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class KeyValues<T> {
 
   /** A key as it was read, with the revision of its latest write; 0 if it is absent. */

@@ -83,7 +83,7 @@ public final class RateLimiter {
    * If the call itself fails with that exception, the stage fails with {@code
    * OutcomeUnknownException}. Cancelling the stage withdraws a call that waits for its permit.
    */
-  @API(status = API.Status.EXPERIMENTAL)
+  @API(status = API.Status.STABLE)
   public <T> CompletionStage<T> call(Supplier<? extends CompletionStage<T>> call) {
     return Stages.cancellable(
         result -> {

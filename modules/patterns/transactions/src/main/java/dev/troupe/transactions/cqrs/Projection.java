@@ -47,13 +47,13 @@ public interface Projection {
   void apply(Connection connection, EventEnvelope event) throws SQLException;
 
   /** Returns how an event is retried before it becomes a dead letter. */
-  @API(status = API.Status.EXPERIMENTAL)
+  @API(status = API.Status.STABLE)
   default RetryPolicy retryPolicy() {
     return RetryPolicy.DEFAULT;
   }
 
   /** Returns the time after which a dead letter is skipped; by default never. */
-  @API(status = API.Status.EXPERIMENTAL)
+  @API(status = API.Status.STABLE)
   default Optional<Duration> deadLetterRetention() {
     return Optional.empty();
   }
@@ -62,7 +62,7 @@ public interface Projection {
    * Returns whether the rows depend on the order of events with different persistence ids. A
    * failing event then pauses the whole view, and is retried indefinitely, without a timeout.
    */
-  @API(status = API.Status.EXPERIMENTAL)
+  @API(status = API.Status.STABLE)
   default boolean needsTotalOrder() {
     return false;
   }
@@ -73,7 +73,7 @@ public interface Projection {
    * the nodes that start the view with more than one. Any deploy can change the number, without a
    * rebuild.
    */
-  @API(status = API.Status.EXPERIMENTAL)
+  @API(status = API.Status.STABLE)
   default int workers() {
     return 1;
   }

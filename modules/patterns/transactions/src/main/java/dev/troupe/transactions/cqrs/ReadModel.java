@@ -55,7 +55,7 @@ public final class ReadModel {
    *     id, {@code stalled} means that the writer on this node has made no progress for 30 s, and
    *     {@code behind} that an event has been unread for that long
    */
-  @API(status = API.Status.EXPERIMENTAL)
+  @API(status = API.Status.STABLE)
   public record Status(Duration lag, long waiting, long deadLetters, Optional<String> problem) {}
 
   private final View view;
@@ -159,7 +159,7 @@ public final class ReadModel {
    * @param sequenceNr of the write's last event, or {@code Long.MAX_VALUE} for all writes so far
    * @return fails like {@link #query}; the wait counts towards {@code troupe.cqrs.query-timeout}
    */
-  @API(status = API.Status.EXPERIMENTAL)
+  @API(status = API.Status.STABLE)
   public <T> CompletionStage<T> queryAfter(PersistenceId entity, long sequenceNr, Query<T> query) {
     var applied = new CompletableFuture<Done>();
     var result =
@@ -180,7 +180,7 @@ public final class ReadModel {
    * Returns the current state. Fails with {@link UnavailableException} if the database or the
    * journal does.
    */
-  @API(status = API.Status.EXPERIMENTAL)
+  @API(status = API.Status.STABLE)
   public CompletionStage<Status> status() {
     var status =
         view.status(SystemMaterializer.get(view.system()).materializer())
@@ -195,7 +195,7 @@ public final class ReadModel {
    * Returns the dead letters of all generations. Its {@code drop} also skips an event that is still
    * retried, given the id from the log or from {@link Status#problem}.
    */
-  @API(status = API.Status.EXPERIMENTAL)
+  @API(status = API.Status.STABLE)
   public DeadLetters deadLetterQueue() {
     return new ViewDeadLetters(view);
   }

@@ -17,7 +17,7 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apiguardian.api.API;
 
 /** Builds a {@link Projection} from SQL statements, and starts its view. Not thread-safe. */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class ViewBuilder {
 
   private record Rule(Class<?> type, UserStatement sql, Function<Object, List<?>> parameters) {}

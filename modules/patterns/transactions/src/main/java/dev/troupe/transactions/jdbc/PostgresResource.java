@@ -26,7 +26,7 @@ import org.apiguardian.api.API;
  * {@code troupe:NODE:BRANCH}, so the server needs {@code max_prepared_transactions} above 0. After
  * a crash, the node finds its branches in its journal, and finishes them. Thread-safe.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class PostgresResource implements Resource {
   /** The application's part of a branch. */
   @FunctionalInterface

@@ -14,7 +14,7 @@ import org.apiguardian.api.API;
  *
  * @param consumer a stable name; each consumer has its own ids
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public record SqlInbox(String consumer) {
   /** Creates the table that all consumers share. Add it to your migrations. */
   public static final String CREATE_TABLE =

@@ -260,7 +260,7 @@ public final class Outbox {
    * Returns the dead letters behind the interface that all kinds of work share. Their ids are their
    * keys.
    */
-  @API(status = API.Status.EXPERIMENTAL)
+  @API(status = API.Status.STABLE)
   public DeadLetters deadLetterQueue() {
     var outbox = new Outbox(shared, actor, true);
     return new DeadLetters() {

@@ -19,7 +19,7 @@ import org.apache.pekko.serialization.SerializationExtension;
 import org.apiguardian.api.API;
 
 /** Builds an {@link Outbox} whose payloads are values of type {@code P}, as JSON. Immutable. */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class OutboxBuilder<P> {
 
   private final Placement placement;

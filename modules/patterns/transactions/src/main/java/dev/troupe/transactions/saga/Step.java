@@ -108,13 +108,13 @@ public record Step(
   }
 
   /** Creates a step that is named after its action and sends the saga's data. */
-  @API(status = API.Status.EXPERIMENTAL)
+  @API(status = API.Status.STABLE)
   public static Step of(String participant, String action) {
     return of(action, participant, action, Known::data);
   }
 
   /** Returns this step with a compensation that sends the saga's data. */
-  @API(status = API.Status.EXPERIMENTAL)
+  @API(status = API.Status.STABLE)
   public Step undoneBy(String compensation) {
     return undoneBy(compensation, Known::data);
   }

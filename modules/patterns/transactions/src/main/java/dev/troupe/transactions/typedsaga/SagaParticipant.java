@@ -28,7 +28,7 @@ import org.apiguardian.api.API;
  * type {@code S} per key, and persists each new state in one event with the step's outcome. The
  * keys are spread over the nodes that start it, and idle ones are passivated. Thread-safe.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class SagaParticipant<T, S> {
 
   /**

@@ -16,7 +16,7 @@ import org.apiguardian.api.API;
  * A participant whose state is elsewhere, such as in a sharded entity. Troupe stores nothing for
  * it, so the callee must follow the rules of {@link Participant}.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 @FunctionalInterface
 public interface SagaService<T> {
 

@@ -36,7 +36,7 @@ import org.apiguardian.api.API;
  * so every method is safe to retry with the same key and data. Cancelling a stage withdraws a
  * request that has not been sent, but stops no saga. Thread-safe.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class Sagas<T> {
 
   /** The entry of a saga's {@link Facts} that holds its data. */

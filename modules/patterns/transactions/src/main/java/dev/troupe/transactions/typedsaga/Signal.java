@@ -9,7 +9,7 @@ import org.apiguardian.api.API;
  * @param name unique within a definition
  * @param type the class of its value, which has up to 4 kB of JSON
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public record Signal<V>(String name, Class<V> type) {
 
   /** What became of a signal. */
