@@ -3,6 +3,7 @@ package dev.troupe.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.core.TroupeVersion;
 import dev.troupe.core.settings.SettingsException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -81,7 +82,9 @@ class NodeClusterTest {
     assertThat(said.body()).contains("\"member\":\"node-3\"").contains("\"zone\":\"a\"");
     String view = cluster.await("node-1", "/gossip", 200, "\"zone\":\"a\"");
     assertThat(view)
-        .contains("\"roles\":[\"contender\",\"ledger\"],\"release\":\"0.1.0\",\"load\":0")
+        .contains(
+            "\"roles\":[\"contender\",\"ledger\"],\"release\":\"%s\",\"load\":0"
+                .formatted(TroupeVersion.NUMBER))
         .contains("\"suspect\":false")
         .contains("\"refused\":{}");
     String leader = view.replaceAll(".*\"leader\":\"([^\"]+)\".*", "\"leader\":\"$1\"");

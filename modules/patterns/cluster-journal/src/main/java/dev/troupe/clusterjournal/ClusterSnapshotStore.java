@@ -85,8 +85,7 @@ public final class ClusterSnapshotStore extends SnapshotPlugin {
 
   /** The claim reports the newest snapshot, which usually matches and saves a query. */
   private CompletionStage<Found> find(String id, Found newest, Range range) {
-    boolean isIt = newest != null && (newest.parts() == 0 || range.has(newest.snapshot()));
-    return isIt
+    return newest.parts() == 0 || range.has(newest.snapshot())
         ? completedStage(newest)
         : groups.read(id, new FindSnapshot(id, range), Found.class);
   }

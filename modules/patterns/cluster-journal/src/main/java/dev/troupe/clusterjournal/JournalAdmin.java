@@ -44,7 +44,7 @@ import org.apiguardian.api.API;
  * OutcomeUnknownException} if the operation has begun and not completed. Each message names the
  * remedy.
  */
-@API(status = API.Status.EXPERIMENTAL)
+@API(status = API.Status.STABLE)
 public final class JournalAdmin implements Extension {
 
   /** The result of a health check. */
@@ -68,7 +68,7 @@ public final class JournalAdmin implements Extension {
    *
    * @param backup for a folder, the size of all files, and the content of the newest base
    * @param periods oldest first, and the last one ends at the newest point; none for a file of
-   *     commit 8d105fb8 or earlier
+   *     version 0.3 or earlier
    */
   public record Coverage(Backup backup, List<Period> periods) {}
 

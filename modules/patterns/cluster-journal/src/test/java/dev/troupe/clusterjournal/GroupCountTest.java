@@ -1,19 +1,15 @@
 package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.clusterjournal.client.GroupCount;
 import dev.troupe.clusterjournal.client.Routes;
-import dev.troupe.clusterjournal.protocol.Journal;
-import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
 import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
 import dev.troupe.clusterjournal.protocol.RefusedException;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
-import dev.troupe.consensus.state.CborRecords;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -110,14 +106,6 @@ class GroupCountTest {
           }
         };
     return new GroupCount(() -> 2, groups).routes().thenApply(Routes::initialGroups);
-  }
-
-  /** While nodes are upgraded. */
-  @Test
-  void olderLeaderIsAssumedToHaveTheConfiguredCount() {
-    var refusal =
-        catchThrowable(() -> new CborRecords().message(Journal.CODEC.bytes(new ReadGroups())));
-    assertThat(initialGroups(refusal.getMessage())).isCompletedWithValue(2);
   }
 
   @Test

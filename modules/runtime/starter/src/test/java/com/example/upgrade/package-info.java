@@ -1,5 +1,5 @@
 /**
  * What {@code scripts/rolling-upgrade --application} runs. It compiles this package against the
- * older build, so use only the API of commit 8d105fb8.
+ * older build, so use only the API of version 0.3.
  */
 package com.example.upgrade;

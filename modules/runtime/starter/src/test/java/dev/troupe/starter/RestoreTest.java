@@ -319,7 +319,7 @@ class RestoreTest {
     }
   }
 
-  /** Commit 8d105fb8 wrote the file, after seven laps. */
+  /** Version 0.3 wrote the file, after seven laps. */
   @Test
   void backupOfFormatVersion4RestoresTheJournalAndRaisesTokens() {
     try (var app =

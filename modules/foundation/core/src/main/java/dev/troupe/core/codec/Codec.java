@@ -83,7 +83,7 @@ public record Codec<T>(
     }
   }
 
-  /** Returns the JSON that commit 2bfd4384 wrote, by which its idempotency keys know a request. */
+  /** Returns the JSON that version 0.4 wrote, by which its idempotency keys know a request. */
   public String asInEarlierReleases(T value) {
     return encode(value, writer().withAttribute(HelperMethods.INCLUDED, true))
         .json()

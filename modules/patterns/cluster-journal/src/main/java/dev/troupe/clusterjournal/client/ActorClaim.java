@@ -156,9 +156,7 @@ public final class ActorClaim {
     long submitted = highestSnapshot;
     return submit(
         it -> {
-          Found stored = it.claimed().newest();
-          long newest =
-              stored == null ? Long.MAX_VALUE : Math.max(submitted, stored.snapshot().number());
+          long newest = Math.max(submitted, it.claimed().newest().snapshot().number());
           return request.apply(new DeleteSnapshots(id, it.writer(), range.upTo(newest)));
         });
   }

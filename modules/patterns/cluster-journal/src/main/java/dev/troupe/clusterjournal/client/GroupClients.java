@@ -144,7 +144,7 @@ public final class GroupClients implements GroupRequests {
         .thenApply(
             answer -> {
               if (answer instanceof Refused(String why, var code)) {
-                throw code.orElseGet(() -> Code.of(why)) == Code.EVICTED
+                throw code.equals(Optional.of(Code.EVICTED))
                     ? new RefusedException(Code.EVICTED, why)
                     : new IllegalStateException(why);
               }

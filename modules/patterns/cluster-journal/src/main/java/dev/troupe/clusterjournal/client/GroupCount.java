@@ -1,9 +1,7 @@
 package dev.troupe.clusterjournal.client;
 
-import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.Stages;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
 import org.apiguardian.api.API;
@@ -55,25 +53,12 @@ public final class GroupCount {
     var first = new CompletableFuture<Integer>();
     Stages.all(
             Stages.range(count),
-            group -> initialGroups(group).thenApply(it -> it != 0 && first.complete(it)))
+            group -> groups.initialGroups(group).thenApply(it -> it != 0 && first.complete(it)))
         .thenCompose(any -> first.isDone() ? first : begin(count))
         .handle(
             (it, failure) ->
                 failure == null ? first.complete(it) : first.completeExceptionally(failure));
     return first;
-  }
-
-  private CompletionStage<Integer> initialGroups(int group) {
-    return groups
-        .initialGroups(group)
-        .exceptionally(
-            failure -> {
-              if (Failures.isOlderBuild(failure)) {
-                return expected
-                    .getAsInt(); // the leader runs an older build, which cannot report it
-              }
-              throw new CompletionException(Failures.cause(failure));
-            });
   }
 
   /** If the settings of nodes differ, the first to write to group 0 wins. */

@@ -435,9 +435,9 @@ public final class Journal {
 
   /**
    * @param highest the highest sequence number that the id ever had
-   * @param newest its newest snapshot; null from an older leader
-   * @param index the log index of the claim, after which no earlier writer changes the id; 0 from
-   *     an older leader
+   * @param newest its newest snapshot
+   * @param index the log index of the claim, after which no earlier writer changes the id; 0 if it
+   *     was withdrawn
    * @param token the fencing token; 0 unless it was requested and the group has feature level 2
    */
   public record Claimed(long highest, Found newest, long index, long token) {}
@@ -450,7 +450,7 @@ public final class Journal {
   /**
    * Not applied, and a retry would not be either.
    *
-   * @param code empty from a node of commit 8d105fb8
+   * @param code empty in a reply that version 0.3 has stored
    */
   public record Refused(String why, Optional<Code> code) {
 
@@ -461,7 +461,7 @@ public final class Journal {
 
   /**
    * @param isLast whether no requested events follow these
-   * @param position that of the first event; 0 from an older leader
+   * @param position that of the first event
    */
   public record Page(List<Event> events, boolean isLast, long position) {}
 

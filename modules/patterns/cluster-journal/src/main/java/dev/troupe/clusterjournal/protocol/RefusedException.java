@@ -10,19 +10,13 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class RefusedException extends IllegalArgumentException {
 
-  /** Nodes of commit 8d105fb8 send and expect these phrases, so they must not change. */
+  /** The names are part of the wire format. */
   public enum Code {
-    DAMAGED(Journal.DAMAGED),
-    EVICTED(Journal.EVICTED),
-    NEEDS_UPGRADE(Journal.NEEDS_UPGRADE),
-    UNKNOWN_REQUEST("is not known to this build"),
-    OTHER("");
-
-    private final String phrase;
-
-    Code(String phrase) {
-      this.phrase = phrase;
-    }
+    DAMAGED,
+    EVICTED,
+    NEEDS_UPGRADE,
+    UNKNOWN_REQUEST,
+    OTHER;
 
     /** Returns the reason as it is sent. */
     public String attachTo(String reason) {
@@ -33,19 +27,12 @@ public final class RefusedException extends IllegalArgumentException {
       return " [" + name() + "]";
     }
 
-    /** Returns the code of a received reason. Its wording counts only if it has no code. */
+    /** Returns the code of a received reason. */
     public static Code of(String reason) {
       return Stream.of(values())
           .filter(it -> reason.endsWith(it.suffix()))
           .findFirst()
-          .orElseGet(() -> ofPhrase(reason));
-    }
-
-    private static Code ofPhrase(String reason) {
-      return Stream.of(values())
-          .filter(it -> it == EVICTED ? reason.equals(it.phrase) : reason.contains(it.phrase))
-          .findFirst()
-          .orElseThrow();
+          .orElse(OTHER);
     }
   }
 

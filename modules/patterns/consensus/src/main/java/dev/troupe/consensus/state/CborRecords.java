@@ -37,7 +37,7 @@ public final class CborRecords {
     String value();
   }
 
-  /** A record of a newer build. Nodes of commit 8d105fb8 recognize it by its message. */
+  /** A record of a newer build. */
   public static final class UnknownRecordException extends IllegalArgumentException {
     UnknownRecordException(String name) {
       super(name + " is not known to this build: use the one that wrote it");

@@ -367,7 +367,7 @@ class RecordMachineTest {
         .isEqualTo(new Released.Answer("VALUE", "1"));
   }
 
-  /** The stored form of commit 2bfd4384. */
+  /** The stored form of version 0.4. */
   interface Released {
     @CborRecords.StoredAs("record-calls.answer")
     record Answer(String kind, String text) {}

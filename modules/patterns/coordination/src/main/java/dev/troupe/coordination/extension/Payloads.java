@@ -12,7 +12,7 @@ record Payloads<T>(JsonValues<T> json) {
     return json.type() == String.class && value instanceof String text ? text : json.write(value);
   }
 
-  /** Returns the text that commit 2bfd4384 wrote. */
+  /** Returns the text that version 0.4 wrote. */
   String asInEarlierReleases(T value) {
     return json.type() == String.class ? write(value) : json.codec().asInEarlierReleases(value);
   }

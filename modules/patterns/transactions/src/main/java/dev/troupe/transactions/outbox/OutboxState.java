@@ -266,7 +266,7 @@ final class OutboxState {
     return new Advanced(offset, 0, List.of(), readTo, Optional.of(now));
   }
 
-  /** Returns whether the first release may have sent this message. */
+  /** Returns whether version 0.2 may have sent this message. */
   boolean predatesUpgrade(QueuedMessage message) {
     return upgradedAt.filter(message.at()::isBefore).isPresent();
   }

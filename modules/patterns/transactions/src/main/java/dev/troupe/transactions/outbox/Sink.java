@@ -60,9 +60,9 @@ public interface Sink {
   /**
    * Returns a sink that POSTs each payload to an HTTP endpoint, as JSON unless the request sets a
    * {@code Content-Type}. The {@code Idempotency-Key} header holds {@link Message#uniqueId}, as in
-   * {@code "order|17/3/1767225600123"}. For events from before an upgrade from the first release it
-   * holds {@link Message#id}, as it did then, provided that this sink is passed to the outbox
-   * without a wrapper.
+   * {@code "order|17/3/1767225600123"}. For events from before an upgrade from version 0.2 it holds
+   * {@link Message#id}, as it did then, provided that this sink is passed to the outbox without a
+   * wrapper.
    *
    * <p>A 2xx status acknowledges the message. A 4xx status other than 408, 409, 425 and 429 refuses
    * it. Any other status is retried, no sooner than a {@code Retry-After} header asks.

@@ -4,8 +4,8 @@ import dev.troupe.resilience.deadline.Deadline;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A sink whose requests have changed since the first release. A receiver recognises a duplicate
- * only if it is sent as before.
+ * A sink whose requests have changed since version 0.2. A receiver recognises a duplicate only if
+ * it is sent as before.
  *
  * @param former for the messages of events from before the outbox was upgraded
  */

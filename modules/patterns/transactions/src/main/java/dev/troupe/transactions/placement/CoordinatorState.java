@@ -31,8 +31,6 @@ final class CoordinatorState {
     UNKNOWN,
     /** Has not registered the name. */
     ABSENT,
-    /** Has registered the name with a build that would run all partitions itself. */
-    UNPARTITIONED,
     HOST
   }
 
@@ -92,8 +90,8 @@ final class CoordinatorState {
     find(uid).ifPresent(it -> it.host = host);
   }
 
-  void foundNoHost(long uid, boolean hasCandidate) {
-    find(uid).ifPresent(it -> it.kind = hasCandidate ? Kind.UNPARTITIONED : Kind.ABSENT);
+  void foundNoHost(long uid) {
+    find(uid).ifPresent(it -> it.kind = Kind.ABSENT);
   }
 
   void reported(Report report, long nowMillis) {
@@ -165,7 +163,7 @@ final class CoordinatorState {
     }
     var hosts = peers.values().stream().filter(it -> it.kind == Kind.HOST).toList();
     // The next owner of the name then expects that all of its work has stopped with this actor.
-    boolean isConfined = has(Kind.UNPARTITIONED) || settings.usesLease();
+    boolean isConfined = settings.usesLease();
     var eligible = new ArrayList<Peer>();
     for (Peer peer : hosts) {
       if (peer.report.isLeaving()
@@ -225,7 +223,6 @@ final class CoordinatorState {
 
   private boolean isUpgraded(Partitions.View known) {
     return settings.maxFeatureLevel() >= FeatureLevel.LEVEL_3
-        && !has(Kind.UNPARTITIONED)
         && (areAllKnown() || known.wasUpgraded());
   }
 

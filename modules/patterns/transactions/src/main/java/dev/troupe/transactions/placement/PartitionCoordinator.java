@@ -213,7 +213,7 @@ final class PartitionCoordinator {
       return;
     }
     if (identity.getActorRef().isEmpty()) {
-      state.foundNoHost(uid, isHost);
+      state.foundNoHost(uid);
     } else if (isHost) {
       state.foundHost(uid, Adapter.toTyped(identity.getActorRef().get()));
       poll(uid);

@@ -116,8 +116,7 @@ final class PartitionHost {
   private long version;
 
   /**
-   * @param toCoordinator sends to the actor that runs once under the name. On a member that runs
-   *     commit 8d105fb8, that actor does all the work itself
+   * @param toCoordinator sends to the actor that runs once under the name
    */
   static Behavior<Message> create(
       Partitions shared, Partitions.Work work, Consumer<Object> toCoordinator) {

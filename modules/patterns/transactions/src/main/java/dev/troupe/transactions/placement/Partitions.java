@@ -67,9 +67,9 @@ public final class Partitions {
    * The coordinator's decisions.
    *
    * @param hosts the host of each partition; empty while it moves
-   * @param isUpgraded whether stored formats may be used that commit 8d105fb8 cannot read
+   * @param isUpgraded whether stored formats may be used that version 0.3 cannot read
    * @param allowsRows whether every host has feature level 4
-   * @param hasOnlyThisRelease false if the coordinator or a host runs commit 2bfd4384
+   * @param hasOnlyThisRelease false if the coordinator or a host runs version 0.4
    */
   record Table(
       List<Integer> layout,
@@ -144,9 +144,7 @@ public final class Partitions {
     return view.table().layout();
   }
 
-  /**
-   * Returns whether no member needs the formats of commit 8d105fb8, or may be rolled back to it.
-   */
+  /** Returns whether no member needs the formats of version 0.3, or may be rolled back to it. */
   public boolean isUpgraded() {
     return view.table().isUpgraded();
   }

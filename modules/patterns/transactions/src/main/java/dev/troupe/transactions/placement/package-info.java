@@ -18,16 +18,16 @@
  * margin. The other members watch the claim, and send nothing while it lives.
  *
  * <p>Candidate and claim have the paths of a singleton's manager and of its singleton. So members
- * that run the name as a cluster singleton, as earlier builds do, take part unchanged. They do not
- * read the flags, so they must register a name before a younger member runs it. Otherwise it runs
- * twice until the younger member's next check, for up to ten seconds.
+ * that run the name as a cluster singleton take part unchanged, while a deploy gives Pekko's
+ * singletons a role or a lease, or removes that setting. They do not read the flags, so they must
+ * register a name before a younger member runs it. Otherwise it runs twice until the younger
+ * member's next check, for up to ten seconds.
  *
  * <p><b>Partitions.</b> For sagas and participants, that actor is only a coordinator. It assigns
  * partitions to the <i>hosts</i>, one on each member that has registered the name, and the hosts
  * send directly to each other. This is the design of Cluster Sharding, whose own coordinator is a
  * cluster singleton, and so would not run while the oldest member lacks the name. A partition moves
- * only after its host has reported it stopped, or was removed a down-removal margin ago. While a
- * member of an earlier build has the name, all partitions stay on the coordinator's node and stop
- * before it does.
+ * only after its host has reported it stopped, or was removed a down-removal margin ago. With a
+ * singleton lease, all partitions stay on the coordinator's node and stop before it does.
  */
 package dev.troupe.transactions.placement;

@@ -51,7 +51,7 @@ public record EventBatch(byte[] events) implements Wire {
 
     @Override
     public int add(SagaState state, Wire event) {
-      // Commit 2bfd4384 cannot read a batch, and so cannot misread an event that changes steps.
+      // Version 0.4 cannot read a batch, and so cannot misread an event that changes steps.
       if (!(event instanceof Saga.Event it)
           || !(state.table().rows().inUse() || Progress.changesSteps(it))) {
         close();

@@ -16,7 +16,7 @@ public sealed interface Intervention extends Saga.Input {
   /**
    * Completes a step that waits for a signal, also before the saga has reached it.
    *
-   * @param fingerprint of the value, the same in every build; 0 from commit 2bfd4384
+   * @param fingerprint of the value, the same in every build; 0 from version 0.4
    */
   record Signal(RequestKey id, String step, Facts value, long fingerprint, ActorRef<Reply> replyTo)
       implements Intervention {}

@@ -12,8 +12,8 @@ import java.util.Optional;
 record Interventions(SagaState state, Instant now) {
 
   /**
-   * @param isUpgraded commit 8d105fb8 would not compensate a step that is in flight at a
-   *     cancellation. It cannot run a flow at all
+   * @param isUpgraded version 0.3 would not compensate a step that is in flight at a cancellation.
+   *     It cannot run a flow at all
    */
   Decision<Reply> decide(Intervention command, boolean isUpgraded) {
     Optional<Progress> saga = state.table().find(command.id());

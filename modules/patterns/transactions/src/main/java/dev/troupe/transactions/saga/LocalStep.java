@@ -126,7 +126,7 @@ public sealed interface LocalStep extends Function<Known, Facts> {
         && it.isCondition();
   }
 
-  /** Returns whether its sagas replace steps as they run, which commit 2bfd4384 cannot replay. */
+  /** Returns whether its sagas replace steps as they run, which version 0.4 cannot replay. */
   static boolean changesSteps(SagaDefinition definition) {
     return definition.stages().stream()
         .flatMap(it -> it.steps().stream())

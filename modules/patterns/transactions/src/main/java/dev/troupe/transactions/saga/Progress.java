@@ -83,7 +83,7 @@ public record Progress(
     };
   }
 
-  /** Returns whether the event adds or removes steps, which commit 2bfd4384 would overlook. */
+  /** Returns whether the event adds or removes steps, which version 0.4 would overlook. */
   static boolean changesSteps(Event event) {
     return event instanceof StepDone it
         && (Elements.areListedBy(it) || Rounds.isEndedBy(it) || Rounds.keepsSignal(it));

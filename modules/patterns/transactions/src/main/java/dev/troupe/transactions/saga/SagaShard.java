@@ -89,7 +89,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
    * A command from a {@link SpreadOrchestrator}.
    *
    * @param layouts the length of the sender's layout. A shard with another one drops the message
-   * @param choice that of a start. Commit 2bfd4384 ignores it
+   * @param choice that of a start. Version 0.4 ignores it
    */
   record ToShard(
       int partition,
@@ -509,7 +509,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     }
   }
 
-  /** Pages are a format that commit 8d105fb8 cannot read. */
+  /** Pages are a format that version 0.3 cannot read. */
   private void maintain(SagaState state) {
     reporter.changed();
     if (state.table().pages().size() > 0

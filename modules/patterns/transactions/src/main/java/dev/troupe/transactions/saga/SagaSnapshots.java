@@ -14,9 +14,9 @@ final class SagaSnapshots {
   private SagaSnapshots() {}
 
   /**
-   * Commit 8d105fb8 cannot read this, and so cannot miss the passivated sagas.
+   * Version 0.3 cannot read this, and so cannot miss the passivated sagas.
    *
-   * @param versions see {@link VersionCounts#snapshot}; commit 2bfd4384 ignores and omits it
+   * @param versions see {@link VersionCounts#snapshot}; version 0.4 ignores and omits it
    */
   record WithPages(SagaSnapshot resident, Pages.Rewritten pages, SortedMap<Integer, Long> versions)
       implements Wire {

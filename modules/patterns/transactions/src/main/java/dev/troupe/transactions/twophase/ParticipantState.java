@@ -54,7 +54,7 @@ record ParticipantState(
     };
   }
 
-  /** The empty string deletes a key. So does null, which the first release could persist. */
+  /** The empty string deletes a key. So does null, which version 0.2 could persist. */
   private PSortedMap<String, String> with(SortedMap<String, String> changed) {
     var all = values;
     for (var value : changed.entrySet()) {

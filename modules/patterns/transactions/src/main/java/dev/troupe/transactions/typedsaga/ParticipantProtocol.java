@@ -22,7 +22,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * <p>A request goes to the partition of its state's key, which stores the outcome with the state.
  * That finds every duplicate that has the same data. {@link Pin} and {@link Seal} cover the rest.
  *
- * <p>Commit 8d105fb8 has one actor for all keys, which is now the partition {@link #ORIGINAL}. The
+ * <p>Version 0.3 has one actor for all keys, which is now the partition {@link #ORIGINAL}. The
  * others pass it every request that it may know about. It handles them itself until all members are
  * upgraded. Then it is <i>split</i>: it changes no state any more, and returns each request with
  * what it knows. So no state is copied in advance, and none has two writers.

@@ -37,7 +37,7 @@ final class PartitionState {
   /** The persisted event that brings an item back into the heap. */
   record Activated(Item item) implements Wire {}
 
-  /** Commit 8d105fb8 cannot read this, and so cannot miss the states that are elsewhere. */
+  /** Version 0.3 cannot read this, and so cannot miss the states that are elsewhere. */
   record Snapshot(ParticipantState resident, Pages.Rewritten pages) implements Wire {}
 
   /** A build without rows cannot read this, and so cannot miss them. */

@@ -55,7 +55,7 @@ abstract class SharedDatabaseContract {
         "SELECT schema_name FROM information_schema.schemata WHERE schema_name LIKE 'sales%' ORDER BY 1");
   }
 
-  /** Loads unmarked generations 3 and 4 for north, as releases up to 8d105fb8 store them. */
+  /** Loads unmarked generations 3 and 4 for north, as versions up to 0.3 store them. */
   Generation loadEarlierRelease() throws SQLException, IOException {
     try (var script = getClass().getResourceAsStream("views-version-1.sql")) {
       execute("north", new String(script.readAllBytes(), StandardCharsets.UTF_8));

@@ -19,12 +19,8 @@ import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
-import org.apache.pekko.cluster.typed.ClusterSingleton;
-import org.apache.pekko.cluster.typed.SingletonActor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** No partition ever runs on two nodes. */
 @Tag("slow")
@@ -71,7 +67,7 @@ class PartitionCoordinatorTest {
   private final Map<String, Placement> placements = new TreeMap<>();
   private final Map<String, Work> work = new TreeMap<>();
 
-  private Simulation start(long seed, int partitions, String... oldNodes) {
+  private Simulation start(long seed, int partitions) {
     var sim =
         Simulation.seeded(seed)
             .config(
@@ -88,11 +84,6 @@ class PartitionCoordinatorTest {
                     Behaviors.setup(
                         context -> {
                           String name = node.id().name();
-                          if (List.of(oldNodes).contains(name)) { // as commit 8d105fb8 does
-                            ClusterSingleton.get(context.getSystem())
-                                .init(SingletonActor.of(Behaviors.ignore(), "troupe-work"));
-                            return Behaviors.empty();
-                          }
                           work.put(name, new Work(partitions, new ArrayList<>()));
                           placements.put(name, new Placement(context.getSystem()));
                           placements.get(name).spread("work", any -> work.get(name));
@@ -138,20 +129,6 @@ class PartitionCoordinatorTest {
       coordinator(sim).crash();
       assertThat(running(sim.runFor(ofSeconds(40)))).hasSize(1);
       assertThat(placements.values()).allMatch(it -> it.isUpgraded("work"));
-    }
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"n1", "n4"})
-  void restartOfTheLastOldNodeDoesNotCountAsItsUpgrade(String old) {
-    try (var sim = start(1, 8, old)) {
-      sim.always(
-          "not upgraded",
-          () -> placements.values().stream().noneMatch(it -> it.isUpgraded("work")));
-      sim.node(old).stop();
-      sim.runFor(ofSeconds(30)).node(old).restart();
-      assertThat(running(sim.runFor(ofSeconds(30)))).hasSize(8);
-      assertThat(work.get(coordinator(sim).id().name()).running()).hasSize(8);
     }
   }
 

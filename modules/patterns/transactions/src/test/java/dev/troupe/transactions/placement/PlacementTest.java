@@ -102,7 +102,7 @@ class PlacementTest {
     }
   }
 
-  /** Does what the build 8d105fb8 does. */
+  /** Does what a node does whose settings give Pekko's singletons a role or a lease. */
   private void registerSingleton(Simulation sim, int rank) {
     String node = byAge.get(rank);
     sim.node(node)

@@ -83,7 +83,7 @@ class FinishedSagasTest {
     return start.reply();
   }
 
-  /** Without a host, a state uses only the sessions, as the build 8d105fb8 does. */
+  /** Without a host, a state uses only the sessions, as version 0.3 does. */
   @Test
   void noKeyStartsAgainAfterAnUpgradeOrARollback() {
     var state = empty("max-finished = 1", Optional.empty());

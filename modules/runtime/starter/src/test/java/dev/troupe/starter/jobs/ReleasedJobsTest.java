@@ -25,9 +25,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Commit 2bfd4384 wrote the backup. It has three dead letters, the ready mails 0 to 99, and the
- * mails 100 to 299 with a delay of two hours, all with keys. It also has a daily schedule, and a
- * state machine after three keyed commands.
+ * Version 0.4 wrote the backup. It has three dead letters, the ready mails 0 to 99, and the mails
+ * 100 to 299 with a delay of two hours, all with keys. It also has a daily schedule, and a state
+ * machine after three keyed commands.
  */
 @Tag("slow")
 class ReleasedJobsTest {

@@ -31,6 +31,8 @@ public final class SystemConfig {
 
   private static final String CHECK = "pekko.cluster.configuration-compatibility-check.";
 
+  private static final String KNOWN_CHECKERS = "org\\.apache\\.pekko\\..*|dev\\.troupe\\.core\\..*";
+
   private static final String BINDINGS = "pekko.actor.serialization-bindings";
   private static final String SERIALIZERS = "pekko.actor.serializers";
 
@@ -194,11 +196,12 @@ public final class SystemConfig {
 
   /**
    * A member compares all settings with those of a joining node, which takes a third of a run's
-   * time. Pekko's own checkers read only the cluster's settings, so the rest is excluded.
+   * time. Pekko's own checkers read only the cluster's settings, so the rest is excluded. That
+   * disables Troupe's checker, which has nothing to find among nodes of one JVM.
    */
   private static void uncompared(Config all, Map<String, Object> found) {
     var checkers = all.getObject(CHECK + "checkers").unwrapped().values().stream();
-    if (checkers.map(Object::toString).allMatch(it -> it.startsWith("org.apache.pekko."))) {
+    if (checkers.map(Object::toString).allMatch(it -> it.matches(KNOWN_CHECKERS))) {
       var ofOthers = all.root().keySet().stream().filter(it -> !it.equals("pekko"));
       var ofPekko = all.getObject("pekko").keySet().stream().filter(it -> !it.equals("cluster"));
       found.put(

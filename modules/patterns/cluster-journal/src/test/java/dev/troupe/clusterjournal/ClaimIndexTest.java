@@ -13,29 +13,29 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** During a rolling upgrade, the leader may run an older build. */
+/** A read may rely on a claim only in the group that has granted it. */
 @Tag("slow")
-class OlderLeaderTest {
+class ClaimIndexTest {
 
   @Test
   void claimWithoutAnIndexRequiresALinearizableRead() {
     var kit = ActorTestKit.create();
     try {
       var actor = Adapter.toClassic(kit.createTestProbe().ref());
-      var older = new Claimed(2, null, 0, 0);
-      var newer = new Claimed(2, new Found(new Snapshot(0, 0), 0), 7, 0);
+      var withdrawn = new Claimed(0, Found.NONE, 0, 0);
+      var granted = new Claimed(2, new Found(new Snapshot(0, 0), 0), 7, 0);
       var claims =
           new Claims(
               kit.system(),
               (id, isWithdrawn) ->
                   CompletableFuture.completedStage(
-                      new ActorClaim.Grant(1, 0, id.equals("older") ? older : newer)));
+                      new ActorClaim.Grant(1, 0, id.equals("withdrawn") ? withdrawn : granted)));
 
-      claims.beforeEvents("older", actor);
-      claims.beforeEvents("newer", actor);
-      assertThat(claims.index("older", 0)).isEmpty();
-      assertThat(claims.index("newer", 0)).hasValue(7);
-      assertThat(claims.index("newer", 1)).as("in a group that it has moved to").isEmpty();
+      claims.beforeEvents("withdrawn", actor);
+      claims.beforeEvents("granted", actor);
+      assertThat(claims.index("withdrawn", 0)).isEmpty();
+      assertThat(claims.index("granted", 0)).hasValue(7);
+      assertThat(claims.index("granted", 1)).as("in a group that it has moved to").isEmpty();
     } finally {
       kit.shutdownTestKit();
     }
