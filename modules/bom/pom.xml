@@ -147,6 +147,7 @@
         <configuration>
           <pomElements>
             <dependencyManagement>interpolate</dependencyManagement>
+            <dependencies>remove</dependencies>
           </pomElements>
         </configuration>
       </plugin>
