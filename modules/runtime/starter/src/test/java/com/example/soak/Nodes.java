@@ -1,0 +1,111 @@
+package com.example.soak;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** The three JVMs of the {@link Application}, with their data and logs in the working directory. */
+final class Nodes implements AutoCloseable {
+  static final List<Integer> ALL = List.of(1, 2, 3);
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+  private final Http http = new Http();
+  private final Map<Integer, Process> processes = new ConcurrentHashMap<>();
+  private final int port;
+  private final int providerPort;
+
+  /** Uses this port for HTTP, and the next for Pekko. */
+  Nodes(int port, int providerPort) {
+    this.port = port;
+    this.providerPort = providerPort;
+    Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+  }
+
+  static Path dataOf(int node) {
+    return Path.of("data-" + node);
+  }
+
+  /** With the default retention of 48 hours, the disks would level off only after two days. */
+  void start(int node, int release) throws IOException {
+    String settings =
+        """
+        include required(classpath("troupe.conf"))
+        troupe.node-name = "127.0.0.%d"
+        troupe.voters = ["127.0.0.1", "127.0.0.2", "127.0.0.3"]
+        troupe.data-directory = %s
+        troupe.idempotency-ttl = 10m
+        pekko.remote.artery.canonical.port = %d
+        """
+            .formatted(node, dataOf(node), port + 1);
+    var builder =
+        new ProcessBuilder(
+            ProcessHandle.current().info().command().orElseThrow(),
+            "-Xmx512m",
+            "-XX:+UseSerialGC",
+            "-XX:MarkSweepDeadRatio=0",
+            "-XX:TieredStopAtLevel=1",
+            "-Dconfig.file=" + Files.writeString(Path.of(node + ".conf"), settings),
+            "-cp",
+            System.getProperty("java.class.path"),
+            Application.class.getName(),
+            String.valueOf(port),
+            String.valueOf(providerPort),
+            String.valueOf(release));
+    builder
+        .redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(new File(node + ".log")));
+    processes.put(node, builder.start());
+  }
+
+  void kill(int node) throws InterruptedException {
+    processes.remove(node).destroyForcibly().waitFor();
+  }
+
+  void stop(int node) throws InterruptedException {
+    processes.get(node).destroy();
+    if (!processes.get(node).waitFor(90, TimeUnit.SECONDS)) {
+      throw new IllegalStateException("node %d still runs 90 s after SIGTERM".formatted(node));
+    }
+    processes.remove(node);
+  }
+
+  String request(int node, String path) throws IOException, InterruptedException {
+    return http.post("127.0.0." + node, port, path, "");
+  }
+
+  /** Waits for a status without problems on every node, as the manual says between restarts. */
+  void awaitHealth() throws InterruptedException {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    for (int node : ALL) {
+      for (String problems = problems(node); !problems.isEmpty(); problems = problems(node)) {
+        if (System.nanoTime() > deadline) {
+          throw new IllegalStateException("node %d reports: %s".formatted(node, problems));
+        }
+        Thread.sleep(1000);
+      }
+    }
+  }
+
+  private String problems(int node) throws InterruptedException {
+    if (!processes.get(node).isAlive()) {
+      throw new IllegalStateException("node %d has exited by itself".formatted(node));
+    }
+    try {
+      return request(node, "problems");
+    } catch (IOException e) {
+      return e.toString();
+    }
+  }
+
+  @Override
+  public void close() {
+    processes.values().forEach(Process::destroyForcibly);
+  }
+}
