@@ -78,7 +78,11 @@ public final class Membership implements Extension {
    */
   public record Snapshot(List<Member> members, Optional<String> leader, boolean leads) {}
 
-  /** Named in {@code troupe.conf}: starts the extension if one of its settings is set. */
+  /**
+   * Named in {@code troupe.conf}: starts the extension if one of its settings is set.
+   *
+   * @hidden
+   */
   @API(status = API.Status.INTERNAL)
   public static final class IfConfigured extends ExtensionId<Extension> {
     private static final IfConfigured ID = new IfConfigured();

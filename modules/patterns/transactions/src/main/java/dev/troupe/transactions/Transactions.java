@@ -33,7 +33,11 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public final class Transactions implements Extension {
 
-  /** Named in {@code troupe.conf}, so that a build without sagas reports the unfinished ones. */
+  /**
+   * Named in {@code troupe.conf}, so that a build without sagas reports the unfinished ones.
+   *
+   * @hidden
+   */
   @API(status = API.Status.INTERNAL)
   public static final class Id extends ExtensionId<Transactions> {
     private static final Id INSTANCE = new Id();

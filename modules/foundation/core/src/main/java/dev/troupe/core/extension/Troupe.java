@@ -46,7 +46,11 @@ public final class Troupe implements Extension {
 
   private record Monitored(NodeContext node, Trace trace) implements Delegated {}
 
-  /** Spawns essential actors, and stops the node if one of them stops. */
+  /**
+   * Spawns essential actors, and stops the node if one of them stops.
+   *
+   * @hidden
+   */
   @API(status = API.Status.INTERNAL)
   public interface Parent {
     <M> ActorRef<M> spawn(Behavior<M> behavior, String name);

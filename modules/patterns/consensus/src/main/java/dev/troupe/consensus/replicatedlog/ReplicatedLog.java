@@ -122,6 +122,7 @@ public final class ReplicatedLog {
    *     {@code max-feature-level}, so every survivor's build must support it
    * @param tokenFloor unless it is 0, the command is ignored, and tokens that are below this number
    *     continue from it. No lost token may be higher. Needs feature level 4
+   * @hidden
    */
   @API(status = API.Status.INTERNAL)
   public record ForceNewCluster(

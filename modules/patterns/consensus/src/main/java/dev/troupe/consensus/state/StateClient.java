@@ -76,6 +76,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
    *
    * @param callback receives exactly one outcome. It runs in this actor, so it must neither block
    *     nor throw
+   * @hidden
    */
   @API(status = API.Status.INTERNAL)
   public record Call<R>(Ask<R> ask, Duration timeout, Consumer<Outcome<R>> callback)
@@ -90,7 +91,11 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     }
   }
 
-  /** A change that is no longer sent, or sent again, once its caller has cancelled the future. */
+  /**
+   * A change that is no longer sent, or sent again, once its caller has cancelled the future.
+   *
+   * @hidden
+   */
   @API(status = API.Status.INTERNAL)
   public record Withdrawable<R>(Change<R> change, Future<?> call) implements Change<R> {
 

@@ -42,6 +42,7 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
    *     dev.troupe.consensus.replicatedlog.StateMachine#allowsBootstrap}
    * @param heartbeats empty if a leader sends its heartbeats by itself
    * @param spareLag see {@link StateMachine#spareLag}
+   * @hidden
    */
   @API(status = API.Status.INTERNAL)
   public record Hosting(
@@ -67,7 +68,11 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
     }
   }
 
-  /** A format that needs more than a {@link TypedMachine}. */
+  /**
+   * A format that needs more than a {@link TypedMachine}.
+   *
+   * @hidden
+   */
   @API(status = API.Status.INTERNAL)
   public interface OwnMachine<S extends ReplicatedState<S>> extends StateForm<S> {
     /** Creates the state machine of this node's member, and starts the actors that it needs. */

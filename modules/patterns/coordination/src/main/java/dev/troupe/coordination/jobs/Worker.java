@@ -66,7 +66,11 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   /** The actor's internal messages. */
   public sealed interface Message {}
 
-  /** Reads a job, and returns its work. If it throws, the job is left to other workers. */
+  /**
+   * Reads a job, and returns its work. If it throws, the job is left to other workers.
+   *
+   * @hidden
+   */
   @API(status = API.Status.INTERNAL)
   public interface Reader {
     Function<Ownership, CompletionStage<?>> read(Taken job);

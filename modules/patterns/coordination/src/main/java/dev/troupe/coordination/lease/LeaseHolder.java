@@ -52,7 +52,11 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
    */
   public record Subscribe(ActorRef<News> subscriber) implements Message {}
 
-  /** Revokes all leases without replacing them, and replies when the group has answered. */
+  /**
+   * Revokes all leases without replacing them, and replies when the group has answered.
+   *
+   * @hidden
+   */
   @API(status = API.Status.INTERNAL)
   public record RevokeAll(ActorRef<Done> replyTo) implements Message {}
 

@@ -60,7 +60,11 @@ public final class Partitioning {
   /** A node's status and its number of partitions. */
   public record Kept(NodeId node, Part part, int partitions) {}
 
-  /** Applies ring changes to a node's replicas. */
+  /**
+   * Applies ring changes to a node's replicas.
+   *
+   * @hidden
+   */
   @API(status = API.Status.INTERNAL)
   public interface Home {
 

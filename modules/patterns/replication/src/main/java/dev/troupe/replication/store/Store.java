@@ -147,7 +147,11 @@ public final class Store {
   /** Requests the status of this node's replicas. */
   public record GetHome(ActorRef<Home> replyTo) implements Command {}
 
-  /** Requests the replicas of all partitions, from the coordinator on the same node. */
+  /**
+   * Requests the replicas of all partitions, from the coordinator on the same node.
+   *
+   * @hidden
+   */
   @API(status = API.Status.INTERNAL)
   public record GetDirectory(ActorRef<Directory> replyTo) implements Command {}
 

@@ -40,6 +40,8 @@ public final class Saga {
    * Everything that an orchestrator receives. A {@link Command} starts, reads or repairs sagas. An
    * {@link Intervention} signals or cancels one; {@code Sagas} sends it, after encoding the
    * signal's value.
+   *
+   * @hidden
    */
   @API(status = API.Status.INTERNAL)
   public sealed interface Input extends Wire
