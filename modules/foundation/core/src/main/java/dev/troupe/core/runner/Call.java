@@ -233,6 +233,9 @@ public final class Call<T extends @Nullable Object> {
 
   private void fail(Throwable failure) {
     runner.release(this, false);
+    if (runner.hasLimitHalved()) {
+      report("call-limit-lowered");
+    }
     result.completeExceptionally(failure);
     runner.dispatch();
   }

@@ -15,9 +15,8 @@ import org.apiguardian.api.API;
  * calls.
  *
  * <p>A dependency goes on with the calls that were interrupted, so replacing them would lengthen
- * its queue. Each call that times out without being overtaken therefore takes a permit away.
- * Successes return the permits for as long as that does not drive the latency towards the timeout,
- * as in TCP Vegas. A strict limit stays as it is.
+ * its queue. Each call that times out without being overtaken therefore takes a permit away, and
+ * successes return the permits; see {@link Window}. A strict limit stays as it is.
  *
  * <p>With one permit, nothing can overtake. The order is then kept, and a call is a straggler after
  * {@code stragglerAfter}.

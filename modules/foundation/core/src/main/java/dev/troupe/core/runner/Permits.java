@@ -10,15 +10,10 @@ final class Permits<C> {
   private record Grant(long number, long time, long timeout, boolean isProbe) {}
 
   private final CallLimit limit;
+  private final Window window;
   private final SequencedMap<C, Grant> holders = new LinkedHashMap<>();
   private final Map<C, Grant> stragglers = new LinkedHashMap<>();
   private long grants;
-
-  /** The number of permits, less those that timeouts have taken. */
-  private double window;
-
-  /** The latency without queueing: the shortest since the window was full size, or one call. */
-  private long baseline = Long.MAX_VALUE;
 
   /** The grants up to this number have been overtaken. */
   private long overtaken;
@@ -28,7 +23,7 @@ final class Permits<C> {
 
   Permits(CallLimit limit, long now) {
     this.limit = limit;
-    this.window = limit.permits();
+    this.window = new Window(limit.permits());
     this.quietSince = now;
   }
 
@@ -39,12 +34,12 @@ final class Permits<C> {
 
   /** Returns how many calls can start without the permit of a straggler. */
   int free() {
-    return Math.max(0, (int) Math.ceil(window) - holders.size());
+    return Math.max(0, (int) Math.ceil(window.size()) - holders.size());
   }
 
   /** Returns when a permit is available; empty if a call must end first. */
   OptionalLong nanosUntilAvailable(long now) {
-    if (holders.size() < window) {
+    if (holders.size() < window.size()) {
       return OptionalLong.of(0);
     }
     if (stragglers.size() >= limit.maxStragglers()) {
@@ -65,7 +60,7 @@ final class Permits<C> {
   /** Returns whether nothing shows yet if the open calls hang, or their dependency is slow. */
   boolean isNextAProbe() {
     return limit.permits() > 1
-        && holders.size() >= window
+        && holders.size() >= window.size()
         && holders.firstEntry().getValue().number() > overtaken;
   }
 
@@ -75,7 +70,7 @@ final class Permits<C> {
     if (isProbe) {
       quietSince = now;
     }
-    if (holders.size() >= window) {
+    if (holders.size() >= window.size()) {
       var oldest = holders.pollFirstEntry();
       stragglers.put(oldest.getKey(), oldest.getValue());
     }
@@ -89,25 +84,15 @@ final class Permits<C> {
       boolean isProof = grant.isProbe() && now - grant.time() < limit.stragglerAfter().toNanos();
       overtaken = Math.max(overtaken, grant.number() - (isProof ? 0 : 2L * limit.permits()));
       quietSince = now;
-      adaptWindow(now - grant.time(), grant.timeout());
-    } else if (grant != null
-        && now - grant.time() >= grant.timeout()
-        && grant.number() > overtaken
-        && limit.maxStragglers() > 0) {
-      window = Math.max(1, window - 1);
+      window.succeeded(now - grant.time(), grant.timeout());
+    } else if (grant != null && grant.number() > overtaken && limit.maxStragglers() > 0) {
+      window.failed(now - grant.time(), grant.timeout());
     }
   }
 
-  /**
-   * Widens a narrowed window while queueing uses under a third of the time that the timeout leaves.
-   * The window doubles before its effect shows.
-   */
-  private void adaptWindow(long latency, long timeout) {
-    baseline = window <= 1 || window >= limit.permits() ? latency : Math.min(baseline, latency);
-    if (window < limit.permits()) {
-      boolean hasHeadroom = latency - baseline <= Math.max(0, timeout - baseline) / 3;
-      window = Math.clamp(window + (hasHeadroom ? 1 : -0.25), 1, limit.permits());
-    }
+  /** Returns whether timeouts have taken half of the permits or more. */
+  boolean isHalved() {
+    return 2 * window.size() <= limit.permits();
   }
 
   int open() {

@@ -39,6 +39,7 @@ public final class Runner {
   final String name;
   final Turns turns;
   private final Permits<Call<?>> permits;
+  private boolean wasLimitHalved;
   private final Gauges.Part open;
   private final Gauges.Part waiting;
 
@@ -181,6 +182,7 @@ public final class Runner {
   synchronized void release(Call<?> call, boolean hasSucceeded) {
     environment.unregister(call);
     permits.release(call, hasSucceeded, environment.clock.nanos());
+    wasLimitHalved &= permits.isHalved();
     awaitingPermit.remove(call);
     var calls = Objects.requireNonNull(byItem.get(call.attempt().item()));
     boolean wasFirst = calls.getFirst().equals(call);
@@ -190,6 +192,13 @@ public final class Runner {
     } else if (wasFirst) {
       awaitingPermit.add(calls.getFirst());
     }
+  }
+
+  /** Returns whether the limit has newly fallen to half. */
+  synchronized boolean hasLimitHalved() {
+    boolean was = wasLimitHalved;
+    wasLimitHalved = permits.isHalved();
+    return wasLimitHalved && !was;
   }
 
   /** Starts the calls that can start. No other code runs while the lock is held. */

@@ -1,0 +1,85 @@
+package dev.troupe.core.runner;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The number of permits that a dependency can serve in time. Each timeout takes one away, and
+ * successes return them. Durations are in nanoseconds.
+ *
+ * <p>The user's client usually gives up before Troupe does, with an exception of its own. So slow
+ * failures also count as timeouts once several have come in a row, which errors at random do not.
+ */
+final class Window {
+  private static final long SLOW = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final int IN_A_ROW = 5;
+
+  private final int permits;
+  private double size;
+
+  /** Half of the size at which queueing has last caused timeouts, or what has worked since. */
+  private double safeSize;
+
+  /** Whether calls have timed out since the last success with headroom. */
+  private boolean isFalling;
+
+  /** The moving average of the successes' latencies; 0 before the first. */
+  private double latency;
+
+  /** The latency without queueing: the lowest average since the window was one call. */
+  private double baseline;
+
+  /** After how long a call has last timed out, unless a success has taken longer since. */
+  private long observedTimeout = Long.MAX_VALUE;
+
+  private long slowFailures;
+
+  Window(int permits) {
+    this.permits = permits;
+    this.size = permits;
+    this.safeSize = permits;
+  }
+
+  double size() {
+    return size;
+  }
+
+  void failed(long duration, long timeout) {
+    if (duration < timeout && (duration < SLOW || ++slowFailures < IN_A_ROW)) {
+      return;
+    }
+    observedTimeout = duration;
+    // A dependency that hangs shows no queue first, and keeps its safe size.
+    if (!isFalling && latency > 0.7 * (double) duration && !hasHeadroom(latency, timeout)) {
+      safeSize = size / 2;
+    }
+    isFalling = true;
+    size = Math.max(1, size - 1);
+  }
+
+  /**
+   * Each round of calls doubles the window up to its safe size, and then adds one permit. Without
+   * headroom it adds only a quarter of that, which still keeps a wrong baseline from lasting.
+   */
+  void succeeded(long duration, long timeout) {
+    boolean isUnqueued = size <= 1 || latency == 0;
+    latency = isUnqueued ? (double) duration : latency + ((double) duration - latency) / 4;
+    baseline = isUnqueued ? latency : Math.min(baseline, latency);
+    slowFailures = 0;
+    if (duration > observedTimeout) {
+      observedTimeout = Long.MAX_VALUE;
+    }
+    boolean hasHeadroom = hasHeadroom(Math.max(latency, (double) duration), timeout);
+    double step = size < safeSize ? 1 : 1 / size;
+    size = Math.min(permits, size + (hasHeadroom ? step : step / 4));
+    if (hasHeadroom) {
+      isFalling = false;
+      safeSize = Math.max(safeSize, size - 1);
+    }
+  }
+
+  /** Returns whether queueing uses at most a third of the time that the timeouts leave for it. */
+  private boolean hasHeadroom(double duration, long timeout) {
+    double spare = Math.max(0, (double) Math.min(timeout, observedTimeout) - baseline);
+    return duration - baseline <= spare / 3;
+  }
+}
