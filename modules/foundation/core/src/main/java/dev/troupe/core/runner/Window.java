@@ -22,10 +22,13 @@ final class Window {
   /** Whether calls have timed out since the last success with headroom. */
   private boolean isFalling;
 
+  /** Whether a queue caused the last timeouts. Their calls then delay even a single one. */
+  private boolean hasQueued;
+
   /** The moving average of the successes' latencies; 0 before the first. */
   private double latency;
 
-  /** The latency without queueing: the lowest average since the window was one call. */
+  /** The latency without queueing: the lowest average since a call was alone. */
   private double baseline;
 
   /** After how long a call has last timed out, unless a success has taken longer since. */
@@ -49,8 +52,9 @@ final class Window {
     }
     observedTimeout = duration;
     // A dependency that hangs shows no queue first, and keeps its safe size.
-    if (!isFalling && latency > 0.7 * (double) duration && !hasHeadroom(latency, timeout)) {
-      safeSize = size / 2;
+    if (!isFalling) {
+      hasQueued = latency > 0.7 * (double) duration && !hasHeadroom(latency, timeout);
+      safeSize = hasQueued ? size / 2 : safeSize;
     }
     isFalling = true;
     size = Math.max(1, size - 1);
@@ -58,10 +62,10 @@ final class Window {
 
   /**
    * Each round of calls doubles the window up to its safe size, and then adds one permit. Without
-   * headroom it adds only a quarter of that, which still keeps a wrong baseline from lasting.
+   * headroom it adds only a quarter of a permit, which keeps a wrong baseline from lasting.
    */
   void succeeded(long duration, long timeout) {
-    boolean isUnqueued = size <= 1 || latency == 0;
+    boolean isUnqueued = (size <= 1 && !hasQueued) || latency == 0;
     latency = isUnqueued ? (double) duration : latency + ((double) duration - latency) / 4;
     baseline = isUnqueued ? latency : Math.min(baseline, latency);
     slowFailures = 0;
@@ -70,7 +74,7 @@ final class Window {
     }
     boolean hasHeadroom = hasHeadroom(Math.max(latency, (double) duration), timeout);
     double step = size < safeSize ? 1 : 1 / size;
-    size = Math.min(permits, size + (hasHeadroom ? step : step / 4));
+    size = Math.min(permits, size + (hasHeadroom ? step : 0.25 / size));
     if (hasHeadroom) {
       isFalling = false;
       safeSize = Math.max(safeSize, size - 1);

@@ -69,7 +69,7 @@ class WindowTest {
     "4, 10, 60, 85",
     "2, 1, 5, 80",
     "20, 5, 10, 80",
-    "1, 2, 10, 65"
+    "1, 2, 10, 60"
   })
   void providerThatQueuesKeepsMostOfItsCapacityDespiteAClientTimeout(
       int workers, long serviceSeconds, long timeoutSeconds, int percent) {
@@ -82,8 +82,8 @@ class WindowTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 5, 64", "0.01, 5, 64", "0.12, 5, 64", "0.5, 5, 64", "0.12, 8, 32"})
-  void limitReturnsAfterAHangEvenIfSomeCallsAreFast(double fastShare, long seconds, int least) {
+  @CsvSource({"0, 5, 5", "0.01, 5, 5", "0.12, 5, 5", "0.5, 5, 5", "0.12, 8, 30"})
+  void limitReturnsAfterAHangEvenIfSomeCallsAreFast(double fastShare, long seconds, int minutes) {
     timeout = 10 * SECOND;
     LongUnaryOperator healthy =
         start ->
@@ -92,9 +92,9 @@ class WindowTest {
                 : seconds * SECOND + random.nextLong(-SECOND / 2, SECOND / 2);
     run(MINUTE, healthy);
     run(MINUTE, start -> Long.MAX_VALUE);
-    run(5 * MINUTE, healthy);
+    run(minutes * MINUTE, healthy);
 
-    assertThat(permits.open()).isGreaterThanOrEqualTo(least);
+    assertThat(permits.open()).isGreaterThanOrEqualTo(64);
   }
 
   @ParameterizedTest
