@@ -6,7 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.simulation.ClusterCheck;
 import dev.troupe.simulation.ClusterStage;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.saga.SagaDefinition;
+import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.typedsaga.SagaFlow;
+import dev.troupe.transactions.typedsaga.Sagas;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +32,46 @@ class CheckedApplicationTest {
               .process(it -> failedStage(new ArithmeticException("poison")));
           return Behaviors.empty();
         });
+  }
+
+  private static ClusterCheck startingSagas(Function<ActorSystem<?>, Sagas<String>> sagas) {
+    return ClusterCheck.of(
+            node ->
+                Behaviors.setup(
+                    context -> {
+                      sagas.apply(context.getSystem());
+                      return Behaviors.empty();
+                    }))
+        .config("include required(classpath(\"troupe.conf\"))\ntroupe.voters = [n1, n2, n3]")
+        .without(ClusterStage.values())
+        .recoveryTimeout(Duration.ofMinutes(1))
+        .workload(
+            List.of("o"),
+            new BiFunction<ActorSystem<?>, String, CompletionStage<?>>() {
+              private int count;
+
+              @Override
+              public CompletionStage<?> apply(ActorSystem<?> system, String id) {
+                return sagas.apply(system).start(id + ++count, "data");
+              }
+            });
+  }
+
+  @Test
+  void sagasThatWaitForAMisspelledParticipantFailTheCheck() {
+    var definition = SagaDefinition.named("order", 1).pivot(Step.of("stok", "reserve")).build();
+    var check = startingSagas(it -> Transactions.get(it).sagas(String.class, definition));
+    assertThatThrownBy(() -> check.run(1)).hasMessageContainingAll("waits for a deploy", "'stok'");
+  }
+
+  @Test
+  void sagasThatAreParkedFailTheCheckUnlessThatIsAllowed() {
+    var flow = new SagaFlow<>("order", 1, String.class);
+    flow.step("charge", String.class, it -> "x".repeat(5_000)).asPivot();
+    Function<ActorSystem<?>, Sagas<String>> sagas = it -> Transactions.get(it).sagas(flow);
+    assertThatThrownBy(() -> startingSagas(sagas).run(1))
+        .hasMessageContainingAll("a saga was parked", "cannot be stored");
+    startingSagas(sagas).allowParkedSagas().run(1);
   }
 
   @Test

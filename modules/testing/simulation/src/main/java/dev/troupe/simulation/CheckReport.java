@@ -54,6 +54,8 @@ record CheckReport(ClusterCheck check, Simulation sim, Optional<Outages> workloa
             ? "lost or repeated data, unless your assertions notice it"
             : "requests and their data: there is no workload");
     all.add("failures that your code catches");
+    count(all, sim.timesReached("saga-parked"), "what becomes of the sagas that were parked");
+    count(all, sim.timesReached("job-dead-lettered"), "what becomes of dead-lettered jobs");
     sim.context()
         .sharedState()
         .streams()

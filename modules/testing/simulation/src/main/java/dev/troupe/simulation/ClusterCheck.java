@@ -45,6 +45,7 @@ public final class ClusterCheck {
   Optional<Release> previous = Optional.empty();
   Optional<Function<Simulation, Outages>> workload = Optional.empty();
   int nodes = 3;
+  boolean allowsParkedSagas;
   Duration recoveryTimeout = Duration.ofMinutes(3);
   Consumer<SimulationBuilder> customizations = builder -> {};
   Consumer<Simulation> onStart = simulation -> {};
@@ -149,6 +150,12 @@ public final class ClusterCheck {
   /** Leaves out stages that cannot happen to this application. */
   public ClusterCheck without(ClusterStage... omitted) {
     List.of(omitted).forEach(stages::remove);
+    return this;
+  }
+
+  /** Lets sagas be parked in the final minute, for a workload that causes that on purpose. */
+  public ClusterCheck allowParkedSagas() {
+    allowsParkedSagas = true;
     return this;
   }
 

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * timeout, so it starts the minute again until the recovery timeout has passed. The minute is
  * longer if a restart is waiting for its backoff.
  */
-record QuietMinute(Simulation sim, List<String> exits, Duration timeout) {
+record QuietMinute(Simulation sim, List<String> exits, StuckWork stuck, Duration timeout) {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Duration MAX_BACKOFF = Duration.ofMinutes(15);
   private static final String KEEPS_FAILING = "something keeps failing without any fault";
@@ -24,6 +24,7 @@ record QuietMinute(Simulation sim, List<String> exits, Duration timeout) {
     exits.clear();
     while (true) {
       long known = failures.count();
+      int position = stuck.position();
       Supplier<List<String>> behind = sim.database().activity().projections().behindNow();
       Duration backoff = failures.lastRestart().minus(sim.time()).plusSeconds(10);
       Duration quiet =
@@ -32,15 +33,17 @@ record QuietMinute(Simulation sim, List<String> exits, Duration timeout) {
       if (!exits.isEmpty()) {
         throw sim.failure("a node exits without any fault: %s", exits);
       }
-      var failure = failures.latestAfter(known);
+      var failure =
+          failures
+              .latestAfter(known)
+              .map(it -> it + ". If this is expected, add allowFailure(...) through customize")
+              .or(() -> stuck.latestAfter(position));
       if (failure.isEmpty() && behind.get().isEmpty()) {
         return;
       }
       if (sim.time().compareTo(deadline) >= 0) {
         throw failure.isPresent()
-            ? failure(
-                KEEPS_FAILING,
-                failure.get() + ". If this is expected, add allowFailure(...) through customize")
+            ? failure(KEEPS_FAILING, failure.get())
             : failure(BEHIND, String.join("; ", behind.get()));
       }
     }
