@@ -40,7 +40,7 @@ public record IdempotencyKeys(PSortedMap<String, Entry> entries, Timetable expir
 
     boolean isFor(Requests.Once request) {
       return fingerprint == hash(request.command())
-          || content.isPresent() && content.equals(request.content());
+          || content.filter(request::mayRepeat).isPresent();
     }
   }
 

@@ -40,9 +40,26 @@ public final class Requests {
       return new Once(key, new Bytes(CoordinationState.CODEC.bytes(command)), Optional.empty());
     }
 
-    /** Returns a copy that matches every command with the same canonical form. */
-    public Once identifiedBy(Change<?> canonical) {
-      return new Once(key, command, Optional.of(IdempotencyKeys.hash(of(key, canonical).command)));
+    /**
+     * Returns a copy that matches every command with the same options and payload. Its content has
+     * 16 bits for the options, 16 for the shape, and 32 for the payload.
+     *
+     * @param options the command without its payload
+     * @param shape the hash of the payload's type. A deploy that changes the type also changes the
+     *     payload of a retry, so only equal shapes prove a difference
+     */
+    public Once identifiedBy(Change<?> options, int shape, long payload) {
+      long hash = IdempotencyKeys.hash(of(key, options).command);
+      return new Once(
+          key, command, Optional.of((hash << 48) | ((shape & 0xFFFFL) << 32) | (payload >>> 32)));
+    }
+
+    /** Returns whether this may be a retry of a request with that content. */
+    boolean mayRepeat(long first) {
+      return content
+          .map(it -> it ^ first)
+          .filter(differing -> differing == 0 || (differing >>> 48 == 0 && differing >>> 32 != 0))
+          .isPresent();
     }
 
     @Override

@@ -21,6 +21,7 @@ public final class Codecs {
   private final ObjectMapper forScala;
   private final Map<String, Codec<?>> used = new ConcurrentSkipListMap<>();
   private final Map<String, Migrations> migrations = new ConcurrentSkipListMap<>();
+  private final Map<String, Integer> shapeHashes = new ConcurrentSkipListMap<>();
 
   private Codecs(ActorSystem<?> system) {
     this.system = system;
@@ -62,6 +63,20 @@ public final class Codecs {
         any ->
             Migrations.from(
                 system.settings().config(), system.dynamicAccess().classLoader(), mapper, type));
+  }
+
+  /** Returns a hash of a type's JSON form and version, which a deploy changes along with them. */
+  public int shapeHash(Codec<?> codec) {
+    return shapeHashes.computeIfAbsent(
+        codec.type().toCanonical(), any -> storedPaths(codec).hashCode());
+  }
+
+  private static List<String> storedPaths(Codec<?> codec) {
+    return new Shape(codec)
+        .paths().entrySet().stream()
+            .filter(it -> !it.getValue().equals(Shape.HELPER))
+            .map(it -> it.getKey() + " " + it.getValue())
+            .toList();
   }
 
   /** Returns a codec for each type that was used so far. */

@@ -11,6 +11,7 @@ import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.calendar.DueWork;
 import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.calendar.SkippedTime;
+import dev.troupe.core.codec.Codecs;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.Handles;
@@ -140,8 +141,9 @@ public final class JobQueue<T> {
 
   /**
    * Adds a job once per idempotency key, and returns its id. For {@code troupe.idempotency-ttl}, a
-   * retry from any node returns the same id, even if the job is done. With another payload or other
-   * options it fails with {@link RejectedException}. Each queue has its own keys.
+   * retry from any node returns the same id, even if the job is done. With another priority, delay
+   * or due time it fails with {@link RejectedException}. So it does with another payload, unless a
+   * deploy has changed that type. Each queue has its own keys.
    */
   public CompletionStage<Long> enqueue(String key, T payload) {
     return Stages.cancellable(
@@ -229,7 +231,11 @@ public final class JobQueue<T> {
                   + "/"
                   + SkippedTime.key(service.protocol().system(), scope, key, Keys::idempotencyTtl),
               job)
-          .identifiedBy(timed(requestOf(Long.toString(payloads.json().fingerprint(payload)))));
+          .identifiedBy(
+              // The attempts do not count, since a deploy during an outage may raise them.
+              timed(new Job.Enqueue(name, "", priority, TimeUnit.MILLISECONDS.convert(delay), 1)),
+              Codecs.get(service.protocol().system()).shapeHash(payloads.json().codec()),
+              payloads.json().fingerprint(payload));
     } catch (IllegalArgumentException unencodable) {
       throw RejectedException.byTroupe(unencodable.getMessage());
     }

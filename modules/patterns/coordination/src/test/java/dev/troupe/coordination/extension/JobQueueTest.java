@@ -251,6 +251,36 @@ class JobQueueTest {
   }
 
   @Test
+  void retryIsRecognizedAfterADeployHasFilledANewFieldOrRaisedTheAttempts() {
+    start(3, "");
+    var parcel = new Parcel(Set.of("anvil"));
+    var later = new LaterParcel(parcel.items(), Optional.of("fragile"));
+    Object first =
+        Nodes.await(sim, "n1", it -> it.jobQueue("post", Parcel.class).enqueue("key", parcel));
+
+    assertThat(
+            Nodes.await(
+                sim, "n2", it -> it.jobQueue("post", LaterParcel.class).enqueue("key", later)))
+        .isEqualTo(first);
+    assertThat(
+            Nodes.await(
+                sim,
+                "n2",
+                it ->
+                    it.jobQueue("post", Parcel.class)
+                        .withMaxAttempts(3_000)
+                        .enqueue("key", parcel)))
+        .isEqualTo(first);
+    assertFails(
+        Nodes.await(
+            sim,
+            "n2",
+            it -> it.jobQueue("post", Parcel.class).enqueue("key", new Parcel(Set.of("rope")))),
+        RejectedException.class,
+        "different job");
+  }
+
+  @Test
   void retryWithAnIdempotencyKeyAddsNoSecondJob() {
     start(3, "");
     on("n2", it -> it.process(this::work));
