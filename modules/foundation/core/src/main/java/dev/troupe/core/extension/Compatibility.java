@@ -22,7 +22,8 @@ import org.apiguardian.api.API;
 
 /**
  * A test that fails if a change of your records or sagas is unsafe to deploy. It keeps the shapes
- * of the types, and the steps of each saga's versions, in a file, which you commit.
+ * of the types, the type of each queue, and the steps of each saga's versions, in a file, which you
+ * commit.
  */
 @API(status = API.Status.STABLE)
 public final class Compatibility {
@@ -53,7 +54,8 @@ public final class Compatibility {
       var recorded = read(file);
       var problems = new ArrayList<String>();
       var lines = new ArrayList<>(List.of(HEADER));
-      boolean hasChanged = false;
+      var uses = usesWithin(system, recorded, problems);
+      boolean hasChanged = !uses.equals(fieldsOf(recorded.remove(RecordedUses.SECTION)));
       for (Codec<?> codec : codecs.used()) {
         String type = codec.type().toCanonical();
         if (type.matches("(java\\.[\\w.]+[<,>]*)+")) {
@@ -83,6 +85,10 @@ public final class Compatibility {
           lines.add(String.format(Locale.ROOT, "step %02d = %s", i + 1, steps.get(i)));
         }
       }
+      if (!uses.isEmpty()) {
+        lines.addAll(List.of("", "[%s] version 1".formatted(RecordedUses.SECTION)));
+        uses.forEach((use, value) -> lines.add(use + " = " + value));
+      }
       for (String type : recorded.keySet()) {
         problems.add(
             type.startsWith(RecordedSteps.PREFIX)
@@ -93,7 +99,7 @@ public final class Compatibility {
       }
       if (!problems.isEmpty()) {
         throw new AssertionError(
-            "These changes since %s are unsafe:\n- %s\nTo migrate a type, register a JacksonMigration with a higher version in pekko.serialization.jackson.migrations. If the recorded form was never deployed, delete its section."
+            "These changes since %s are unsafe:\n- %s\nTo migrate a type, register a JacksonMigration with a higher version in pekko.serialization.jackson.migrations. If the recorded form was never deployed, delete its section or line."
                 .formatted(file, String.join("\n- ", problems)));
       } else if (lines.size() == 1) {
         throw new AssertionError("There are no types to check: start the application first");
@@ -105,6 +111,28 @@ public final class Compatibility {
       throw new UncheckedIOException(
           "Cannot use %s as a UTF-8 text file: %s".formatted(file, e), e);
     }
+  }
+
+  /** Returns this build's uses, and adds each unsafe change of one to the problems. */
+  private static SortedMap<String, String> usesWithin(
+      ActorSystem<?> system,
+      SortedMap<String, SortedMap<String, String>> recorded,
+      List<String> problems) {
+    var before = fieldsOf(recorded.get(RecordedUses.SECTION));
+    var uses = new TreeMap<String, String>();
+    RecordedUses.declared(system)
+        .forEach(
+            (name, use) -> {
+              uses.put(escaped(name), use.value());
+              Optional.ofNullable(before.get(escaped(name)))
+                  .flatMap(it -> use.changeFrom(it, recorded::containsKey))
+                  .ifPresent(problem -> problems.add(name + " " + problem));
+            });
+    return uses;
+  }
+
+  private static SortedMap<String, String> fieldsOf(SortedMap<String, String> section) {
+    return section == null ? new TreeMap<>() : section.tailMap(" ");
   }
 
   /**

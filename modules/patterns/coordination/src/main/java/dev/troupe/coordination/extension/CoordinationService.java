@@ -13,8 +13,10 @@ import dev.troupe.coordination.lock.Exclusive;
 import dev.troupe.coordination.ratelimit.RateLimiter;
 import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.ask.Asks;
+import dev.troupe.core.calendar.OpenRequests;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.RecordedUses;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.runner.ShutdownDrain;
 import java.time.Duration;
@@ -77,7 +79,7 @@ public final class CoordinationService implements Extension {
   /** Completes when the workers' phase is over, so that they return the jobs that still run. */
   final CompletableFuture<Done> drained = new CompletableFuture<>();
 
-  final OpenEnqueues enqueues;
+  final OpenRequests enqueues;
   final AtomicLong workersStarted = new AtomicLong();
   final double clockDrift;
   private final WorkerSettings workerSettings;
@@ -91,7 +93,7 @@ public final class CoordinationService implements Extension {
     settings = CoordinationSettings.from(system.settings().config());
     tasks = new Tasks(system, Coordination.GROUP);
     workers = new Tasks(system, "jobs");
-    enqueues = new OpenEnqueues(system);
+    enqueues = new OpenRequests(system, "a job that is being enqueued");
     group = new RaftGroup(system, node, Coordination.GROUP);
     workerSettings = WorkerSettings.from(system.settings().config());
     clockDrift = group.settings().timing().drift();
@@ -165,6 +167,8 @@ public final class CoordinationService implements Extension {
 
   /** Returns a job queue. A {@code String} is stored as it is, any other type as JSON. */
   public <T> JobQueue<T> jobQueue(String name, Class<T> type) {
+    RecordedUses.declare(
+        protocol.system(), "queue " + name, type.getName(), "keep the class, or use a new queue");
     return new JobQueue<>(
         this,
         name,

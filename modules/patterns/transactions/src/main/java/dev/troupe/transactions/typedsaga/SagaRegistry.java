@@ -5,7 +5,6 @@ import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.core.calendar.DueWork;
 import dev.troupe.core.extension.Handles;
 import dev.troupe.core.extension.JsonValues;
-import dev.troupe.core.extension.RecordedSteps;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.transactions.calls.NodeCalls;
 import dev.troupe.transactions.placement.Placement;
@@ -14,8 +13,6 @@ import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.SagaSettings;
 import dev.troupe.transactions.saga.SpreadOrchestrator;
-import dev.troupe.transactions.saga.Stage;
-import dev.troupe.transactions.saga.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,7 +42,7 @@ public final class SagaRegistry {
     var definitions = Definitions.starting(versions);
     var json = JsonValues.of(placement.system(), data);
     if (!running.containsKey(name)) {
-      versions.forEach(this::register);
+      versions.forEach(it -> new DefinitionRecord(placement.system(), it).declare(data));
       var check =
           new VersionCheck(
               placement, versions.stream().filter(it -> it.name().equals(name)).toList());
@@ -96,18 +93,5 @@ public final class SagaRegistry {
           "the saga %s uses forEach or repeatFrom, which need level 4".formatted(name));
     }
     return SagaSettings.from(config);
-  }
-
-  /** Makes the steps, and the types of results and signals, known to the compatibility test. */
-  private void register(SagaDefinition definition) {
-    var system = placement.system();
-    RecordedSteps.declare(system, definition.name(), definition.version(), definition.steps());
-    for (Stage stage : definition.stages()) {
-      for (Step step : stage.steps()) {
-        if (step.action().request() instanceof LocalStep it && it.result() != Void.class) {
-          JsonValues.of(system, it.result());
-        }
-      }
-    }
   }
 }

@@ -1,6 +1,8 @@
 package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.actor.PerSystem;
+import dev.troupe.core.calendar.OpenRequests;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.JsonValues;
@@ -43,6 +45,9 @@ public final class Sagas<T> {
   static final String DATA = LocalStep.JSON;
 
   private static final Duration VERSIONS_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final PerSystem<OpenRequests> OPEN_STARTS =
+      new PerSystem<>(system -> new OpenRequests(system, "a saga that is being started"));
 
   private final String name;
   private final Placement placement;
@@ -104,7 +109,8 @@ public final class Sagas<T> {
         actor -> {
           var json = JsonValues.of(placement.system(), signal.type());
           var first =
-              new Choice.FirstSignal(signal.step(), facts(json, value), json.fingerprint(value));
+              new Choice.FirstSignal(
+                  signal.step(), facts(json, value), signal.fingerprint(placement.system(), value));
           return start(actor, key, data, Optional.of(first))
               .thenCompose(reply -> signal(actor, key, signal, value));
         });
@@ -113,7 +119,8 @@ public final class Sagas<T> {
   private CompletionStage<Wire> start(
       Resender actor, String key, T data, Optional<Choice.FirstSignal> signal) {
     var deadline = Deadline.in(placement.system(), Resender.TIMEOUT);
-    return starts.start(actor, new SagaStarts.Request<>(key, data, signal, deadline, false));
+    var request = new SagaStarts.Request<>(key, data, signal, deadline, false);
+    return OPEN_STARTS.in(placement.system()).track(starts.start(actor, request));
   }
 
   private static boolean hasOutcome(Saga.Standing saga) {
@@ -190,7 +197,7 @@ public final class Sagas<T> {
     var id = id(key);
     var json = JsonValues.of(placement.system(), signal.type());
     var facts = facts(json, value);
-    long fingerprint = json.fingerprint(value);
+    long fingerprint = signal.fingerprint(placement.system(), value);
     return intervene(
             actor,
             key,

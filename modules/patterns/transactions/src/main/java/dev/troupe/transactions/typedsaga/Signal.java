@@ -1,6 +1,9 @@
 package dev.troupe.transactions.typedsaga;
 
+import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.RejectedException;
 import dev.troupe.transactions.saga.LocalStep;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
 /**
@@ -20,6 +23,28 @@ public record Signal<V>(String name, Class<V> type) {
     IGNORED,
     /** The saga finished so long ago that it is unknown whether an earlier call was accepted. */
     FINISHED
+  }
+
+  /**
+   * A value with an id, such as that of a webhook's event. A {@linkplain SagaFlow#repeatFrom
+   * repeated} wait then recognizes a duplicate by that id, so the class may change.
+   */
+  public interface Identified {
+    /** Returns the same text for each delivery of one signal, and another for any other. */
+    String signalId();
+  }
+
+  /** Returns the hash by which a repeated wait recognizes a duplicate. */
+  long fingerprint(ActorSystem<?> system, V value) {
+    if (!(value instanceof Identified it)) {
+      return JsonValues.of(system, type).fingerprint(value);
+    }
+    String id = it.signalId();
+    if (id == null || id.isEmpty()) {
+      throw RejectedException.byTroupe(
+          "The signal '%s' has no id: return one from signalId()".formatted(name));
+    }
+    return JsonValues.of(system, String.class).fingerprint(id);
   }
 
   String step() {

@@ -1,0 +1,67 @@
+package dev.troupe.core.extension;
+
+import dev.troupe.core.actor.PerSystem;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apiguardian.api.API;
+
+/**
+ * What the stored items of each queue and step rely on, apart from the shapes of their types, for
+ * the file of {@link Compatibility}. Thread-safe.
+ */
+@API(status = API.Status.INTERNAL)
+public final class RecordedUses {
+
+  /** The name of their section in the file. No class has a space in its name. */
+  static final String SECTION = "queues and steps";
+
+  record Use(String value, String remedy) {
+
+    /**
+     * Describes an unsafe change.
+     *
+     * @param hasSection whether the file still has a section for a type. The user renames that
+     *     along with the class
+     */
+    Optional<String> changeFrom(String recorded, Predicate<String> hasSection) {
+      boolean isRenamed = isOwnType(recorded) && isOwnType(value) && !hasSection.test(recorded);
+      boolean isWidened = recorded.equals("java.lang.Integer") && value.equals("java.lang.Long");
+      return recorded.equals(value) || isRenamed || isWidened
+          ? Optional.empty()
+          : Optional.of("changed from '%s' to '%s': %s".formatted(recorded, value, remedy));
+    }
+
+    private static boolean isOwnType(String value) {
+      return !value.contains(" ") && !value.startsWith("java.");
+    }
+  }
+
+  private static final PerSystem<SortedMap<String, Use>> DECLARED =
+      new PerSystem<>(system -> new ConcurrentSkipListMap<>());
+
+  /** Beyond this many, the names come from data, and would fill the heap. */
+  private static final int MAX_USES = 2_000;
+
+  private RecordedUses() {}
+
+  /**
+   * Notes a use, unless this node has noted it before.
+   *
+   * @param value the name of a class, or a description of several words
+   * @param remedy what to do in place of changing it
+   */
+  public static void declare(ActorSystem<?> system, String use, String value, String remedy) {
+    var declared = DECLARED.in(system);
+    if (declared.size() < MAX_USES) {
+      declared.putIfAbsent(use, new Use(value, remedy));
+    }
+  }
+
+  static SortedMap<String, Use> declared(ActorSystem<?> system) {
+    return Collections.unmodifiableSortedMap(DECLARED.in(system));
+  }
+}

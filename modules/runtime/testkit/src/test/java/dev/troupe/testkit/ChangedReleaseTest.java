@@ -1,0 +1,90 @@
+package dev.troupe.testkit;
+
+import static java.time.Duration.ofDays;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.core.extension.Compatibility;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.typedsaga.SagaFlow;
+import dev.troupe.transactions.typedsaga.Signal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a release may change, apart from the fields of its types and the names of its steps. */
+@Tag("slow")
+@ExtendWith(TroupeExtension.class)
+class ChangedReleaseTest {
+  record Mail(String to) {}
+
+  record TopUp(String event, int cents) {}
+
+  record Webhook(String event, int attempt) implements Signal.Identified {
+    @Override
+    public String signalId() {
+      return event;
+    }
+  }
+
+  @Test
+  void checkNamesEachUnsafeChangeOfAQueueOrStep(TroupeTestKit troupe, @TempDir Path folder)
+      throws IOException {
+    CoordinationService.get(troupe.system()).jobQueue("mails", Mail.class);
+    var flow = new SagaFlow<>("wallet", 1, String.class);
+    flow.step("open", Mail.class, it -> new Mail("ada")).compensatedBy((it, result) -> {});
+    var topUp = flow.await(new Signal<>("top-up", TopUp.class), ofDays(30));
+    flow.repeatFrom(topUp, it -> true);
+    flow.step("close", it -> {}).asPivot();
+    Transactions.get(troupe.system()).sagas(flow);
+    Path file = folder.resolve("types.txt");
+    Compatibility.check(troupe.system(), file);
+    Compatibility.check(troupe.system(), file);
+    String current = Files.readString(file);
+
+    record Change(String now, String before, String message) {}
+    for (var it :
+        List.of(
+            new Change("mails = .*", "mails = java.lang.String", "queue mails changed from"),
+            new Change("open, result = .*", "open, result = java.lang.String", "open, result"),
+            new Change("data = .*", "data = java.lang.Long", "saga wallet, data changed"),
+            new Change(", compensated", "", "step open changed"),
+            new Change("close = in the flow", "close = on a participant", "step close changed"),
+            new Change(", the pivot", "", "step close changed"),
+            new Change("shape \\w+", "shape 0", "would take effect twice"))) {
+      Files.writeString(file, current.replaceAll(it.now(), it.before()));
+      assertThatThrownBy(() -> Compatibility.check(troupe.system(), file), "%s", it)
+          .hasMessageContaining(it.message());
+    }
+
+    Files.writeString(file, current.replace("= " + Mail.class.getName(), "= com.example.Letter"));
+    Compatibility.check(troupe.system(), file);
+    assertThat(file).as("after its class and section were renamed").hasContent(current);
+  }
+
+  @Test
+  void repeatedWaitRecognizesADuplicateByItsId(TroupeTestKit troupe) {
+    var credited = new CopyOnWriteArrayList<String>();
+    var signal = new Signal<>("top-up", Webhook.class);
+    var flow = new SagaFlow<>("wallet", 1, String.class);
+    var topUp = flow.await(signal, ofDays(30));
+    flow.step("credit", it -> credited.add(it.get(topUp).event())).leavingNothing();
+    flow.repeatFrom(topUp, it -> true);
+    var wallets = Transactions.get(troupe.system()).sagas(flow);
+    troupe.await(wallets.start("w", "ada"));
+
+    for (var it : List.of(new Webhook("a", 1), new Webhook("b", 1), new Webhook("a", 2))) {
+      assertThat(troupe.await(wallets.signal("w", signal, it))).isEqualTo(Signal.Delivery.ACCEPTED);
+      troupe.skip(ofDays(1));
+    }
+
+    assertThat(credited).containsExactly("a", "b");
+  }
+}
