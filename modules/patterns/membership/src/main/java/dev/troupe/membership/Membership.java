@@ -84,6 +84,7 @@ public final class Membership implements Extension {
    * @hidden
    */
   @API(status = API.Status.INTERNAL)
+  @SuppressWarnings("InvalidBlockTag") // Javadoc allows that tag on a type.
   public static final class IfConfigured extends ExtensionId<Extension> {
     private static final IfConfigured ID = new IfConfigured();
 

@@ -39,7 +39,7 @@ class CheckedApplicationTest {
             node ->
                 Behaviors.setup(
                     context -> {
-                      sagas.apply(context.getSystem());
+                      var unused = sagas.apply(context.getSystem());
                       return Behaviors.empty();
                     }))
         .config("include required(classpath(\"troupe.conf\"))\ntroupe.voters = [n1, n2, n3]")

@@ -21,7 +21,7 @@ class WindowTest {
   private final Permits<Integer> permits =
       new Permits<>(new CallLimit(64, 1_000, Duration.ofSeconds(10)), 0);
   private final PriorityQueue<End> open =
-      new PriorityQueue<>(Comparator.comparingLong(End::time).thenComparing(End::call));
+      new PriorityQueue<>(Comparator.comparingLong(End::time).thenComparingInt(End::call));
   private final Random random = new Random(1);
   private long timeout = 2 * MINUTE;
   private long clientTimeout = Long.MAX_VALUE;
