@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.failedStage;
 import dev.troupe.clusterjournal.JournalBackup.Content;
 import dev.troupe.clusterjournal.admin.GroupSurvey;
 import dev.troupe.clusterjournal.admin.Survey;
+import dev.troupe.clusterjournal.protocol.Admin.Repository;
 import dev.troupe.clusterjournal.protocol.Archive.Mark;
 import dev.troupe.clusterjournal.protocol.Archive.Point;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
@@ -25,6 +26,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.japi.Pair;
@@ -33,9 +35,9 @@ import org.apiguardian.api.API;
 
 /**
  * Writes increments to a folder, one after the other, and from time to time a base beside them. The
- * files are its only state, so any node can continue them. If the journal's logs no longer reach
- * back to the last increment, there is a <em>break</em>: a new chain of increments starts, with a
- * base.
+ * files and the log's record of them are its only state, so any node can continue them. If the
+ * journal's logs no longer reach back to the last increment, there is a <em>break</em>: a new chain
+ * of increments starts, with a base.
  */
 @API(status = API.Status.INTERNAL)
 public final class ContinuousBackup {
@@ -59,6 +61,7 @@ public final class ContinuousBackup {
   private final Exports exports;
   private final BackupSettings settings;
   private final BackupFolder folder;
+  private final Supplier<Optional<Repository>> repository;
 
   /** The groups whose logs do not reach back to the last increment. */
   private final Set<String> gone = new TreeSet<>();
@@ -72,6 +75,9 @@ public final class ContinuousBackup {
   /** The newest complete base of this chain. */
   private volatile Optional<PointName> newestBase = Optional.empty();
 
+  /** The {@link Generation} of new points. It changes only between two increments. */
+  private int generation;
+
   private long increments;
   private long baseStartedAt;
   private Step step;
@@ -80,15 +86,26 @@ public final class ContinuousBackup {
   private volatile boolean isFinishing;
   private volatile CompletableFuture<Boolean> pause = new CompletableFuture<>();
 
-  /** Finds where the folder's files end. Blocks. */
-  public ContinuousBackup(Exports exports, BackupSettings settings, BackupFolder folder)
+  /**
+   * Finds the point to continue. Blocks.
+   *
+   * @param repository returns the log's record of the repository in use
+   */
+  public ContinuousBackup(
+      Exports exports,
+      BackupSettings settings,
+      BackupFolder folder,
+      Supplier<Optional<Repository>> repository)
       throws IOException {
     this.system = exports.system();
     this.exports = exports;
     this.settings = settings;
     this.folder = folder.prepare(settings.reserve());
+    this.repository = repository;
+    Optional<Repository> record = repository.get(); // before the listing, which must show its point
     var history = History.ofNames(folder);
-    Optional<PointName> newest = history.newest();
+    Optional<PointName> newest =
+        record.isPresent() ? recorded(record.get(), history) : history.newest();
     var earlier = new SerialFiles(folder).bases();
     if (newest.isPresent() && !earlier.isEmpty()) {
       // Retention keeps no chain across a base that an earlier release wrote during a rollback.
@@ -110,6 +127,17 @@ public final class ContinuousBackup {
         system.log().warn("The backup starts again with a base: {}", damaged.getMessage());
       }
     }
+  }
+
+  /**
+   * Only the point that the log has recorded is known to be in the log. A later one may have been
+   * abandoned by a rollback, after which other entries can have its index and its term. A later
+   * base may be abandoned too, and retention would take it for a part of this chain.
+   */
+  private static Optional<PointName> recorded(Repository record, History history) {
+    return history
+        .find(record)
+        .filter(point -> history.bases.stream().noneMatch(it -> it.at().isAfter(point)));
   }
 
   /** Makes this the folder's writer: it ends what earlier writers have left. Blocks. */
@@ -150,7 +178,8 @@ public final class ContinuousBackup {
   /** Writes one increment. Calls must not overlap, and may follow a failure. */
   public CompletionStage<?> writeIncrement(Survey survey) {
     boolean isIdle = base.isDone(); // before the listing, which must show a base that is done
-    return Blocking.run(system, () -> checkForBreak(survey, isIdle))
+    return updateGeneration()
+        .thenCompose(updated -> Blocking.run(system, () -> checkForBreak(survey, isIdle)))
         .thenCompose(
             checked -> {
               boolean waits =
@@ -170,6 +199,16 @@ public final class ContinuousBackup {
               }
               return failedStage(failure);
             });
+  }
+
+  /**
+   * A rollback restarts the writer, or else makes it miss entries. Only then is the folder listed.
+   */
+  private CompletionStage<Void> updateGeneration() {
+    int recorded = repository.get().map(it -> Generation.of(it.history())).orElse(0);
+    CompletionStage<Integer> needed =
+        increments == 0 || !gone.isEmpty() ? Generation.above(folder, exports) : completedStage(0);
+    return needed.thenAccept(it -> generation = Math.max(generation, Math.max(recorded, it)));
   }
 
   /** A new chain waits for the base of the previous one, so that one base is written at a time. */
@@ -194,7 +233,7 @@ public final class ContinuousBackup {
     }
     boolean hasJournalLog =
         gone.stream().allMatch(name -> ClusterJournalSettings.numberOf(name).isEmpty());
-    last = last.filter(it -> it.lostDisks() == Cut.lostDisks(survey) && hasJournalLog);
+    last = last.filter(it -> it.lostDisks() == generation + Cut.lostDisks(survey) && hasJournalLog);
     // A chain whose first base has failed is useless too.
     last = last.filter(any -> !isIdle || newestBase.isPresent());
     if (last.isEmpty()) {
@@ -286,7 +325,10 @@ public final class ContinuousBackup {
         .thenApply(
             cut ->
                 new Step(
-                    cut, continued, cut.point(from, continued, spacing(), newestBase), isBase));
+                    cut,
+                    continued,
+                    cut.point(from, continued, spacing(), newestBase, generation),
+                    isBase));
   }
 
   private CompletionStage<?> writeBase(Step at) {

@@ -140,7 +140,7 @@ public record Cut(Exports exports, List<Located> groups, long began, long at, Su
 
   /** Describes the cut of a single backup. */
   public Point point() {
-    return point(Optional.empty(), new TreeMap<>(), Duration.ZERO, Optional.empty());
+    return point(Optional.empty(), new TreeMap<>(), Duration.ZERO, Optional.empty(), 0);
   }
 
   /**
@@ -149,12 +149,14 @@ public record Cut(Exports exports, List<Located> groups, long began, long at, Su
    * @param previous empty if it begins a chain
    * @param continued the marks of the groups that reach it by their entries
    * @param base the newest complete base of its chain
+   * @param generation see {@link Generation}
    */
   Point point(
       Optional<Point> previous,
       Map<String, Mark> continued,
       Duration spacing,
-      Optional<PointName> base) {
+      Optional<PointName> base,
+      int generation) {
     var marks = new TreeMap<String, Mark>();
     for (Located it : groups) {
       Mark before = continued.get(it.group().name());
@@ -169,7 +171,7 @@ public record Cut(Exports exports, List<Located> groups, long began, long at, Su
     var details =
         new Details(began, spacing.toMillis(), base.map(PointName::toString).orElse(""), omitted);
     long origin = previous.map(Point::origin).orElse(id);
-    return new Point(id, at, origin, lostDisks(survey), marks, Optional.of(details));
+    return new Point(id, at, origin, generation + lostDisks(survey), marks, Optional.of(details));
   }
 
   /** Returns the records of a base. All groups must have been captured. */

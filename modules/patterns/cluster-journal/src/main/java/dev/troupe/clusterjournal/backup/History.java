@@ -2,6 +2,7 @@ package dev.troupe.clusterjournal.backup;
 
 import dev.troupe.clusterjournal.backup.BackupFolder.Base;
 import dev.troupe.clusterjournal.backup.BackupFolder.Increment;
+import dev.troupe.clusterjournal.protocol.Admin.Repository;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -134,6 +135,14 @@ final class History {
     return Optional.ofNullable(baseAt.get(point))
         .map(Base::at)
         .or(() -> incrementTo(point).map(Increment::to));
+  }
+
+  /** Returns the point that the log's record names. */
+  Optional<PointName> find(Repository record) {
+    return points()
+        .filter(it -> it.history() == record.history() && it.index() == record.index())
+        .filter(it -> it.time().toEpochMilli() == record.at())
+        .findFirst();
   }
 
   Optional<Increment> incrementTo(long point) {

@@ -17,7 +17,8 @@ import org.apiguardian.api.API;
  * What the name of a file says about the point at which it ends. Points are ordered by the log, so
  * neither a wrong clock nor a new volume can make an old one seem new.
  *
- * @param history rises with each forced new cluster, which uses log indexes again
+ * @param history rises with each forced new cluster and each {@link Generation}, which use log
+ *     indexes again
  * @param index that of the journal's first group
  * @param id the point's random id, so that different files never have the same name
  */

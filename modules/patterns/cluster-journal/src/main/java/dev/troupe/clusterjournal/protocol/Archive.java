@@ -23,7 +23,8 @@ public final class Archive {
    * @param at a time shortly after that instant, in epoch milliseconds
    * @param origin the id of the point from which increments lead here without a break. In format
    *     version 5 it is the serial number of that increment
-   * @param lostDisks their number. A forced new cluster can reuse both an index and its term
+   * @param lostDisks their number, plus the point's {@code Generation}. A forced new cluster and a
+   *     rollback can reuse both an index and its term
    * @param groups by name
    * @param details empty in format version 5
    */

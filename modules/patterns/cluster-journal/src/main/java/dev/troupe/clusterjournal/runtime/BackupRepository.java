@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import dev.troupe.clusterjournal.admin.Survey;
 import dev.troupe.clusterjournal.backup.BackupFolder;
 import dev.troupe.clusterjournal.backup.Blocking;
+import dev.troupe.clusterjournal.backup.Generation;
 import dev.troupe.clusterjournal.backup.PointName;
 import dev.troupe.clusterjournal.protocol.Admin.Amend;
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
@@ -92,6 +93,13 @@ public final class BackupRepository {
     }
   }
 
+  /** Learns the newest record, if the log can be read. An older one costs at most a base. */
+  CompletionStage<?> catchUp() {
+    return inUse().isEmpty()
+        ? completedStage(Done.done())
+        : refresh().exceptionally(failure -> null);
+  }
+
   private CompletionStage<Void> refresh() {
     return groups.catalog().thenAccept(it -> learn(it.layout()));
   }
@@ -103,13 +111,40 @@ public final class BackupRepository {
     }
     var next =
         new Repository(
-            nextNumber(), groups.uniqueNumber(), 0, 0, groups.now(), interval.toMillis());
+            nextNumber(),
+            groups.uniqueNumber(),
+            generation(),
+            0,
+            groups.now(),
+            interval.toMillis());
     return Blocking.run(system, () -> folder.becomeRepository(next.id()))
         .thenCompose(created -> record(next));
   }
 
   private synchronized long nextNumber() {
     return known.map(Repository::number).orElse(0L) + 1;
+  }
+
+  /** A new repository inherits it, because a copy may have the files of both. */
+  private synchronized int generation() {
+    return known.map(it -> Generation.of(it.history())).orElse(0);
+  }
+
+  /**
+   * Makes the writer's points rank above those that a rollback has abandoned in this folder, which
+   * the writer may not share.
+   */
+  CompletionStage<Done> outrank(BackupFolder folder) {
+    return Generation.above(folder, groups.exports())
+        .thenCompose(
+            needed ->
+                inUse()
+                    .filter(it -> it.history() < needed)
+                    .map(
+                        it ->
+                            new Repository(it.number(), it.id(), needed, 0, it.at(), it.interval()))
+                    .map(this::record)
+                    .orElse(completedStage(Done.done())));
   }
 
   /** Records a point that can be restored. A failure needs no handling: the next one follows. */
@@ -135,7 +170,7 @@ public final class BackupRepository {
             any ->
                 inUse().isEmpty()
                     ? completedStage(Done.done())
-                    : record(new Repository(nextNumber(), 0, 0, 0, 0, 0)));
+                    : record(new Repository(nextNumber(), 0, generation(), 0, 0, 0)));
   }
 
   private CompletionStage<Done> record(Repository next) {

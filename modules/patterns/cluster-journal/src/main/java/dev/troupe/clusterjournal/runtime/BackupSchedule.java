@@ -66,6 +66,7 @@ final class BackupSchedule {
   /** Why this node's folder must not be written to. */
   private volatile Optional<String> obstacle = Optional.empty();
 
+  private volatile boolean isCheckedForRollback;
   private volatile boolean isStopping;
   private volatile Optional<ContinuousBackup> running = Optional.empty();
 
@@ -172,17 +173,19 @@ final class BackupSchedule {
       takeoverAt = now() + TAKEOVER_DELAY.toNanos();
       lastWriter = writer(survey);
       return Blocking.run(
-          system,
-          () -> {
-            backups()
-                .requireSpace(settings.reserve()); // a folder that is still unusable stays reported
-            if (survey.featureLevel() > 0
-                && survey.featureLevel() < FeatureLevel.LEVEL_4
-                && backups().journal() != 0) {
-              backups().prepare(settings.reserve()); // so that it joins the first repository
-            }
-            runner.succeeded(Optional.empty());
-          });
+              system,
+              () -> {
+                backups()
+                    .requireSpace(
+                        settings.reserve()); // a folder that is still unusable stays reported
+                if (survey.featureLevel() > 0
+                    && survey.featureLevel() < FeatureLevel.LEVEL_4
+                    && backups().journal() != 0) {
+                  backups().prepare(settings.reserve()); // so that it joins the first repository
+                }
+                runner.succeeded(Optional.empty());
+              })
+          .thenCompose(any -> checkForRollback());
     } else if (isHeldBack()) {
       coveredAt = now();
     } else if (!isStopping && obstacle.isEmpty() && !Cut.groupsOf(survey).isEmpty()) {
@@ -190,6 +193,15 @@ final class BackupSchedule {
           .thenCompose(may -> may ? runner.run(survey, this::backUp) : completedStage(Done.done()));
     }
     return completedStage(Done.done());
+  }
+
+  /** A rollback restarts this node, so one check suffices. */
+  private CompletionStage<Done> checkForRollback() {
+    return isCheckedForRollback || repository.inUse().isEmpty()
+        ? completedStage(Done.done())
+        : repository
+            .outrank(backups())
+            .whenComplete((done, failure) -> isCheckedForRollback = failure == null);
   }
 
   /** Every second until then is a gap, so a node that shares the folder follows a stop at once. */
@@ -217,7 +229,8 @@ final class BackupSchedule {
         .thenCompose(
             files ->
                 enter(files)
-                    .thenCompose(survey -> Blocking.call(system, () -> open(files).asWriter()))
+                    .thenCompose(survey -> repository.catchUp())
+                    .thenCompose(any -> Blocking.call(system, () -> open(files).asWriter()))
                     .thenCompose(it -> Stages.andFinally(writeIncrements(files, it), it::idle)));
   }
 
@@ -236,7 +249,7 @@ final class BackupSchedule {
   }
 
   private ContinuousBackup open(BackupFolder files) throws IOException {
-    return new ContinuousBackup(groups.exports(), settings, files);
+    return new ContinuousBackup(groups.exports(), settings, files, repository::inUse);
   }
 
   private CompletionStage<Done> writeIncrements(BackupFolder files, ContinuousBackup backup) {
@@ -298,6 +311,7 @@ final class BackupSchedule {
     groups.local().expectNoMoreGroups(); // a cut needs a member of each
     BackupFolder files = backups();
     return stopped
+        .thenCompose(any -> repository.catchUp())
         .thenCompose(any -> Blocking.call(system, () -> openToFinish(files)))
         .thenCompose(
             last ->
