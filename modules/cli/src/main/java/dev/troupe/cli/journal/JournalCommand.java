@@ -141,7 +141,7 @@ public final class JournalCommand extends CommandGroup {
   @Command(
       name = "reset-backups",
       description =
-          "Gives up the backup repository, after its volume was lost or backups were switched off. It deletes no file.")
+          "Gives up the backup repository, after its volume was lost, a file was damaged, or backups were switched off. The next backup starts with a base. It deletes no file.")
   int resetBackups() throws InterruptedException {
     return run(
         request("reset-backups"),

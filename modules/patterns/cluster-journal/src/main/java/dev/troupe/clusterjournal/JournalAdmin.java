@@ -338,8 +338,8 @@ public final class JournalAdmin implements Extension {
 
   /**
    * Makes the journal give up its backup repository, and deletes no file. The next node that writes
-   * a backup makes its own folder the repository. If no node has a folder, the status no longer
-   * expects backups.
+   * a backup makes its own folder the repository, and starts with a base even in the same folder.
+   * If no node has a folder, the status no longer expects backups.
    */
   public CompletionStage<Done> resetBackups() {
     return classified(groups.repository().reset(), OutcomeUnknownException::new);

@@ -6,6 +6,8 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.clusterjournal.JournalAdmin;
+import dev.troupe.clusterjournal.backup.BackupFolder;
+import dev.troupe.clusterjournal.backup.Chain;
 import dev.troupe.clusterjournal.backup.Verification;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.clusterjournal.runtime.StartupRestore;
@@ -20,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,6 +71,39 @@ class BackupRepositoryTest {
       app.awaitStatus(it -> it.problems().isEmpty() && it.lastBackup().isPresent());
       app.loseAll(RestoreTest.from(folder, ""));
       assertThat(app.audit()).isEqualTo(3);
+    }
+  }
+
+  @Test
+  void resetInTheSameFolderStartsAChainWithoutTheDamagedIncrement() throws IOException {
+    try (var app = new Relay(1, continuous(root))) {
+      app.audit();
+      app.sim.runFor(ofSeconds(8));
+      Path damaged = BackupFolder.at(root).orElseThrow().increments().getFirst().file();
+      Files.write(damaged, new byte[(int) Files.size(damaged)]);
+
+      app.admin(JournalAdmin::resetBackups);
+      app.run(3);
+      app.sim.runFor(ofSeconds(8));
+
+      assertThat(BackupFolder.at(root).orElseThrow().bases()).hasSize(2);
+      assertThat(Chain.select(root, Optional.empty()).files()).doesNotContain(damaged);
+    }
+  }
+
+  @Test
+  void truncatedIncrementIsReplacedByABase() throws IOException {
+    String fast = continuous(root) + "troupe.cluster-journal.backup.increment-interval = 1s";
+    try (var app = new Relay(1, fast)) {
+      app.audit();
+      app.sim.runFor(ofSeconds(5));
+      Path damaged = BackupFolder.at(root).orElseThrow().increments().getFirst().file();
+      Files.write(damaged, new byte[0]);
+
+      app.sim.runFor(ofSeconds(35));
+
+      assertThat(BackupFolder.at(root).orElseThrow().bases()).hasSize(2);
+      assertThat(Chain.select(root, Optional.empty()).files()).doesNotContain(damaged);
     }
   }
 

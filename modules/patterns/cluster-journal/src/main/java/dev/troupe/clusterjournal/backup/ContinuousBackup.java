@@ -15,6 +15,7 @@ import dev.troupe.consensus.replicatedlog.raft.LogAccess.EntriesGoneException;
 import dev.troupe.core.actor.Actors;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.japi.Pair;
@@ -78,6 +80,14 @@ public final class ContinuousBackup {
   /** The {@link Generation} of new points. It changes only between two increments. */
   private int generation;
 
+  /**
+   * The number of the repository that this chain belongs to. The first adopts an existing chain.
+   */
+  private long repositoryNumber;
+
+  /** The sizes that this chain's files had when they were first seen. */
+  private final Map<Path, Long> sizes = new TreeMap<>();
+
   private long increments;
   private long baseStartedAt;
   private Step step;
@@ -103,6 +113,7 @@ public final class ContinuousBackup {
     this.folder = folder.prepare(settings.reserve());
     this.repository = repository;
     Optional<Repository> record = repository.get(); // before the listing, which must show its point
+    repositoryNumber = record.map(Repository::number).orElse(1L);
     var history = History.ofNames(folder);
     Optional<PointName> newest =
         record.isPresent() ? recorded(record.get(), history) : history.newest();
@@ -216,19 +227,22 @@ public final class ContinuousBackup {
     return isFinishing ? completedStage(null) : base.thenRun(() -> {});
   }
 
-  /** If a file was deleted, later increments would be useless. */
+  /** If a file was deleted or damaged, later increments would be useless. */
   private void checkForBreak(Survey survey, boolean isIdle) throws IOException {
     folder.requireSpace(settings.reserve());
-    boolean isCheckDue =
-        increments % INCREMENTS_PER_LISTING == 0
-            || lastFiles.stream().anyMatch(Files::notExists)
-            || newestBase.map(folder::base).filter(Files::notExists).isPresent();
-    if (isCheckDue
-        && restorable().isPresent()
-        && !History.ofNames(folder).isRestorable(last.orElseThrow().id())) {
+    long number = repository.get().map(Repository::number).orElse(repositoryNumber);
+    last = last.filter(any -> number == repositoryNumber);
+    repositoryNumber = number;
+    // The files that were just written are measured now, because the listing may be minutes away.
+    List<Path> recent =
+        Stream.concat(lastFiles.stream(), newestBase.map(folder::base).stream()).toList();
+    boolean isCheckDue = !areUnchanged(recent) || increments % INCREMENTS_PER_LISTING == 0;
+    if (isCheckDue && restorable().isPresent() && !isIntact(last.orElseThrow())) {
       system
           .log()
-          .warn("The backup starts again with a base: files are missing in {}", folder.path());
+          .warn(
+              "The backup starts again with a base: files are missing or have changed in {}",
+              folder.path());
       last = Optional.empty();
     }
     boolean hasJournalLog =
@@ -239,6 +253,30 @@ public final class ContinuousBackup {
     if (last.isEmpty()) {
       newestBase = Optional.empty();
     }
+  }
+
+  private boolean isIntact(Point end) throws IOException {
+    var history = History.ofNames(folder);
+    if (!history.isRestorable(end.id())) {
+      return false;
+    }
+    List<Path> files = history.filesTo(end.id());
+    sizes.keySet().retainAll(new TreeSet<>(files));
+    return areUnchanged(files);
+  }
+
+  /** Returns whether these files exist, and have the sizes with which they were first seen. */
+  private boolean areUnchanged(List<Path> files) throws IOException {
+    boolean areUnchanged = true;
+    for (Path file : files) {
+      try {
+        long size = Files.size(file);
+        areUnchanged &= sizes.computeIfAbsent(file, first -> size) == size;
+      } catch (NoSuchFileException deleted) {
+        areUnchanged = false;
+      }
+    }
+    return areUnchanged;
   }
 
   /** A base from the far future means that a clock was wrong, so it does not count. */
