@@ -99,6 +99,7 @@ public final class StatusReport {
     names.addAll(survey.nodes().keySet());
     var nodes = names.stream().map(name -> node(name, groups)).toList();
     checkBackups();
+    checkBlockedRestore(groups);
     checkConsumers();
     return new JournalStatus(
         survey.layout().journal(),
@@ -127,6 +128,27 @@ public final class StatusReport {
           "this is a restored copy of %s, whose sagas, jobs, schedules, outboxes and backups are paused. When the nodes are ready, inspect it, and then run 'troupe journal promote'. A restore that was interrupted continues only with its settings"
               .formatted(Instant.ofEpochMilli(survey.layout().restoredPoint().orElseThrow().at())));
     }
+  }
+
+  /**
+   * One old disk tells the empty nodes that the groups exist, so they bootstrap none. They remember
+   * that, and tell the old node when it returns empty.
+   */
+  private void checkBlockedRestore(List<Group> groups) {
+    boolean isWaiting =
+        survey.nodes().values().stream()
+            .flatMap(it -> it.restore().stream())
+            .anyMatch(it -> it.target().isPresent() && it.obstacle().isPresent());
+    if (isWaiting && groups.stream().anyMatch(StatusReport::lacksDisksForQuorum)) {
+      add(
+          Kind.RESTORE,
+          "troupe.cluster-journal.restore-from cannot be restored, because a node has or had the folders of an existing journal, which has no quorum. To discard that journal and restore the backup, stop all nodes, empty the folders of all of them, and only then start them. Emptying one node at a time does not help");
+    }
+  }
+
+  private static boolean lacksDisksForQuorum(Group group) {
+    long withoutVote = group.voters().stream().filter(it -> it.state() == State.NO_VOTE).count();
+    return group.leader().isEmpty() && withoutVote > 0 && 2 * withoutVote >= group.voters().size();
   }
 
   private void checkConsumers() {

@@ -1,0 +1,55 @@
+package dev.troupe.starter;
+
+import static dev.troupe.starter.RestoreTest.from;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.clusterjournal.JournalAdmin;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the status reports when the settings ask for a restore that does not happen. */
+@Tag("slow")
+class RestoreStatusTest {
+  @TempDir private Path root;
+
+  private static void restart(Relay app, String node, String settings) {
+    app.sim.node(node).crash();
+    app.sim.node(node).configure("troupe.cluster-journal { %s }".formatted(settings));
+    app.sim.node(node).restart();
+  }
+
+  private static String problems(Relay app) {
+    return app.admin(JournalAdmin::status).problems().toString();
+  }
+
+  @Test
+  void restoreThatIsBlockedByAnOldDiskSaysToEmptyAllNodesTogether() {
+    String remedy = "stop all nodes, empty the folders of all of them";
+    try (var app = new Relay(1, "")) {
+      app.audit();
+      app.run(3);
+      app.admin(it -> it.backup(root.resolve("file")));
+      String settings = from(root.resolve("file"), "");
+
+      app.lose(List.of("n2", "n3", "n4"), settings);
+      restart(app, "n1", settings);
+      app.sim.runFor(ofSeconds(30));
+      String first = problems(app);
+      app.lose(List.of("n1"), settings);
+      app.sim.runFor(ofSeconds(30));
+      assertThat(List.of(first, problems(app))).allMatch(it -> it.contains(remedy));
+
+      app.loseAll(settings);
+      app.awaitStatus(
+          it -> {
+            assertThat(it.problems().toString()).doesNotContain(remedy);
+            return it.problems().isEmpty();
+          });
+      assertThat(app.audit()).isEqualTo(3);
+    }
+  }
+}
