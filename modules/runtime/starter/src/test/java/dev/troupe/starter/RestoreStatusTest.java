@@ -5,7 +5,11 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.clusterjournal.JournalAdmin;
+import dev.troupe.clusterjournal.backup.BackupFolder;
+import dev.troupe.simulation.SimulatedNode;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +54,33 @@ class RestoreStatusTest {
             return it.problems().isEmpty();
           });
       assertThat(app.audit()).isEqualTo(3);
+    }
+  }
+
+  @Test
+  void otherTimeOnARestoredJournalIsAProblemButTheSameTimeIsNot() throws IOException {
+    String slow = "troupe.cluster-journal.backup.increment-interval = 40s";
+    try (var app = new Relay(1, RestoreTest.continuous(root) + slow)) {
+      app.audit();
+      app.awaitStatus(it -> it.lastBackup().isPresent());
+      app.sim.runFor(ofSeconds(14));
+      app.sim.nodes().forEach(SimulatedNode::stop);
+      app.sim.eventually(Relay.TIMEOUT, "an exit", () -> !app.exits.isEmpty());
+      Instant base = BackupFolder.at(root).orElseThrow().bases().getFirst().at().time();
+      Instant betweenPoints = base.plusMillis(3500);
+      app.loseAll(from(root, betweenPoints) + ", backup.increment-interval = 2s");
+      app.audit();
+
+      for (Instant other : List.of(base.minusSeconds(1), base.plusSeconds(5))) {
+        restart(app, "n1", from(root, other));
+        String problem = "restore-until = %s was not restored".formatted(other);
+        app.awaitStatus(it -> it.problems().toString().contains(problem));
+      }
+      restart(app, "n1", from(root, betweenPoints));
+      restart(app, "n4", from(root.resolve("deleted"), base.plusSeconds(1)));
+      app.awaitHealth();
+      app.sim.runFor(ofSeconds(3));
+      assertThat(problems(app)).isEqualTo("[]");
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.troupe.clusterjournal.protocol.Archive.Point;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +61,23 @@ public record Chain(List<Path> files, Optional<Point> target) {
               .formatted(path, chain.target.map(it -> " of " + it.time()).orElse("")));
     }
     return chain;
+  }
+
+  /**
+   * Returns whether a restore to this time selects the point with that time. If the files no longer
+   * tell, it returns whether a backup with this {@code increment-interval} could have done so.
+   */
+  public static boolean selects(
+      Path path, Instant time, Instant point, Duration incrementInterval) {
+    if (!time.isAfter(point)) {
+      return time.equals(point);
+    }
+    try {
+      return select(path, Optional.of(time)).target().map(Point::time).equals(Optional.of(point));
+    } catch (IOException | RuntimeException unreadable) {
+      long spacing = incrementInterval.toMillis() / ContinuousBackup.POINTS_PER_INCREMENT;
+      return !time.isAfter(point.plusMillis(Selection.maxDistance(spacing)));
+    }
   }
 
   static Chain ofFile(Path file) throws IOException {

@@ -43,7 +43,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class ContinuousBackup {
-  private static final int POINTS_PER_INCREMENT = 10;
+  static final int POINTS_PER_INCREMENT = 10;
 
   /** A week has 60,000 increments, so they are not listed each time. */
   private static final int INCREMENTS_PER_LISTING = 30;

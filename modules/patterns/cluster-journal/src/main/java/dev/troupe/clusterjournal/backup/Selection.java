@@ -149,7 +149,12 @@ record Selection(BackupFolder folder, History history) {
    */
   static boolean isGap(List<Point> points, int index) {
     long distance = points.get(index + 1).at() - points.get(index).at();
-    return distance < 0 || distance > 2000 + 3 * spacing(points);
+    return distance < 0 || distance > maxDistance(spacing(points));
+  }
+
+  /** Returns how long a point can stand for later times. Both are in milliseconds. */
+  static long maxDistance(long spacing) {
+    return 2000 + 3 * spacing;
   }
 
   /** Earlier releases did not record it. After an outage their first distance says nothing. */

@@ -19,10 +19,12 @@ import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Troupe;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
@@ -71,6 +73,9 @@ public final class StartupRestore implements LocalNode.Restores {
   /** Whether it was not restored by an older build either. */
   private volatile boolean wasNeverRestored;
 
+  /** The point that the journal was restored to, if the settings name another. */
+  private volatile Optional<Instant> otherPoint = Optional.empty();
+
   StartupRestore(ActorSystem<?> system, JournalRuntime groups, BackupSettings settings) {
     this.system = system;
     this.groups = groups;
@@ -95,7 +100,7 @@ public final class StartupRestore implements LocalNode.Restores {
             .map(
                 "troupe.cluster-journal.restore-from = %s was not restored, because the journal already had data. Remove the setting, or start all nodes with it and with empty folders"
                     ::formatted);
-    var problem = obstacle().or(() -> ignored).or(seeder::problem);
+    var problem = obstacle().or(() -> ignored).or(seeder::problem).or(this::ignoredTime);
     return file.isEmpty()
         ? problem.map(any -> new Restore(problem, Optional.empty(), 0, false, Optional.empty()))
         : Optional.of(
@@ -105,6 +110,13 @@ public final class StartupRestore implements LocalNode.Restores {
                 reaches,
                 doubts,
                 Optional.of(target())));
+  }
+
+  private Optional<String> ignoredTime() {
+    return otherPoint.map(
+        it ->
+            "troupe.cluster-journal.%s was not restored, because the journal was already restored to %s. Remove the restore settings, or stop all nodes and start them with empty folders"
+                .formatted(target(), it));
   }
 
   private String target() {
@@ -262,7 +274,15 @@ public final class StartupRestore implements LocalNode.Restores {
     wasNeverRestored =
         isSkipped && catalog.gaps().size() == 1 && catalog.gaps().getFirst().after() == 0;
     Blocking.run(system, () -> JournalRestore.deleteTemporaryFiles(system));
+    catalog.layout().restoredPoint().ifPresent(it -> checkTime(Instant.ofEpochMilli(it.at())));
     return true;
+  }
+
+  private void checkTime(Instant restored) {
+    Predicate<Instant> selectsIt =
+        time -> Chain.selects(file.orElseThrow(), time, restored, settings.incrementInterval());
+    Blocking.call(system, () -> settings.restoreTime().filter(selectsIt.negate()))
+        .thenAccept(ignored -> otherPoint = ignored.map(any -> restored));
   }
 
   private CompletionStage<Done> restore() {
