@@ -1,6 +1,5 @@
 package dev.troupe.starter;
 
-import static dev.troupe.starter.RestoreTest.from;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,7 +36,7 @@ class RestoreStatusTest {
       app.audit();
       app.run(3);
       app.admin(it -> it.backup(root.resolve("file")));
-      String settings = from(root.resolve("file"), "");
+      String settings = RestoreTest.from(root.resolve("file"), "");
 
       app.lose(List.of("n2", "n3", "n4"), settings);
       restart(app, "n1", settings);
@@ -68,16 +67,16 @@ class RestoreStatusTest {
       app.sim.eventually(Relay.TIMEOUT, "an exit", () -> !app.exits.isEmpty());
       Instant base = BackupFolder.at(root).orElseThrow().bases().getFirst().at().time();
       Instant betweenPoints = base.plusMillis(3500);
-      app.loseAll(from(root, betweenPoints) + ", backup.increment-interval = 2s");
+      app.loseAll(RestoreTest.from(root, betweenPoints) + ", backup.increment-interval = 2s");
       app.audit();
 
       for (Instant other : List.of(base.minusSeconds(1), base.plusSeconds(5))) {
-        restart(app, "n1", from(root, other));
+        restart(app, "n1", RestoreTest.from(root, other));
         String problem = "restore-until = %s was not restored".formatted(other);
         app.awaitStatus(it -> it.problems().toString().contains(problem));
       }
-      restart(app, "n1", from(root, betweenPoints));
-      restart(app, "n4", from(root.resolve("deleted"), base.plusSeconds(1)));
+      restart(app, "n1", RestoreTest.from(root, betweenPoints));
+      restart(app, "n4", RestoreTest.from(root.resolve("deleted"), base.plusSeconds(1)));
       app.awaitHealth();
       app.sim.runFor(ofSeconds(3));
       assertThat(problems(app)).isEqualTo("[]");
