@@ -373,7 +373,8 @@ class UncollectedOutcomesTest {
     var step = Step.of("cards", "charge").retried(ONCE.withMaxAttempts(3), ofMinutes(1));
     var order = SagaDefinition.named("order", 1).pivot(step).build();
     definition = it -> it.sagas(Integer.class, order);
-    start("troupe.saga.shards = 1", 0);
+    // These slow failures would lower the default limit, and the retries would wait for permits.
+    start("troupe.saga { shards = 1, concurrency = 64 }", 0);
     var slow = sim.node("n1").disk().settings().withForce(Latency.fixed(ofMillis(300)));
     sim.nodes().forEach(it -> it.disk().settings(slow));
     chargesFail = true;
