@@ -226,8 +226,11 @@ public final class Call<T extends @Nullable Object> {
 
   private void failed(Throwable failure) {
     if (advance(Phase.OPEN, Phase.ENDED)) {
-      boolean isTimeout = timedOut.isDone() && FailureKind.of(failure) != FailureKind.REFUSAL;
-      fail(isTimeout ? timeout("").initCause(failure) : failure);
+      boolean isRefusal = FailureKind.of(failure) == FailureKind.REFUSAL;
+      if (isRefusal && !timedOut.isDone()) {
+        runner.refused(this);
+      }
+      fail(timedOut.isDone() && !isRefusal ? timeout("").initCause(failure) : failure);
     }
   }
 

@@ -90,6 +90,12 @@ final class Permits<C> {
     }
   }
 
+  /** Takes back the permit of a call that was refused in time, which says nothing about load. */
+  void releaseRefused(C call) {
+    holders.remove(call);
+    stragglers.remove(call);
+  }
+
   /** Returns whether timeouts have taken half of the permits or more. */
   boolean isHalved() {
     return 2 * window.size() <= limit.permits();

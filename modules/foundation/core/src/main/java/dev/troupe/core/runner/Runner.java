@@ -194,6 +194,11 @@ public final class Runner {
     }
   }
 
+  /** Frees the permit of a call without lowering the limit. {@link #release} must follow. */
+  synchronized void refused(Call<?> call) {
+    permits.releaseRefused(call);
+  }
+
   /** Returns whether the limit has newly fallen to half. */
   synchronized boolean hasLimitHalved() {
     boolean was = wasLimitHalved;

@@ -7,6 +7,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.transactions.saga.Step;
 import java.io.IOException;
@@ -128,6 +129,43 @@ class SlowStepsTest extends OneNodeOfSagas {
     assertThat(IntStream.range(0, 200))
         .allMatch(it -> after(Duration.ZERO, it).status() == COMPLETED);
     assertThat(calls).hasSizeLessThan(200 + 2 * 64);
+  }
+
+  @Tag("slow")
+  @Test
+  void providerThatQueuesCatchesUpAlthoughTheClientTimesOutFirst() {
+    var busyUntil = new AtomicLong();
+    flow.step(
+            "charge",
+            it -> {
+              long now = sim.time().toMillis();
+              long wait = busyUntil.updateAndGet(end -> Math.max(end, now) + 500) - now;
+              Thread.sleep(Math.min(wait, 10_000));
+              if (wait > 10_000) {
+                throw new IOException("the client has given up");
+              }
+            })
+        .asPivot();
+    start(200);
+    sim.runFor(ofMinutes(6));
+    assertThat(IntStream.range(0, 200))
+        .allMatch(it -> after(Duration.ZERO, it).status() == COMPLETED);
+  }
+
+  @Tag("slow")
+  @Test
+  void slowRefusalsDoNotLowerTheLimit() {
+    flow.step(
+            "charge",
+            it -> {
+              Thread.sleep(ofSeconds(2));
+              calls.add("declined");
+              throw new RejectedException("the card was declined");
+            })
+        .asPivot();
+    start(200);
+    sim.runFor(ofSeconds(20));
+    assertThat(calls).hasSize(200);
   }
 
   @Test
