@@ -16,7 +16,8 @@
   <properties>
     <module.name>dev.troupe.races</module.name>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <test.jvm.more>-XX:+EnableDynamicAgentLoading --add-opens=java.base/java.util.regex=ALL-UNNAMED</test.jvm.more>
+    <!-- Lincheck runs one thread at a time. If it sees more processors, the other thread spins. -->
+    <test.jvm.more>-XX:ActiveProcessorCount=1 -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.util.regex=ALL-UNNAMED</test.jvm.more>
     <tests.forks>${tests.forks.shared}</tests.forks>
   </properties>
 
