@@ -662,6 +662,24 @@
           </execution>
         </executions>
       </plugin>
+      <!-- For target/tests.properties. It precedes Ant, because the command's archive needs its libraries copied. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>tests-class-path</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <outputProperty>tests.class-path</outputProperty>
+              <silent>true</silent>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- With `mvn install` a library brings its sources and their documentation. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -754,24 +772,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Each module says how its tests are run, in target/tests.properties: -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>tests-class-path</id>
-            <phase>generate-test-resources</phase>
-            <goals>
-              <goal>build-classpath</goal>
-            </goals>
-            <configuration>
-              <outputProperty>tests.class-path</outputProperty>
-              <silent>true</silent>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
+      <!-- Each module says how its tests are run, in target/tests.properties. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
