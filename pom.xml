@@ -124,8 +124,6 @@
     <tests.cluster.skip>${skipTests}</tests.cluster.skip>
     <skipTests>false</skipTests>
     <test.jvm.more/>
-    <!-- For the modules whose test JVMs run for many minutes in scripts/test, which then sets it. -->
-    <test.jvm.long/>
     <!--
       Several test JVMs share a small machine and live for a minute or two. In that time the optimizing compiler
       costs more than it saves. The sizes of metaspace and code cache avoid full collections while classes load.

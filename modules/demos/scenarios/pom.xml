@@ -18,7 +18,7 @@
     <!-- No library: nobody programs against it. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The nodes that tests start log like those of scripts/troupe. -->
-    <test.jvm.more>-Dlogback.configurationFile=../../../conf/logback.xml ${test.jvm.long}</test.jvm.more>
+    <test.jvm.more>-Dlogback.configurationFile=../../../conf/logback.xml</test.jvm.more>
     <tests.forks>${tests.forks.shared}</tests.forks>
   </properties>
 

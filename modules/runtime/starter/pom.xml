@@ -15,7 +15,6 @@
 
   <properties>
     <module.name>dev.troupe.starter</module.name>
-    <test.jvm.more>${test.jvm.long}</test.jvm.more>
   </properties>
 
   <dependencies>

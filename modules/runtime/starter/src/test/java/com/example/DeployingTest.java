@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the manual's page on deploys, with the outcomes that its table states. */
+@Tag("sweep")
 class DeployingTest {
   private static final String SETTINGS =
       "include required(classpath(\"troupe.conf\"))\n"

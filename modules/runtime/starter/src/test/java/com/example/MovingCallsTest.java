@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shards of sagas move while their calls are open. */
 @Tag("slow")
+@Tag("sweep")
 class MovingCallsTest {
   private static final int WAVE = 30;
   private static final String SETTINGS =

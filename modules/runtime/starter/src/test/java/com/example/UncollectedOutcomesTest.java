@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A call succeeds while its shard has moved, cannot reach it, or runs nowhere. */
 @Tag("slow")
+@Tag("sweep")
 class UncollectedOutcomesTest {
   private static final int ORDERS = 12;
   private static final RetryPolicy ONCE = RetryPolicy.DEFAULT.withMaxAttempts(1);

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each fault of the environment, from the text of a script to its effect on a simulated node. */
 @Tag("slow")
+@Tag("sweep")
 class EnvironmentFaultsTest {
 
   private static final Stage STAGE = SimulatedStage.fast();

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pekko's own cluster, on simulated nodes that do what scripts say. */
+@Tag("sweep")
 class SimulatedClusteringTest {
 
   private final Stage stage = SimulatedStage.fast();

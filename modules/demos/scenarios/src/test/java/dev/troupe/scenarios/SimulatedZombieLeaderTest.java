@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same script, classes, checkers and report as on real JVMs, in the simulation. */
+@Tag("sweep")
 class SimulatedZombieLeaderTest {
 
   @TempDir Path folder;

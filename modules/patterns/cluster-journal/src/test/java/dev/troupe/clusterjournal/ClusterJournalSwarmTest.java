@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("swarm")
 @SuppressWarnings("deprecation") // the released entry points must keep working
+@Tag("sweep")
 class ClusterJournalSwarmTest {
 
   private static final Duration HEALTH_TIMEOUT = Duration.ofMinutes(1);

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the status reports, and what still works, when disks fill up or maintenance fails. */
 @Tag("slow")
+@Tag("sweep")
 class DegradedJournalTest {
   private static final String RESERVE =
       "troupe.cluster-journal.reserve = 1MiB, troupe.journal { reserve = 0, segment-size = 64KiB }";

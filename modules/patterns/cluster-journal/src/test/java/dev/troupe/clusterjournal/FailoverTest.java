@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sharded carts with {@code troupe-failover.conf}. No supervisor restarts a node that exits. */
 @Tag("slow")
+@Tag("sweep")
 class FailoverTest {
 
   private final List<String> exited = new ArrayList<>();

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@Tag("sweep")
 class ForcedRecoveryTest {
 
   private static final String TWO_GROUPS = "troupe.cluster-journal.groups = 2";

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Disks are lost around a split. Group 0 is on n1 to n3, and group 1 on n2 to n4. */
 @Tag("slow")
+@Tag("sweep")
 class ForcedSplitTest {
 
   private static final String FOUR_NODES = SimulatedJournal.nodes("n1", "n2", "n3", "n4") + "\n";

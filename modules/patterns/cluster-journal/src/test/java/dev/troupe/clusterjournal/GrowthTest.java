@@ -24,6 +24,7 @@ import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.junit.jupiter.api.Tag;
 
 /** The number of groups is raised node by node, under faults, while sharded carts are filled. */
+@Tag("sweep")
 class GrowthTest {
 
   private final Carts carts = new Carts();

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Events and states that exceed one command, with the default limits; and read-only recovery. */
 @SuppressWarnings("deprecation") // the released entry points must keep working
 @Tag("slow")
+@Tag("sweep")
 class LargeValuesTest {
 
   private static final String READ_ONLY = "-read-only";

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** How soon live queries on a node without replicas get new events, in simulated time. */
 @Tag("slow")
+@Tag("sweep")
 class LiveQueryTest {
 
   /** Of different groups. */

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * arguments.
  */
 @Tag("slow")
+@Tag("sweep")
 class OperatorsMonthTest {
 
   private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");

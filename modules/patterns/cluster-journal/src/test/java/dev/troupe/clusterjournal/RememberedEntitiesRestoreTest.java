@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Cluster Sharding uses the journal as soon as it starts, before any code could restore it. */
 @Tag("slow")
+@Tag("sweep")
 class RememberedEntitiesRestoreTest {
 
   private static final EntityTypeKey<String> KEY = EntityTypeKey.create(String.class, "note");

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 @SuppressWarnings("deprecation") // the released entry points must keep working
+@Tag("sweep")
 class ResizingTest {
 
   private static final String FIVE = SimulatedJournal.nodes("n1", "n2", "n3", "n4", "n5");

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("sweep")
 class ScheduledBackupTest {
 
   @TempDir private static Path folders;

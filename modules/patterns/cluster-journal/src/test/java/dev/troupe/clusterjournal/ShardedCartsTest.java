@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cluster Sharding without a database. */
+@Tag("sweep")
 class ShardedCartsTest {
 
   private final Carts carts = new Carts();

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** A node's backlog of ordinary changes does not block its renewals and releases. */
 @Tag("slow")
+@Tag("sweep")
 class ClientBacklogTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -41,6 +41,7 @@ import org.pcollections.TreePMap;
  * heap. Their replies must be equal, although reads are stale and loads arrive late.
  */
 @Tag("slow")
+@Tag("sweep")
 class RowsModelTest {
 
   private static final int POOL_BYTES = 64_000;

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The contract in the simulation, with the default timeouts. */
 @Tag("slow")
+@Tag("sweep")
 class SimulatedWorkTest extends WorkContract {
   private static final String SETTINGS =
       """

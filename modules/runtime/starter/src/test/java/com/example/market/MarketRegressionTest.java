@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Provokes the rare timings with which the sweep has found bugs. */
 @Tag("slow")
 @ExtendWith(SilentLog.class)
+@Tag("sweep")
 class MarketRegressionTest {
 
   @SimulationTest(seeds = 1)

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @Tag("slow")
 @ExtendWith(SilentLog.class)
+@Tag("sweep")
 class MarketSwarmTest {
   @SimulationTest(
       seeds = 6,

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Runs what the few seeds of the sweep may not choose. */
 @ExtendWith(SilentLog.class)
 @Tag("slow")
+@Tag("sweep")
 class MarketTest {
   private static final List<Class<?>> EXTENSIONS =
       List.of(

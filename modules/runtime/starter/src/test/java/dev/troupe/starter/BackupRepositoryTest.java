@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The log's record of the backups, and what status and metrics make of it. */
 @Tag("slow")
+@Tag("sweep")
 class BackupRepositoryTest {
   @TempDir private static Path ofSeeds;
   @TempDir private Path root;

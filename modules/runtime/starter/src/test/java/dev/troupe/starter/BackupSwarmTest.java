@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * acknowledged before the point that it reports, and that point is the one asked for.
  */
 @Tag("slow")
+@Tag("sweep")
 class BackupSwarmTest {
   @TempDir private static Path root;
 

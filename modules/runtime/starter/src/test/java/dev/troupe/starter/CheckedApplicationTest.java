@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("sweep")
 class CheckedApplicationTest {
   private static Behavior<Void> brokenMailer() {
     return Behaviors.setup(

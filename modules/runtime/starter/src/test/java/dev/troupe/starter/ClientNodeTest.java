@@ -11,6 +11,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")
+@Tag("sweep")
 class ClientNodeTest {
 
   private static Behavior<Void> idleWorkers() {

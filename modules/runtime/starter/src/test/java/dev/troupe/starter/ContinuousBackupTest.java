@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A continuous backup through failures and operations. */
 @Tag("slow")
+@Tag("sweep")
 class ContinuousBackupTest {
   @TempDir private Path folder;
 

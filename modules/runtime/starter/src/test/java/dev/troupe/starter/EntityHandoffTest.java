@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The application's own entities move while they are busy. */
 @Tag("slow")
+@Tag("sweep")
 class EntityHandoffTest {
   private static final EntityTypeKey<Add> CART = EntityTypeKey.create(Add.class, "cart");
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * groups.
  */
 @Tag("slow")
+@Tag("sweep")
 class GroupLifecycleTest {
 
   @TempDir private static Path folder;

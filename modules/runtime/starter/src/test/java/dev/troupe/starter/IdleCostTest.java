@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Counts the messages between the three idle nodes of an application with {@code troupe.conf}. */
 @Tag("slow")
+@Tag("sweep")
 class IdleCostTest {
   private static final String SETTINGS =
       """

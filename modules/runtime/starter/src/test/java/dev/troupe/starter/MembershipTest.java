@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** Gossip, heartbeats and hinted handoff in an application on the starter. */
 @Tag("slow")
+@Tag("sweep")
 class MembershipTest {
   private static final String VOTERS =
       """

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The journal's procedures, applied to an application that also uses the extensions. */
 @Tag("slow")
+@Tag("sweep")
 class OperatingTest {
 
   private static void assertVoters(JournalStatus status, String... voters) {

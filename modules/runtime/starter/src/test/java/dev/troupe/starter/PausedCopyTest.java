@@ -54,6 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an application on one node does after a restore, and what holds its deleted events. */
 @Tag("slow")
+@Tag("sweep")
 class PausedCopyTest {
   private static final Signal<Boolean> APPROVAL = new Signal<>("approval", Boolean.class);
   private static final int ORDERS = 30;

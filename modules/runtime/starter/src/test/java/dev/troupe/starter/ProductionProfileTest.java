@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The simulation has no TLS and no management port; {@code RepackagedJarTest} has both. */
 @Tag("slow")
+@Tag("sweep")
 class ProductionProfileTest {
   private static final String INCLUDE = "include required(classpath(\"troupe-production.conf\"))\n";
 

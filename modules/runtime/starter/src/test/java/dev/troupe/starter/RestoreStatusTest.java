@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the status reports when the settings ask for a restore that does not happen. */
 @Tag("slow")
+@Tag("sweep")
 class RestoreStatusTest {
   @TempDir private Path root;
 

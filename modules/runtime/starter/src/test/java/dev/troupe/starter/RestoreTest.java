@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of a whole application. */
 @Tag("slow")
+@Tag("sweep")
 class RestoreTest {
 
   private static final String TWO_GROUPS = "troupe.cluster-journal.groups = 2\n";

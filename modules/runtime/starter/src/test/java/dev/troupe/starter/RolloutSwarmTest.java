@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Tag;
  * fails, no coordinator, entity, step or job runs twice, and no warning is logged.
  */
 @Tag("slow")
+@Tag("sweep")
 class RolloutSwarmTest {
   private static final EntityTypeKey<Touch> CART = EntityTypeKey.create(Touch.class, "cart");
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 
 /** A framework, such as Spring, has started the node but not yet the application. */
 @Tag("slow")
+@Tag("sweep")
 class SlowStartTest {
   private static final String SETTINGS =
       """

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The cluster starts from older snapshots of its data volumes, and the backups keep their files.
  */
 @Tag("slow")
+@Tag("sweep")
 class VolumeRollbackTest {
   private static final String NO_BACKUPS = "troupe.cluster-journal.backup.folder = \"\"";
 

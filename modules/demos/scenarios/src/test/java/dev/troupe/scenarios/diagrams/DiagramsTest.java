@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * logs to choose steps from are written to {@code target/diagrams}.
  */
 @Tag("slow")
+@Tag("sweep")
 class DiagramsTest {
 
   private static final int MAX_SEED = 8;

@@ -36,6 +36,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.junit.jupiter.api.Tag;
 
 /** Services that crash, pause and lose replies, and a client that retries until it gets one. */
+@Tag("sweep")
 class ServiceChaosTest {
 
   private static final Duration CHAOS = Duration.ofSeconds(15);

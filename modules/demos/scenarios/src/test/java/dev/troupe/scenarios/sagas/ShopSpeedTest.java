@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Tag;
  * and timers that an order waits for, including those of other orders.
  */
 @Tag("slow")
+@Tag("sweep")
 class ShopSpeedTest {
 
   private static final Config CONFIG =

@@ -21,6 +21,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("sweep")
 class ShrinkerTest {
 
   /** Seeds that draw a dozen faults are rare, and few of them meet the bug: one is a little on. */

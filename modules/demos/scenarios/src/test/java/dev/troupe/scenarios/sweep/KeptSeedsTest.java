@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT) // each run is a separate simulation
+@Tag("sweep")
 class KeptSeedsTest {
 
   /** The fewest successful calls of each operation that count as real work. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs scenarios with the rare combinations of faults with which sweeps have found bugs. */
 @Tag("slow")
+@Tag("sweep")
 class ScenarioRegressionTest {
 
   @TempDir private static Path folder;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
  * pekko-persistence-jdbc}. A seed is a batch of programs that run concurrently; {@code
  * -Dtroupe.programs} sets its size.
  */
+@Tag("sweep")
 class DifferentialTest {
 
   private static final int PROGRAMS = Integer.getInteger("troupe.programs", 40);

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A shop with the parts of Pekko's shopping cart sample, on three nodes and no database. */
+@Tag("sweep")
 class ShopTest {
 
   private static final Duration PACE = Duration.ofMillis(200);

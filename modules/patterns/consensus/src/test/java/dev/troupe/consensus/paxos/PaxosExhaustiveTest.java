@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * never. A node's state, a message and an acceptance are numbered when first met; a state of the
  * whole is then a few numbers, and each step of each node is computed once.
  */
+@Tag("sweep")
 class PaxosExhaustiveTest {
   private static final List<NodeId> NODES =
       List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));

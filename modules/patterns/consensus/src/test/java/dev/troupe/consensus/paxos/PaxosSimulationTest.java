@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The real bodies on simulated disks and links, under faults. */
 @Tag("slow")
+@Tag("sweep")
 class PaxosSimulationTest {
   private static final Duration CHAOS = Duration.ofSeconds(20);
   private static final PaxosSettings FIVE =

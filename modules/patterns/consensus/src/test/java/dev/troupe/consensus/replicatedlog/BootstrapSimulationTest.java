@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Nodes with empty disks never make a second group beside one that has written. */
 @Tag("slow")
+@Tag("sweep")
 class BootstrapSimulationTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

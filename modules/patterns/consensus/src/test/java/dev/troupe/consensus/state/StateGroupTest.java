@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
  * An application's replicated state on simulated nodes: exactly-once changes, expiries and waiting
  * queries.
  */
+@Tag("sweep")
 class StateGroupTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

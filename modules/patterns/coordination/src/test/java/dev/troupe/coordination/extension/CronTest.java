@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cron grammar, compared with Spring's implementation. */
+@Tag("sweep")
 class CronTest {
   private static final LocalDateTime FROM = LocalDateTime.of(2026, 12, 25, 0, 0);
   private static final LocalDateTime UNTIL = FROM.plusYears(5);

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@Tag("sweep")
 class JobQueueTest {
   private final List<String> seen = new ArrayList<>();
   private final List<Ownership> claims = new ArrayList<>();

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Job queues and rate limits under Poisson arrivals, on three nodes with the default settings. */
 @Tag("slow")
+@Tag("sweep")
 class RandomLoadTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 
 /** One holder works at a time, and another takes over when it fails. */
 @Tag("slow")
+@Tag("sweep")
 class ExclusiveTest {
 
   /** The latest acquisition of each node. */

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
  * rolling restart, and the state must shrink to the live data.
  */
 @Tag("swarm")
+@Tag("sweep")
 class CoordinationSwarmTest {
 
   private static final Duration RECOVERY = Duration.ofSeconds(60);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the actors in the simulation, with pauses, crashes, slow links and partitions. */
 @Tag("slow")
+@Tag("sweep")
 class HeartbeatSimulationTest {
 
   private static final HeartbeatSettings FIVE = HeartbeatSettingsTest.shipped(5, "default");

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
  * misses.
  */
 @Tag("slow")
+@Tag("sweep")
 class HandoffTest {
 
   private static final VersionVector NOTHING = VersionVector.EMPTY;

@@ -13,6 +13,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 
 /** The store's guarantees hold with late, duplicate and old hints among random writes. */
+@Tag("sweep")
 class HintsSimulationTest {
 
   private static final Duration CHAOS = Duration.ofSeconds(20);

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Nodes join and leave while clients read and write. */
 @Tag("slow")
+@Tag("sweep")
 class MovingTest {
 
   private static final StoreSettings THREE = store("n1, n2, n3");

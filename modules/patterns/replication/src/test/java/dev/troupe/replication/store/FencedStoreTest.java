@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** A write of a replaced holder is never read, whichever replica it reaches, and when. */
 @Tag("slow")
+@Tag("sweep")
 class FencedStoreTest {
 
   private static final String KEY = "ledger";

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 
 /** A replica returns with an empty disk, in a store without hints. */
 @Tag("slow")
+@Tag("sweep")
 class LostDiskTest {
 
   private static final VersionVector NOTHING = VersionVector.EMPTY;

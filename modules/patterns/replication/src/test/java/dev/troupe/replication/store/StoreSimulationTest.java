@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The store on simulated nodes, journals and disks, under crashes, pauses and partitions. */
+@Tag("sweep")
 class StoreSimulationTest {
 
   private static final Duration CHAOS = Duration.ofSeconds(20);

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Tag;
  */
 @Tag("swarm")
 @Tag("slow")
+@Tag("sweep")
 class StoreSwarmTest {
 
   private static final Duration FAULTS = Duration.ofSeconds(20);

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Choreographed orders, with a crash at every point. */
 @Execution(ExecutionMode.CONCURRENT) // each story is a simulation of its own
 @Tag("slow")
+@Tag("sweep")
 class EnsembleTest {
 
   /**

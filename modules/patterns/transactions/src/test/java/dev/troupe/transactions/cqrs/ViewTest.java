@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** A view through crashes, database outages and version changes. */
 @Tag("slow")
+@Tag("sweep")
 class ViewTest {
 
   /** Checks that no read returns a smaller total than an earlier one. */

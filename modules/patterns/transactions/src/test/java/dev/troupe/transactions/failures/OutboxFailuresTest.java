@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An outbox of the extension with poison messages, unreadable events and deploys. */
+@Tag("sweep")
 class OutboxFailuresTest {
 
   private final List<String> sent = new ArrayList<>();

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A view of the extension with poison events, unreadable events, outages and deploys. */
+@Tag("sweep")
 class ViewFailuresTest {
 
   private static final String INSERT = "INSERT INTO sales (item) VALUES (?)";

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 
 /** Views and outboxes with several workers, through deploys and crashes. */
 @Tag("slow")
+@Tag("sweep")
 class WorkersTest {
   private static final ReadModel.Query<List<String>> ROWS =
       (connection, it) -> Sql.select(connection, "SELECT item FROM sales ORDER BY id");

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** No partition ever runs on two nodes. */
 @Tag("slow")
+@Tag("sweep")
 class PartitionCoordinatorTest {
 
   /** Its partitions take all their time to drain. */

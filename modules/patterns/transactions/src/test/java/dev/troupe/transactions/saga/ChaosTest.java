@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs many orders under all kinds of fault; afterwards an operator resumes the parked ones. */
 @Tag("slow")
+@Tag("sweep")
 class ChaosTest {
 
   private static final int ORDERS = 12;

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * as its script expects.
  */
 @Execution(ExecutionMode.CONCURRENT) // each story is a simulation of its own
+@Tag("sweep")
 class CrashTest {
 
   private static final Duration DOWN = Duration.ofMillis(300);

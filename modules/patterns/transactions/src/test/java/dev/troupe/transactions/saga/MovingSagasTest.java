@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sagas fail over from a lost node when all nodes share a journal. */
+@Tag("sweep")
 class MovingSagasTest {
 
   private static final List<String> HOMES = List.of("sagas", "stock", "payments", "shipping");

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * Checks the invariants of sagas with random definitions, random replies and a crash after any
  * event.
  */
+@Tag("sweep")
 class SagaModelTest {
 
   private static final int SEEDS = 2_000;

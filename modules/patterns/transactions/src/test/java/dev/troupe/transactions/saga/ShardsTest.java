@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes the numbers of shards and owners while sagas are in flight and starts are retried. */
 @Tag("slow")
+@Tag("sweep")
 class ShardsTest {
 
   private static final List<String> HOMES = List.of("a", "b", "c");

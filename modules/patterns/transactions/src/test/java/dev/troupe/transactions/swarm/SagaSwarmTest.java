@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
  * submitted later is checked, and the operator gets time to abandon stalled sagas.
  */
 @Tag("swarm")
+@Tag("sweep")
 class SagaSwarmTest {
 
   private static final Nemesis FAULTS = Nemesis.chaos().every(Duration.ofSeconds(8)).mostDown(3);

@@ -11,6 +11,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 
 /** Under all kinds of fault, each transfer is applied once on both sides, or not at all. */
+@Tag("sweep")
 class BankChaosTest {
 
   private static final List<String> OWNERS = List.of("ada", "bob", "eve");

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * each trace event, before anything is sent, and at each disk write.
  */
 @Execution(ExecutionMode.CONCURRENT) // each crash is a simulation of its own
+@Tag("sweep")
 class BankCrashTest {
 
   private static final Duration DOWN = Duration.ofSeconds(1);

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retries, dead letters, deploys and shutdowns, with a service that each test controls. */
 @Tag("slow")
+@Tag("sweep")
 class FailingSagasTest {
 
   private static final Step SEND = Step.of("post", "send");

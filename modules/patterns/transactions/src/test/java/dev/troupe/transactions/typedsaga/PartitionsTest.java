@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 
 /** Sagas and participants that are spread over nodes, and passivated. */
 @Tag("slow")
+@Tag("sweep")
 class PartitionsTest {
   private static final Signal<Boolean> GO = new Signal<>("go", Boolean.class);
   private static final String TINY =

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Steps for each element of a list, and steps that are repeated. */
+@Tag("sweep")
 class RepeatedStepsTest extends OneNodeOfSagas {
   private static final Signal<String> PAID = new Signal<>("paid", String.class);
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Delays, waits and schedules follow one calendar. */
 @Tag("slow")
+@Tag("sweep")
 class CalendarTest {
 
   @Test

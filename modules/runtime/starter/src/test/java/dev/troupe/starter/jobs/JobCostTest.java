@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Budgets of log entries per job. They are counts in the simulation. */
 @Tag("slow")
+@Tag("sweep")
 class JobCostTest {
 
   @ParameterizedTest

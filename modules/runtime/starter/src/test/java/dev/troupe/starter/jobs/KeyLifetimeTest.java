@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** The keys of all extensions last for {@code troupe.idempotency-ttl}. */
 @Tag("slow")
+@Tag("sweep")
 class KeyLifetimeTest {
 
   record Wallet(long cents) {}

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * machine after three keyed commands.
  */
 @Tag("slow")
+@Tag("sweep")
 class ReleasedJobsTest {
 
   private static final String RESTORE =

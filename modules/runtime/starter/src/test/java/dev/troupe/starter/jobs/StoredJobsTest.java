@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Jobs and idempotency keys that are in the journal's rows. The heap takes 400 jobs at most. */
 @Tag("slow")
+@Tag("sweep")
 class StoredJobsTest {
 
   @TempDir private Path folder;

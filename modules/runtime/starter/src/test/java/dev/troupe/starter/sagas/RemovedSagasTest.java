@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sagas are counted in the journal when a build without them is deployed. */
 @Tag("slow")
+@Tag("sweep")
 class RemovedSagasTest {
 
   @ParameterizedTest

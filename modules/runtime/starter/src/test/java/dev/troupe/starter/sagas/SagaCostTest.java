@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * on the machine.
  */
 @Tag("slow")
+@Tag("sweep")
 class SagaCostTest {
   private static final int SAMPLE = 200;
 

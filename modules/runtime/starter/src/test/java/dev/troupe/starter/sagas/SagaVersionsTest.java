@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Deploys and rollbacks of a saga whose version 2 has one more step. */
 @Tag("slow")
+@Tag("sweep")
 class SagaVersionsTest {
   private static final Signal<Boolean> APPROVAL = new Signal<>("approval", Boolean.class);
 

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sagas and participants whose data is in the journal's rows. */
 @Tag("slow")
+@Tag("sweep")
 class StoredSagasTest {
   private static final String SHARD = "saga|saga-order-0";
   private static final String SHORT_TTL =

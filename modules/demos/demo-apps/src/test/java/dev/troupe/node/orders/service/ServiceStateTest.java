@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sweep")
 class ServiceStateTest {
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * with loops over raw lines.
  */
 @Tag("slow")
+@Tag("sweep")
 class BruteForceTest {
   private static final int HISTORIES = 20_000;
 

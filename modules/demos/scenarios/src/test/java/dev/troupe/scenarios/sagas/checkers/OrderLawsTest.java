@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Random correct shops must pass every checker. With one violation injected, exactly the
  * responsible checkers must fail.
  */
+@Tag("sweep")
 class OrderLawsTest {
 
   private static final int SHOPS = 300;

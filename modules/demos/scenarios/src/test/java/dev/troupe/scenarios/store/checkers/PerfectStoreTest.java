@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * one thing changed they break, by the checker of that property.
  */
 @Tag("slow")
+@Tag("sweep")
 class PerfectStoreTest {
   private static final int HISTORIES = 2_000;
   private static final List<Checker> ALL =

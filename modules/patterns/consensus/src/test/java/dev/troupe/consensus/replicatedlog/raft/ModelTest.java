@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The minds alone, over thousands of seeds: figure 3 after every step, sessions, reads. */
 @Tag("slow")
+@Tag("sweep")
 class ModelTest {
 
   private static final List<String> THREE = List.of("n1", "n2", "n3");
