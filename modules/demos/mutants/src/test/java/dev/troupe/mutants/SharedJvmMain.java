@@ -54,6 +54,8 @@ final class SharedJvmMain {
   private SharedJvmMain() {}
 
   /**
+   * Runs the sweeps, one class at a time.
+   *
    * @param args the {@code target} directory of each module
    */
   public static void main(String[] args) {
