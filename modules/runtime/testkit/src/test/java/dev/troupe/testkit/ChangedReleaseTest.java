@@ -25,8 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ChangedReleaseTest {
   record Mail(String to) {}
 
-  record TopUp(String event, int cents) {}
-
   record Webhook(String event, int attempt) implements Signal.Identified {
     @Override
     public String signalId() {
@@ -40,8 +38,6 @@ class ChangedReleaseTest {
     CoordinationService.get(troupe.system()).jobQueue("mails", Mail.class);
     var flow = new SagaFlow<>("wallet", 1, String.class);
     flow.step("open", Mail.class, it -> new Mail("ada")).compensatedBy((it, result) -> {});
-    var topUp = flow.await(new Signal<>("top-up", TopUp.class), ofDays(30));
-    flow.repeatFrom(topUp, it -> true);
     flow.step("close", it -> {}).asPivot();
     Transactions.get(troupe.system()).sagas(flow);
     Path file = folder.resolve("types.txt");
@@ -57,8 +53,7 @@ class ChangedReleaseTest {
             new Change("data = .*", "data = java.lang.Long", "saga wallet, data changed"),
             new Change(", compensated", "", "step open changed"),
             new Change("close = in the flow", "close = on a participant", "step close changed"),
-            new Change(", the pivot", "", "step close changed"),
-            new Change("shape \\w+", "shape 0", "would take effect twice"))) {
+            new Change(", the pivot", "", "step close changed"))) {
       Files.writeString(file, current.replaceAll(it.now(), it.before()));
       assertThatThrownBy(() -> Compatibility.check(troupe.system(), file), "%s", it)
           .hasMessageContaining(it.message());

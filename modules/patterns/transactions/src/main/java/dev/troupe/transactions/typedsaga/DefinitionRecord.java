@@ -1,6 +1,5 @@
 package dev.troupe.transactions.typedsaga;
 
-import dev.troupe.core.codec.Codecs;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RecordedSteps;
 import dev.troupe.core.extension.RecordedUses;
@@ -8,7 +7,6 @@ import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Stage;
 import dev.troupe.transactions.saga.Step;
-import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Makes what the running sagas of a definition rely on known to the compatibility test. */
@@ -37,26 +35,8 @@ record DefinitionRecord(ActorSystem<?> system, SagaDefinition definition) {
             + (isPivot ? ", the pivot" : "");
     RecordedUses.declare(system, place, kind, NEW_VERSION);
     if (step.action().request() instanceof LocalStep it && it.result() != Void.class) {
-      var codec = JsonValues.of(system, it.result()).codec();
+      var unused = JsonValues.of(system, it.result()); // records the shape of the type
       RecordedUses.declare(system, place + ", result", it.result().getName(), NEW_VERSION);
-      if (isRepeatedSignal(step) && it.result().getClassLoader() != null) {
-        RecordedUses.declare(
-            system,
-            place + ", duplicates",
-            Signal.Identified.class.isAssignableFrom(it.result())
-                ? "by id"
-                : "by value, of the shape %08x".formatted(Codecs.get(system).shapeHash(codec)),
-            "a signal that is sent again after the deploy would take effect twice. Keep this class for this version, and use a new one that implements Signal.Identified in a new version");
-      }
     }
-  }
-
-  /** A repetition ends with a step that names its first one. */
-  private boolean isRepeatedSignal(Step step) {
-    List<String> names = definition.steps();
-    int at = names.indexOf(step.name());
-    return step.name().startsWith(LocalStep.SIGNAL)
-        && names.subList(0, at + 1).stream()
-            .anyMatch(first -> names.indexOf(LocalStep.REPEAT + first) > at);
   }
 }

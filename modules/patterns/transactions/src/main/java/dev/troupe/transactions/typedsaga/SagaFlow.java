@@ -211,9 +211,9 @@ public final class SagaFlow<T> {
    *
    * <p>A wait takes one signal per round. One that arrives after the wait has timed out counts for
    * the next round, or after the last for the steps that follow. A further one is not accepted
-   * before the next round, for which {@link Sagas#signal} waits up to a minute. A value that equals
-   * one of the last 100 is taken for its retry, so implement {@link Signal.Identified} if the same
-   * value can come twice, or if its class may change.
+   * before the next round, for which {@link Sagas#signal} waits up to a minute. A signal with the
+   * id of one of the last 100 is taken for its retry. Its class must implement {@link
+   * Signal.Identified}, unless it is an enum or a class of the JDK, whose value is its id.
    *
    * @param first an earlier step that is in no other repetition. The steps must include a sleep or
    *     a wait, and not the pivot

@@ -27,7 +27,7 @@ public record Signal<V>(String name, Class<V> type) {
 
   /**
    * A value with an id, such as that of a webhook's event. A {@linkplain SagaFlow#repeatFrom
-   * repeated} wait then recognizes a duplicate by that id, so the class may change.
+   * repeated} wait recognizes a duplicate by that id, and requires it of your own classes.
    */
   public interface Identified {
     /** Returns the same text for each delivery of one signal, and another for any other. */

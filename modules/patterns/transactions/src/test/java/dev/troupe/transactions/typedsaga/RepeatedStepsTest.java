@@ -203,9 +203,19 @@ class RepeatedStepsTest extends OneNodeOfSagas {
     assertThat(SagasTest.call(sim, it -> sagas.deadLetterQueue().list(10))).isEqualTo(List.of());
   }
 
-  record Payment(String id) {}
+  record Payment(String id) implements Signal.Identified {
+    @Override
+    public String signalId() {
+      return id;
+    }
+  }
 
-  record NotedPayment(String id, String note) {}
+  record NotedPayment(String id, String note) implements Signal.Identified {
+    @Override
+    public String signalId() {
+      return id;
+    }
+  }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
@@ -221,7 +231,10 @@ class RepeatedStepsTest extends OneNodeOfSagas {
     SagasTest.call(sim, it -> sagas.signal("0", first, new Payment("p1")));
     sim.runFor(ofSeconds(1));
 
-    assertThat(SagasTest.call(sim, it -> sagas.signal("0", second, new NotedPayment("p1", null))))
+    assertThat(
+            SagasTest.call(
+                sim,
+                it -> sagas.signal("0", second, new NotedPayment("p1", repeats ? "late" : null))))
         .isEqualTo(ACCEPTED);
     sim.runFor(ofSeconds(1));
     assertThat(calls).containsExactly("p1");
@@ -229,15 +242,27 @@ class RepeatedStepsTest extends OneNodeOfSagas {
 
   record Route(List<String> stops) {}
 
+  /** If that class gained a field, a signal that is sent again would look like a new one. */
+  @Test
+  void repeatedWaitForAnOwnClassWithoutAnIdIsInvalid() {
+    flow.sleep("valid", ofDays(1));
+    start(0);
+    var tours = new SagaFlow<>("tours", 1, Integer.class);
+    tours.repeatFrom(tours.await(new Signal<>("route", Route.class), ofDays(1)), it -> true);
+
+    assertThatThrownBy(tours::build).hasMessageContainingAll("Route", "Signal.Identified");
+  }
+
   @Test
   void signalsThatDifferOnlyInTheOrderOfAListBothCount() {
-    var signal = new Signal<>("route", Route.class);
+    var signal = new Signal<>("route", String[].class);
     var route = flow.await(signal, ofDays(1));
-    flow.step("drive", it -> calls.add("" + it.get(route).stops())).leavingNothing();
+    flow.step("drive", it -> calls.add("" + List.of(it.get(route)))).leavingNothing();
     flow.repeatFrom(route, it -> true);
     start(0);
     for (var stops : List.of(List.of("a", "b"), List.of("b", "a"), List.of("a", "b"))) {
-      SagasTest.call(sim, it -> sagas.startWithSignal("0", 0, signal, new Route(stops)));
+      SagasTest.call(
+          sim, it -> sagas.startWithSignal("0", 0, signal, stops.toArray(String[]::new)));
     }
     sim.runFor(ofSeconds(1));
 
