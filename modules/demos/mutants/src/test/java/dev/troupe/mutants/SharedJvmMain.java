@@ -7,6 +7,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import static org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder.request;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.TestPlan;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -61,6 +63,9 @@ final class SharedJvmMain {
   public static void main(String[] args) {
     int code = FAILED;
     try {
+      // Each class gets its own output. Before the first, JUnit only remarks on the joint class
+      // path.
+      System.setErr(new PrintStream(OutputStream.nullOutputStream()));
       var total = new Counts(0, 0, 0);
       for (String target : args) {
         for (String name : sweepsIn(Path.of(target, "test-classes"))) {
@@ -82,7 +87,10 @@ final class SharedJvmMain {
             .discover(
                 request()
                     .selectors(selectClasspathRoots(Set.of(classes)))
-                    .filters(includeClassNamePatterns(".*Test"), TagFilter.includeTags("sweep"))
+                    .filters(
+                        EngineFilter.includeEngines("junit-jupiter"),
+                        includeClassNamePatterns(".*Test"),
+                        TagFilter.includeTags("sweep"))
                     .build());
     List<String> names =
         plan.getRoots().stream()
