@@ -1,9 +1,13 @@
 package dev.troupe.starter;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.coordination.extension.JobQueue;
 import dev.troupe.simulation.ClusterCheck;
 import dev.troupe.simulation.ClusterStage;
 import dev.troupe.transactions.Transactions;
@@ -11,6 +15,8 @@ import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Sagas;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -21,16 +27,17 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 @Tag("slow")
 @Tag("sweep")
 class CheckedApplicationTest {
-  private static Behavior<Void> brokenMailer() {
+  private static Behavior<Void> mailer(
+      Function<JobQueue.Attempt<String>, CompletionStage<?>> work) {
     return Behaviors.setup(
         context -> {
-          CoordinationService.get(context.getSystem())
-              .jobQueue("mail", String.class)
-              .process(it -> failedStage(new ArithmeticException("poison")));
+          CoordinationService.get(context.getSystem()).jobQueue("mail", String.class).process(work);
           return Behaviors.empty();
         });
   }
@@ -76,9 +83,32 @@ class CheckedApplicationTest {
   }
 
   @Test
+  @ResourceLock(Resources.SYSTEM_OUT)
+  void passNamesTheQueuesThatNoNodeWorksOn() {
+    var check =
+        ClusterCheck.of(node -> mailer(it -> completedStage(it)))
+            .config("include required(classpath(\"troupe.conf\"))\ntroupe.voters = [n1, n2, n3]")
+            .without(ClusterStage.values())
+            .workload(
+                List.of("mail", "mial"),
+                (it, name) ->
+                    CoordinationService.get(it).jobQueue(name, String.class).enqueue("m"));
+    PrintStream usual = System.out;
+    var report = new ByteArrayOutputStream();
+    System.setOut(new PrintStream(report, true, UTF_8));
+    try {
+      check.run(1);
+    } finally {
+      System.setOut(usual);
+    }
+    assertThat(report.toString(UTF_8))
+        .contains("the queues [mial], for which no node starts a worker");
+  }
+
+  @Test
   void jobThatIsRetriedWithoutEndFailsTheCheck() {
     var check =
-        ClusterCheck.of(node -> brokenMailer())
+        ClusterCheck.of(node -> mailer(it -> failedStage(new ArithmeticException("poison"))))
             .config("include required(classpath(\"troupe.conf\"))\ntroupe.voters = [n1, n2, n3]")
             .without(ClusterStage.values())
             .workload(

@@ -1,6 +1,7 @@
 package dev.troupe.simulation;
 
 import com.typesafe.config.Config;
+import dev.troupe.core.extension.OpenedQueues;
 import dev.troupe.simulation.pekko.Substitutions;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,15 @@ record CheckReport(ClusterCheck check, Simulation sim, Optional<Outages> workloa
     all.add("failures that your code catches");
     count(all, sim.timesReached("saga-parked"), "what becomes of the sagas that were parked");
     count(all, sim.timesReached("job-dead-lettered"), "what becomes of dead-lettered jobs");
+    List<String> queues =
+        OpenedQueues.withoutWorker(
+            sim.nodes().stream()
+                .filter(SimulatedNode::isUp)
+                .map(it -> it.incarnation().system())
+                .toList());
+    if (!queues.isEmpty()) {
+      all.add("the jobs of the queues %s, for which no node starts a worker".formatted(queues));
+    }
     sim.context()
         .sharedState()
         .streams()

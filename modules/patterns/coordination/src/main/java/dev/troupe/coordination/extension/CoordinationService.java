@@ -16,6 +16,7 @@ import dev.troupe.core.ask.Asks;
 import dev.troupe.core.calendar.OpenRequests;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.OpenedQueues;
 import dev.troupe.core.extension.RecordedUses;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.runner.ShutdownDrain;
@@ -169,6 +170,7 @@ public final class CoordinationService implements Extension {
   public <T> JobQueue<T> jobQueue(String name, Class<T> type) {
     RecordedUses.declare(
         protocol.system(), "queue " + name, type.getName(), "keep the class, or use a new queue");
+    OpenedQueues.note(protocol.system(), String.valueOf(name), false);
     return new JobQueue<>(
         this,
         name,

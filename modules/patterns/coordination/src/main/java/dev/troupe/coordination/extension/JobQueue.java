@@ -16,6 +16,7 @@ import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.Handles;
 import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.OpenedQueues;
 import dev.troupe.core.extension.Ownership;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
@@ -353,6 +354,7 @@ public final class JobQueue<T> {
     var handle =
         new WorkerHandle(service.workers.listed(task, String.valueOf(name), this), cancelled);
     var system = service.protocol().system();
+    OpenedQueues.note(system, String.valueOf(name), true);
     String title =
         "worker %d of the queue %s".formatted(service.workersStarted.incrementAndGet(), name);
     var due = DueWork.register(system, title, () -> outlook(hasMetUnreadable.get()));
