@@ -138,6 +138,19 @@ public record Codec<T>(
     }
   }
 
+  /**
+   * Returns whether two stored requests are equal, apart from fields that only one build has.
+   *
+   * @throws IncompatibleException if one of them cannot be read
+   */
+  public boolean isSameRequest(String one, String other) {
+    try {
+      return CommonFields.areEqual(this, one, other);
+    } catch (IOException e) {
+      throw unwritable(e);
+    }
+  }
+
   private IllegalArgumentException unwritable(Exception cause) {
     return new IllegalArgumentException(
         "Cannot write a %s as JSON: %s".formatted(type.toCanonical(), reason(cause)), cause);

@@ -76,8 +76,7 @@ public record JsonValues<T>(Codec<T> codec, Class<T> type) {
 
   /** Returns whether stored JSON, which any build may have written, stands for this value. */
   public boolean isSame(String stored, T value) {
-    T first = read(stored);
-    return first.equals(value) || fingerprint(first) == fingerprint(value);
+    return read(stored).equals(value) || codec.isSameRequest(stored, write(value));
   }
 
   /** Like {@link #read}, for a value that may be {@linkplain #replace replaced}. */
@@ -112,6 +111,15 @@ public record JsonValues<T>(Codec<T> codec, Class<T> type) {
    */
   public T readOfAnyBuild(String json) {
     return checked(() -> exactly(codec.decode(json)), UnreadableException::new).value();
+  }
+
+  /**
+   * Returns whether two stored requests are equal, apart from fields that only one build has.
+   *
+   * @throws UnreadableException as {@link #readOfAnyBuild} does
+   */
+  public boolean isSameOfAnyBuild(String one, String other) {
+    return readOfAnyBuild(one).equals(readOfAnyBuild(other)) || codec.isSameRequest(one, other);
   }
 
   private static <T> Decoded<T> exactly(Decoded<T> read) {

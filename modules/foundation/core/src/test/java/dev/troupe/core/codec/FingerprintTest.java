@@ -67,6 +67,31 @@ class FingerprintTest {
   }
 
   @Test
+  void fieldThatOnlyOneBuildHasWrittenProvesNoDifference() {
+    var codec =
+        new Codec<Set<LaterLine>>(
+            MAPPER,
+            MAPPER.getTypeFactory().constructCollectionType(Set.class, LaterLine.class),
+            Codec.Use.COPIED,
+            Migrations.NONE,
+            Optional.empty());
+    String earlier = "[{\"item\":\"b\",\"count\":2},{\"item\":\"a\",\"count\":1}]";
+    var second = new LaterLine(2, "b", Optional.of("gift"), List.of());
+    String retry = codec.encode(Set.of(line(1, "fragile"), second)).json();
+    String otherCount = codec.encode(Set.of(line(3, "fragile"), second)).json();
+    String otherNote = codec.encode(Set.of(line(1, "heavy"), second)).json();
+
+    assertThat(codec.isSameRequest(earlier, retry)).isTrue();
+    assertThat(codec.isSameRequest(retry, earlier)).isTrue();
+    assertThat(codec.isSameRequest(earlier, otherCount)).isFalse();
+    assertThat(codec.isSameRequest(retry, otherNote)).isFalse();
+  }
+
+  private static LaterLine line(int count, String note) {
+    return new LaterLine(count, "a", Optional.of(note), List.of());
+  }
+
+  @Test
   void differentValuesDiffer() {
     var values =
         Stream.of(

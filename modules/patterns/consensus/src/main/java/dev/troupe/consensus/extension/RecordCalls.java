@@ -25,7 +25,11 @@ final class RecordCalls {
     }
   }
 
-  /** Identifies a command, with the version of its class. */
+  /**
+   * Identifies a command.
+   *
+   * @param version a hash of the JSON form and version of its class
+   */
   record Fingerprint(int version, long hash) {}
 
   record Query(String name, String json) implements Ask<Answer> {}
@@ -39,7 +43,7 @@ final class RecordCalls {
       String text,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Fingerprint> command) {
 
-    /** A migration changes the hash of a retry, so only equal versions prove a difference. */
+    /** A deploy can change the hash of a retry, so only equal versions prove a difference. */
     boolean isFor(Fingerprint other) {
       return command.stream().allMatch(it -> it.version != other.version || it.hash == other.hash);
     }

@@ -82,7 +82,8 @@ public final class RecordMachine<S extends Record> {
   /**
    * Applies a command unless one of its class was applied with this key, and returns the first
    * reply. After {@link OutcomeUnknownException}, call it again with the same key, on any node. If
-   * the first command had other values, it fails with {@link RejectedException}.
+   * the first command had other values, it fails with {@link RejectedException}, unless a deploy
+   * has changed the class since.
    *
    * @param key 1 to 200 characters. It is kept for {@code troupe.idempotency-ttl}
    */
@@ -138,8 +139,8 @@ public final class RecordMachine<S extends Record> {
   }
 
   private RecordCalls.Fingerprint fingerprint(Command<S, ?> command) {
-    var type = codec.types.of(command).request();
-    return new RecordCalls.Fingerprint(type.version(), type.fingerprint(command));
+    var type = codec.types.of(command);
+    return new RecordCalls.Fingerprint(type.shapeHash(), type.request().fingerprint(command));
   }
 
   private String encode(Request<S, ?> request) {

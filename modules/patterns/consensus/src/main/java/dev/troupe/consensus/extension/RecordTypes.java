@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /** The state, the commands and the queries of one state machine in this build. Thread-safe. */
 final class RecordTypes<S extends Record> {
-  record RequestType(Codec<Object> request, Codec<Object> reply) {}
+  record RequestType(Codec<Object> request, Codec<Object> reply, int shapeHash) {}
 
   final Codec<S> state;
   final IncrementalCodec<S> revisions;
@@ -45,10 +45,12 @@ final class RecordTypes<S extends Record> {
     for (Class<?> type : types) {
       JavaType request = mapper.constructType(type);
       JavaType reply = request.findSuperType(Request.class).containedTypeOrUnknown(1);
+      Codec<Object> ofRequest = codecs.of(mapper, request, Codec.Use.COPIED, Optional.empty());
       var both =
           new RequestType(
-              codecs.of(mapper, request, Codec.Use.COPIED, Optional.empty()),
-              codecs.of(mapper, reply, Codec.Use.COPIED, Optional.empty()));
+              ofRequest,
+              codecs.of(mapper, reply, Codec.Use.COPIED, Optional.empty()),
+              codecs.shapeHash(ofRequest));
       if (!type.isRecord() || requests.put(type.getSimpleName(), both) != null) {
         throw new IllegalArgumentException(
             type + " is not a record, or its simple name is listed twice");

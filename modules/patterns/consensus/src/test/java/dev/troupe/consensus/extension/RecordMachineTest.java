@@ -67,6 +67,15 @@ class RecordMachineTest {
     }
   }
 
+  interface Later {
+    record Join(String name, int copies, String title) implements Command<Names, Integer> {
+      @Override
+      public Result<Names, Integer> applyTo(Names names) {
+        return new RecordMachineTest.Join(title + name, copies).applyTo(names);
+      }
+    }
+  }
+
   /** Changes the state in place, and only then decides. */
   record JoinInPlace(String name, int replyBytes) implements Command<Names, String> {
     @Override
@@ -289,6 +298,29 @@ class RecordMachineTest {
     assertThat(await("n2", it -> it.submit("other", new Join("bob", 1)))).isEqualTo(2);
     assertThat(await("n2", it -> it.submit("", new Join("bob", 1))))
         .isInstanceOf(RejectedException.class);
+  }
+
+  @Test
+  void retryIsRecognizedAfterADeployHasFilledANewField() {
+    start(release(false, 3));
+    assertThat(await("n1", it -> it.submit("key", new Join("ada", 1)))).isEqualTo(1);
+    var later =
+        Release.of(
+            "1.0.0",
+            node ->
+                Behaviors.setup(
+                    context -> {
+                      machines.put(
+                          node.id().name(),
+                          Consensus.get(context.getSystem())
+                              .stateMachine(
+                                  "names", new Names(Set.of()), Later.Join.class, All.class));
+                      return Behaviors.empty();
+                    }));
+    VOTERS.forEach(node -> deploy(node, later));
+
+    assertThat(await("n2", it -> it.submit("key", new Later.Join("ada", 1, "Dr")))).isEqualTo(1);
+    allVotersHave(List.of("ada"));
   }
 
   @Test

@@ -91,6 +91,10 @@ public final class SagaParticipant<T, S> {
       return data.readOfAnyBuild(facts.text(Sagas.DATA));
     }
 
+    private boolean isSameData(Facts first, Facts later) {
+      return data.isSameOfAnyBuild(first.text(Sagas.DATA), later.text(Sagas.DATA));
+    }
+
     /** Starts the participant. */
     public SagaParticipant<T, S> start() {
       Objects.requireNonNull(keyOf, "Call statePer before you start the participant " + name);
@@ -106,7 +110,7 @@ public final class SagaParticipant<T, S> {
                   name,
                   new ParticipantCalls(placement.system(), name),
                   keyOf.compose(this::read),
-                  (first, other) -> data.fingerprint(read(first)) == data.fingerprint(read(other)),
+                  this::isSameData,
                   new TreeMap<>(actions),
                   maxResident));
       return new SagaParticipant<>(this);
