@@ -1,9 +1,11 @@
 package dev.troupe.scenarios;
 
+import dev.troupe.checkers.Verdict;
 import dev.troupe.checkers.history.HistoryRecorder;
 import dev.troupe.harness.run.Run;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Script;
+import dev.troupe.harness.support.Tooling;
 import dev.troupe.reports.html.Report;
 import dev.troupe.reports.html.ReportInput;
 import dev.troupe.reports.live.Replay;
@@ -47,7 +49,15 @@ public record ScenarioRunner(
    * @param result the recording
    * @param verdicts the verdicts
    */
-  public record CompletedRun(Run.Result result, RunResult verdicts) {}
+  public record CompletedRun(Run.Result result, RunResult verdicts) {
+
+    /** Whether nothing went wrong, but the run never got into the scripted situation. */
+    private boolean missedItsSituation() {
+      return result.settled()
+          && verdicts.checks().stream().noneMatch(check -> check.verdict() == Verdict.BROKEN)
+          && (!result.notInjected().isEmpty() || verdicts.reached().containsValue(0L));
+    }
+  }
 
   /** Calls {@link #play(String)} without a Raft trace. */
   public static Outcome play(
@@ -138,7 +148,35 @@ public record ScenarioRunner(
     return play("pattern", cast, raftTrace, title, it -> RunChecker.pattern(script, it));
   }
 
+  /** On real JVMs a fault races with the nodes, so a run that it has missed is repeated once. */
   private CompletedRun play(
+      String name,
+      NodeProgram cast,
+      Optional<RaftTrace> raft,
+      String title,
+      Function<Run.Result, RunResult> checker) {
+    CompletedRun first = playOnce(name, cast, raft, title, checker);
+    if (!stage.world().equals("cluster") || !first.missedItsSituation()) {
+      return first;
+    }
+    Path kept = setAside(folder.orElseThrow().resolve(name));
+    progress.accept(
+        "%s: no check failed, but the scripted situation did not arise. Repeating once; this run's files are in %s"
+            .formatted(name, kept));
+    return playOnce(name, cast, raft, title, checker);
+  }
+
+  private static Path setAside(Path run) {
+    Path kept = run.resolveSibling(run.getFileName() + "-missed");
+    try {
+      Tooling.deleteFolder(kept);
+      return Files.move(run, kept);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot move %s to %s: %s".formatted(run, kept, e), e);
+    }
+  }
+
+  private CompletedRun playOnce(
       String name,
       NodeProgram cast,
       Optional<RaftTrace> raft,
