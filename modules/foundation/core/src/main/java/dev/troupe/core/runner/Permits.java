@@ -101,6 +101,11 @@ final class Permits<C> {
     return 2 * window.size() <= limit.permits();
   }
 
+  /** Returns whether this many calls are at least half of what the limit now allows. */
+  boolean areHalfOrMore(int calls) {
+    return 2 * calls >= window.size();
+  }
+
   int open() {
     return holders.size() + stragglers.size();
   }

@@ -46,7 +46,7 @@ public final class Runner {
   /** The unfinished calls of each item. Only the first is open or waits for a permit. */
   private final Map<String, SequencedSet<Call<?>>> byItem = new LinkedHashMap<>();
 
-  private final SequencedSet<Call<?>> awaitingPermit = new LinkedHashSet<>();
+  private final WaitingCalls<Call<?>> awaitingPermit;
   private @Nullable CompletableFuture<Done> available;
   private boolean isTimerSet;
   private final Optional<Pause> pause;
@@ -74,6 +74,7 @@ public final class Runner {
     this.open = environment.gauges.open(kind, name);
     this.waiting = environment.gauges.waiting(kind, name);
     this.permits = new Permits<>(limit, environment.clock.nanos());
+    this.awaitingPermit = new WaitingCalls<>(permits);
   }
 
   /** Makes a call that waits for no other and has no timeout, because its caller awaits it. */
@@ -135,7 +136,7 @@ public final class Runner {
       var calls = byItem.computeIfAbsent(call.attempt().item(), any -> new LinkedHashSet<>());
       calls.add(call);
       if (calls.size() == 1) {
-        awaitingPermit.add(call);
+        awaitPermit(call);
       }
     }
     if (!environment.register(call)) {
@@ -143,6 +144,10 @@ public final class Runner {
     }
     dispatch();
     return call;
+  }
+
+  private void awaitPermit(Call<?> call) {
+    awaitingPermit.add(call, call.attempt().number() <= 1);
   }
 
   /** Returns whether a call of another item would start at once. */
@@ -190,7 +195,7 @@ public final class Runner {
     if (calls.isEmpty()) {
       byItem.remove(call.attempt().item());
     } else if (wasFirst) {
-      awaitingPermit.add(calls.getFirst());
+      awaitPermit(calls.getFirst());
     }
   }
 
@@ -217,8 +222,7 @@ public final class Runner {
     synchronized (this) {
       long now = environment.clock.nanos();
       while (!awaitingPermit.isEmpty() && permits.isAvailable(now)) {
-        Call<?> call =
-            permits.isNextAProbe() ? awaitingPermit.removeLast() : awaitingPermit.removeFirst();
+        Call<?> call = awaitingPermit.take();
         permits.acquire(call, Actors.capped(call.attempt().timeout()).toNanos(), now);
         turns.add(call);
       }
