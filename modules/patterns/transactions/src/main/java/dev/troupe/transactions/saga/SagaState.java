@@ -413,7 +413,14 @@ final class SagaState {
   List<Event> followed(Event event, Progress before, Instant now) {
     var events = new ArrayList<>(List.of(event));
     Progress after = before.apply(event);
-    definition(after).ifPresent(d -> events.addAll(planner(d, now).from(after)));
+    // After an outage, other timers and replies can come before the timer of the deadline.
+    if (after.status() == SagaStatus.RUNNING
+        && !after.pastDeadline()
+        && after.deadline().filter(it -> !now.isBefore(it)).isPresent()) {
+      events.addAll(followed(new DeadlinePassed(after.id(), now), after, now));
+    } else {
+      definition(after).ifPresent(d -> events.addAll(planner(d, now).from(after)));
+    }
     return events;
   }
 

@@ -3,6 +3,7 @@ package dev.troupe.transactions.typedsaga;
 import static dev.troupe.transactions.saga.SagaStatus.COMPENSATED;
 import static dev.troupe.transactions.saga.SagaStatus.COMPLETED;
 import static dev.troupe.transactions.typedsaga.SagasTest.call;
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,6 +55,41 @@ class SlowStepsTest extends OneNodeOfSagas {
     }
     assertThat(after(ofMinutes(2), 0).status()).isEqualTo(COMPENSATED);
     assertThat(calls).containsExactly("payment 0", "refund payment 0");
+  }
+
+  @Test
+  void pivotDoesNotStartAfterAnOutageThatOutlastsAWaitAndTheDeadline() {
+    flow.deadline(ofSeconds(60));
+    charge(ofMillis(1));
+    flow.sleep("cool-off", ofSeconds(30));
+    flow.step("pay out", it -> calls.add("payout")).asPivot();
+    start(10);
+    SagaFlowTest.restartAfter(sim, ofMinutes(5));
+    sim.runFor(ofSeconds(30));
+    assertThat(calls)
+        .doesNotContain("payout")
+        .filteredOn(it -> it.startsWith("refund"))
+        .hasSize(10);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {50, 300})
+  void sagasThatKeepFailingSlowlyDoNotDelayNewOnes(int failing) {
+    flow.step(
+            "charge",
+            it -> {
+              if (it.data() < failing) {
+                throw new IOException(slowly(ofSeconds(1), "this bank is down"));
+              }
+            })
+        .asPivot();
+    start(failing);
+    sim.runFor(ofSeconds(20));
+    for (int i = failing; i < failing + 5; i++) {
+      int number = i;
+      call(sim, it -> sagas.start("" + number, number));
+      assertThat(after(ofSeconds(3), number).status()).isEqualTo(COMPLETED);
+    }
   }
 
   @Test
