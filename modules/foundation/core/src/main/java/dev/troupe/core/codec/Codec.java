@@ -139,13 +139,22 @@ public record Codec<T>(
   }
 
   /**
-   * Returns whether two stored requests are equal, apart from fields that only one build has.
+   * Returns whether two stored requests are equal, apart from fields that only one has filled.
    *
    * @throws IncompatibleException if one of them cannot be read
    */
   public boolean isSameRequest(String one, String other) {
     try {
       return CommonFields.areEqual(this, one, other);
+    } catch (IOException e) {
+      throw unwritable(e);
+    }
+  }
+
+  /** Returns a hash of the names of a value's fields that are null or empty. */
+  int hashOfUnsetFields(T value) {
+    try {
+      return CommonFields.unsetPaths(new ObjectTree(this, value)).hashCode();
     } catch (IOException e) {
       throw unwritable(e);
     }

@@ -65,10 +65,15 @@ public final class Codecs {
                 system.settings().config(), system.dynamicAccess().classLoader(), mapper, type));
   }
 
-  /** Returns a hash of a type's JSON form and version, which a deploy changes along with them. */
-  public int shapeHash(Codec<?> codec) {
-    return shapeHashes.computeIfAbsent(
-        codec.type().toCanonical(), any -> storedPaths(codec).hashCode());
+  /**
+   * Returns a hash of what a deploy can change in a request: the JSON form and version of its type,
+   * and which fields are filled.
+   */
+  public <T> int shapeHash(Codec<T> codec, T value) {
+    int ofType =
+        shapeHashes.computeIfAbsent(
+            codec.type().toCanonical(), any -> storedPaths(codec).hashCode());
+    return ofType + codec.hashOfUnsetFields(value);
   }
 
   private static List<String> storedPaths(Codec<?> codec) {

@@ -6,11 +6,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Compares two stored requests by the fields that the builds of both have written. A deploy may add
- * and fill a field between a request and its retry, so such a field proves no difference.
+ * Compares two stored requests by the fields that both have filled. Between a request and its
+ * retry, a deploy may add a field or begin to fill one, so such a field proves no difference.
  */
 final class CommonFields {
   /** A field of an object. Its path has no array indexes, since a set has no fixed order. */
@@ -21,9 +22,21 @@ final class CommonFields {
   static boolean areEqual(Codec<?> codec, String one, String other) throws IOException {
     var first = new ObjectTree(codec, codec.decode(one).value());
     var second = new ObjectTree(codec, codec.decode(other).value());
-    Set<String> unwritten = pathsAbsentFrom(stored(codec, one), first);
-    unwritten.addAll(pathsAbsentFrom(stored(codec, other), second));
-    return fingerprintWithout(unwritten, first) == fingerprintWithout(unwritten, second);
+    Set<String> ignored = pathsAbsentFrom(stored(codec, one), first);
+    ignored.addAll(pathsAbsentFrom(stored(codec, other), second));
+    ignored.addAll(unsetPaths(first));
+    ignored.addAll(unsetPaths(second));
+    return fingerprintWithout(ignored, first) == fingerprintWithout(ignored, second);
+  }
+
+  /** Returns the paths of the fields that are null or empty. */
+  static SortedSet<String> unsetPaths(ObjectTree tree) {
+    var paths = new TreeSet<String>();
+    fields(tree.root).stream()
+        .filter(field -> tree.beanAt(field.owner).isPresent())
+        .filter(field -> tree.isUnset(field.owner.get(field.name)))
+        .forEach(field -> paths.add(field.path));
+    return paths;
   }
 
   private static JsonNode stored(Codec<?> codec, String json) throws IOException {

@@ -24,7 +24,7 @@ final class Fingerprint {
     return switch (node.getNodeType()) {
       case OBJECT ->
           node.propertyStream()
-              .filter(field -> !(isBean(node) && isUnset(field.getValue())))
+              .filter(field -> !(isBean(node) && tree.isUnset(field.getValue())))
               .filter(field -> !isDefaultPrimitive(node, field.getKey(), field.getValue()))
               .map(field -> text(field.getKey()) + canonical(field.getValue()))
               .sorted()
@@ -37,11 +37,6 @@ final class Fingerprint {
       case NUMBER -> node.decimalValue().stripTrailingZeros().toString();
       default -> node.asText();
     };
-  }
-
-  /** Whether a field has the value that it gets from data of a build without that field. */
-  private boolean isUnset(JsonNode value) {
-    return value.isNull() || (value.isContainerNode() && value.isEmpty() && !isBean(value));
   }
 
   private boolean isDefaultPrimitive(JsonNode parent, String name, JsonNode value) {

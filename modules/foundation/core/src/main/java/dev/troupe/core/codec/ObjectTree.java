@@ -63,6 +63,12 @@ final class ObjectTree {
     return Optional.ofNullable(byNode.get(node));
   }
 
+  /** Whether a field has the value that it gets from data of a build without that field. */
+  boolean isUnset(JsonNode value) {
+    return value.isNull()
+        || (value.isContainerNode() && value.isEmpty() && beanAt(value).isEmpty());
+  }
+
   boolean isSet(JsonNode node) {
     return sets.contains(node);
   }

@@ -114,7 +114,7 @@ public record JsonValues<T>(Codec<T> codec, Class<T> type) {
   }
 
   /**
-   * Returns whether two stored requests are equal, apart from fields that only one build has.
+   * Returns whether two stored requests are equal, apart from fields that only one has filled.
    *
    * @throws UnreadableException as {@link #readOfAnyBuild} does
    */

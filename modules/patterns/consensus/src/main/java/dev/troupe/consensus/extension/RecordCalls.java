@@ -28,7 +28,7 @@ final class RecordCalls {
   /**
    * Identifies a command.
    *
-   * @param version a hash of the JSON form and version of its class
+   * @param version see {@code Codecs.shapeHash}
    */
   record Fingerprint(int version, long hash) {}
 

@@ -97,7 +97,10 @@ public final class RecordMachine<S extends Record> {
         command,
         (name, json) ->
             new Submit(
-                name, json, Optional.of(group.currentKey(key)), Optional.of(fingerprint(command))),
+                name,
+                json,
+                Optional.of(group.currentKey(key)),
+                Optional.of(codec.types.fingerprint(command))),
         null);
   }
 
@@ -136,11 +139,6 @@ public final class RecordMachine<S extends Record> {
                   })
               .thenCompose(stage -> stage);
         });
-  }
-
-  private RecordCalls.Fingerprint fingerprint(Command<S, ?> command) {
-    var type = codec.types.of(command);
-    return new RecordCalls.Fingerprint(type.shapeHash(), type.request().fingerprint(command));
   }
 
   private String encode(Request<S, ?> request) {

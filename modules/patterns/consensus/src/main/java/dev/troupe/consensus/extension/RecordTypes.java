@@ -15,8 +15,9 @@ import java.util.TreeMap;
 
 /** The state, the commands and the queries of one state machine in this build. Thread-safe. */
 final class RecordTypes<S extends Record> {
-  record RequestType(Codec<Object> request, Codec<Object> reply, int shapeHash) {}
+  record RequestType(Codec<Object> request, Codec<Object> reply) {}
 
+  private final Codecs codecs;
   final Codec<S> state;
   final IncrementalCodec<S> revisions;
   final List<String> commands = new ArrayList<>();
@@ -28,6 +29,7 @@ final class RecordTypes<S extends Record> {
    *     cannot be stored
    */
   RecordTypes(Codecs codecs, S initial, List<? extends Class<?>> types) {
+    this.codecs = codecs;
     var mapper =
         codecs
             .mapper(initial.getClass())
@@ -45,12 +47,10 @@ final class RecordTypes<S extends Record> {
     for (Class<?> type : types) {
       JavaType request = mapper.constructType(type);
       JavaType reply = request.findSuperType(Request.class).containedTypeOrUnknown(1);
-      Codec<Object> ofRequest = codecs.of(mapper, request, Codec.Use.COPIED, Optional.empty());
       var both =
           new RequestType(
-              ofRequest,
-              codecs.of(mapper, reply, Codec.Use.COPIED, Optional.empty()),
-              codecs.shapeHash(ofRequest));
+              codecs.of(mapper, request, Codec.Use.COPIED, Optional.empty()),
+              codecs.of(mapper, reply, Codec.Use.COPIED, Optional.empty()));
       if (!type.isRecord() || requests.put(type.getSimpleName(), both) != null) {
         throw new IllegalArgumentException(
             type + " is not a record, or its simple name is listed twice");
@@ -58,6 +58,11 @@ final class RecordTypes<S extends Record> {
         commands.add(type.getSimpleName());
       }
     }
+  }
+
+  RecordCalls.Fingerprint fingerprint(Request<?, ?> command) {
+    Codec<Object> type = of(command).request;
+    return new RecordCalls.Fingerprint(codecs.shapeHash(type, command), type.fingerprint(command));
   }
 
   /**

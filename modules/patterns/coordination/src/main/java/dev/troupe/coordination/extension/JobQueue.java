@@ -235,7 +235,7 @@ public final class JobQueue<T> {
           .identifiedBy(
               // The attempts do not count, since a deploy during an outage may raise them.
               timed(new Job.Enqueue(name, "", priority, TimeUnit.MILLISECONDS.convert(delay), 1)),
-              Codecs.get(service.protocol().system()).shapeHash(payloads.json().codec()),
+              Codecs.get(service.protocol().system()).shapeHash(payloads.json().codec(), payload),
               payloads.json().fingerprint(payload));
     } catch (IllegalArgumentException unencodable) {
       throw RejectedException.byTroupe(unencodable.getMessage());

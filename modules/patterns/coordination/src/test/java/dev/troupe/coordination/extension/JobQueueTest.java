@@ -282,6 +282,20 @@ class JobQueueTest {
   }
 
   @Test
+  void retryIsRecognizedAfterADeployHasBegunToFillAField() {
+    start(3, "");
+    var unfilled = new LaterParcel(Set.of("anvil"), Optional.empty());
+    var filled = new LaterParcel(Set.of("anvil"), Optional.of("fragile"));
+    Object first =
+        Nodes.await(sim, "n1", it -> it.jobQueue("post", LaterParcel.class).enqueue("k", unfilled));
+
+    assertThat(
+            Nodes.await(
+                sim, "n2", it -> it.jobQueue("post", LaterParcel.class).enqueue("k", filled)))
+        .isEqualTo(first);
+  }
+
+  @Test
   void retryWithAnIdempotencyKeyAddsNoSecondJob() {
     start(3, "");
     on("n2", it -> it.process(this::work));

@@ -12,8 +12,8 @@ import java.util.zip.CRC32;
 
 /**
  * Eight stored bytes by which a finished saga recognizes a start with other data. A shard has only
- * the JSON, so half of them describe its fields, and values are compared only if those are equal.
- * Otherwise the start may be a retry after a deploy. The order of elements does not count.
+ * the JSON, so half of them describe its filled fields, and values are compared only if those are
+ * equal. Otherwise the start may be a retry after a deploy. The order of elements does not count.
  */
 final class DataDigest {
   /** For data that is not known, or is no JSON. */
@@ -34,7 +34,7 @@ final class DataDigest {
           values = 0;
         } else if (token.isStructEnd()) {
           values = enclosing.pop() + (values == 0 ? 0 : checksum(Long.toString(values)));
-        } else if (token.isScalarValue()) {
+        } else if (token.isScalarValue() && token != JsonToken.VALUE_NULL) {
           String field = pathOf(parser.getParsingContext());
           String entry =
               field

@@ -137,10 +137,7 @@ final class SagaStarts<T> {
       case Saga.AlreadyStarted it -> it;
       // Equal sets and maps can have different JSON.
       case Saga.Conflict it
-          when it.facts()
-              .find(Sagas.DATA)
-              .filter(first -> json.isSame(first, request.data()))
-              .isPresent() ->
+          when it.facts().find(Sagas.DATA).filter(first -> isSame(first, request)).isPresent() ->
           it;
       case Saga.Conflict it ->
           throw RejectedException.byTroupe(
@@ -154,6 +151,15 @@ final class SagaStarts<T> {
           throw new UnavailableException(
               Sagas.about(name, key, "was not started: reached " + it.limit()));
     };
+  }
+
+  private boolean isSame(String first, Request<T> request) {
+    try {
+      return json.isSame(first, request.data());
+    } catch (RejectedException unreadable) {
+      throw unknown(
+          request, "exists, with data that this build cannot compare: " + unreadable.getMessage());
+    }
   }
 
   /** A retry from another trace is a conflict with the same data, which counts as a repetition. */

@@ -3,6 +3,7 @@ package dev.troupe.transactions.typedsaga;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.simulation.Release;
 import dev.troupe.simulation.Simulation;
@@ -20,6 +21,8 @@ class RetryAfterADeployTest {
   record Payment(int cents) {}
 
   record LaterPayment(int cents, String currency) {}
+
+  record RenamedPayment(int amount) {}
 
   /** One build of the application. */
   private static final class Build<T> {
@@ -67,7 +70,7 @@ class RetryAfterADeployTest {
   @Test
   void startIsARetryUnlessAFieldOfBothBuildsDiffers() {
     assertThat(isRejected(() -> before.sagas.start("key", new Payment(5)))).isFalse();
-    deploy();
+    deploy(after);
 
     assertThat(isRejected(() -> after.sagas.start("key", new LaterPayment(5, "EUR")))).isFalse();
     assertThat(isRejected(() -> after.sagas.start("key", new LaterPayment(6, "EUR")))).isTrue();
@@ -76,7 +79,7 @@ class RetryAfterADeployTest {
   @Test
   void performIsARetryUnlessAFieldOfBothBuildsDiffers() {
     assertThat(isRejected(() -> before.account.perform("key", "add", new Payment(5)))).isFalse();
-    deploy();
+    deploy(after);
 
     assertThat(isRejected(() -> after.account.perform("key", "add", new LaterPayment(5, "EUR"))))
         .isFalse();
@@ -85,8 +88,26 @@ class RetryAfterADeployTest {
     assertThat(await(() -> after.account.state("")).join()).isEqualTo(5);
   }
 
-  private void deploy() {
-    sim.node("n1").deploy(after.release());
+  @Test
+  void fieldMayBeFilledOneReleaseAfterItWasAdded() {
+    deploy(after);
+    assertThat(isRejected(() -> after.sagas.start("key", new LaterPayment(5, null)))).isFalse();
+    assertThat(isRejected(() -> after.sagas.start("key", new LaterPayment(5, "EUR")))).isFalse();
+    assertThat(isRejected(() -> after.sagas.start("key", new LaterPayment(6, "EUR")))).isTrue();
+  }
+
+  @Test
+  void startHasAnUnknownOutcomeIfTheFirstDataCannotBeRead() {
+    assertThat(isRejected(() -> before.sagas.start("key", new Payment(5)))).isFalse();
+    var renamed = new Build<>(RenamedPayment.class, RenamedPayment::amount);
+    deploy(renamed);
+
+    assertThat(await(() -> renamed.sagas.start("key", new RenamedPayment(5))).exceptionNow())
+        .isInstanceOf(OutcomeUnknownException.class);
+  }
+
+  private void deploy(Build<?> build) {
+    sim.node("n1").deploy(build.release());
     sim.node("n1").crash();
     sim.node("n1").restart();
     sim.runFor(ofSeconds(3));
