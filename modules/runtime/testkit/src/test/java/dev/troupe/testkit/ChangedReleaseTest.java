@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(TroupeExtension.class)
 class ChangedReleaseTest {
   record Mail(String to) {}
+
+  record Payout(long cents, Mail owner, String currency, String note) {
+    Payout {
+      Objects.requireNonNull(owner);
+      Objects.requireNonNull(currency);
+    }
+  }
 
   record Webhook(String event, int attempt) implements Signal.Identified {
     @Override
@@ -62,6 +70,39 @@ class ChangedReleaseTest {
     Files.writeString(file, current.replace("= " + Mail.class.getName(), "= com.example.Letter"));
     Compatibility.check(troupe.system(), file);
     assertThat(file).as("after its class and section were renamed").hasContent(current);
+  }
+
+  @Test
+  void checkNamesWhatWouldStrandStoredWork(TroupeTestKit troupe, @TempDir Path folder)
+      throws IOException {
+    CoordinationService.get(troupe.system()).jobQueue("payouts", Payout.class);
+    var transactions = Transactions.get(troupe.system());
+    transactions.participant("credit", String.class, Long.class).statePer(it -> it, 0L).start();
+    var flow = new SagaFlow<>("wallet", 2, String.class);
+    flow.await(new Signal<>("approval", Mail.class), ofDays(1));
+    transactions.sagas(flow);
+    Path file = folder.resolve("types.txt");
+    Compatibility.check(troupe.system(), file);
+    String current = Files.readString(file);
+
+    record Change(String now, String before, String message) {}
+    for (var it :
+        List.of(
+            new Change("queue payouts", "queue payout", "queue payout is no longer used"),
+            new Change("credit, state = .*", "credit, state = java.lang.String", "state changed"),
+            new Change(
+                "wallet, signal:approval = .*",
+                "wallet, signal:approval = java.lang.Boolean",
+                "give the signal a new name"),
+            new Change("\\.currency = .*", "", ".currency is new"))) {
+      Files.writeString(file, current.replaceAll(it.now(), it.before()));
+      assertThatThrownBy(() -> Compatibility.check(troupe.system(), file), "%s", it)
+          .hasMessageContaining(it.message());
+    }
+
+    Files.writeString(file, current.replaceAll("\\.note = .*", ""));
+    Compatibility.check(troupe.system(), file);
+    assertThat(file).as("after an optional field was added").hasContent(current);
   }
 
   @Test

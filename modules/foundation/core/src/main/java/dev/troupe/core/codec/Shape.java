@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -47,6 +49,7 @@ public final class Shape {
   private final Migrations migrations;
   private final SortedMap<String, String> paths = new TreeMap<>();
   private final SortedSet<String> constants = new TreeSet<>();
+  private final Map<String, BooleanSupplier> nullChecks = new TreeMap<>();
   private final Set<JavaType> enclosing = new LinkedHashSet<>();
 
   /**
@@ -72,6 +75,11 @@ public final class Shape {
   /** Returns the enum constants and the names of subtypes, as JSON. */
   public SortedSet<String> constants() {
     return Collections.unmodifiableSortedSet(constants);
+  }
+
+  /** Returns whether a record's constructor is known to reject null for the field at this path. */
+  public boolean rejectsNull(String path) {
+    return nullChecks.getOrDefault(path, () -> false).getAsBoolean();
   }
 
   private void describe(String path, JavaType type) throws IOException {
@@ -148,6 +156,11 @@ public final class Shape {
     for (Fields.Field field : fields.of(type).all()) {
       field.names().forEach(name -> paths.put(path + "." + name, ALIAS));
       describe(path + "." + field.name(), field.type());
+      if (!field.type().isReferenceType() && !field.type().isContainerType()) {
+        nullChecks.put(
+            path + "." + field.name(),
+            () -> NullProbe.rejectsNull(type.getRawClass(), field.member()));
+      }
       paths.compute(
           path + "." + field.name(),
           (same, kind) -> (field.isRequired() ? REQUIRED : "") + kind + field.format());

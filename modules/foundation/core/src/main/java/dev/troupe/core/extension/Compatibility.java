@@ -22,8 +22,8 @@ import org.apiguardian.api.API;
 
 /**
  * A test that fails if a change of your records or sagas is unsafe to deploy. It keeps the shapes
- * of the types, the type of each queue, and the steps of each saga's versions, in a file, which you
- * commit.
+ * of the types, the types of each queue and participant, and the steps of each saga's versions, in
+ * a file, which you commit.
  */
 @API(status = API.Status.STABLE)
 public final class Compatibility {
@@ -128,6 +128,13 @@ public final class Compatibility {
                   .flatMap(it -> use.changeFrom(it, recorded::containsKey))
                   .ifPresent(problem -> problems.add(name + " " + problem));
             });
+    before.keySet().stream()
+        .filter(name -> !uses.containsKey(name) && !name.startsWith(RecordedUses.OF_SAGA))
+        .forEach(
+            name ->
+                problems.add(
+                    name
+                        + " is no longer used, and another name does not see its data. Keep it until nothing needs that data, and then delete its line"));
     return uses;
   }
 
@@ -196,6 +203,7 @@ public final class Compatibility {
                 it -> Shape.IGNORED.equals(now.get(it)) && !Shape.IGNORED.equals(before.get(it)))
             .map(Compatibility::parent)
             .toList();
+    var shape = new Shape(codec);
     now.forEach(
         (path, is) -> {
           if (path.contains(".") && !before.containsKey(path) && dropping.contains(parent(path))) {
@@ -204,10 +212,10 @@ public final class Compatibility {
                     + " is new beside a dropped field, which looks like a renaming: add it in the next release");
           }
           boolean hasDefault = parent(path).isEmpty() && codec.initial().isPresent();
-          if (is.startsWith(Shape.REQUIRED)
-              && !before.containsKey(path)
+          if (!before.containsKey(path)
               && before.containsKey(parent(path))
-              && !hasDefault) {
+              && !hasDefault
+              && (is.startsWith(Shape.REQUIRED) || shape.rejectsNull(path))) {
             problems.add(
                 path
                     + " is new, and stored data has no value for it: make it an Optional, or migrate the type");

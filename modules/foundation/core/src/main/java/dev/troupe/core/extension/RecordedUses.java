@@ -10,8 +10,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
 /**
- * What the stored items of each queue and step rely on, apart from the shapes of their types, for
- * the file of {@link Compatibility}. Thread-safe.
+ * What the stored items of each queue, participant and step rely on, apart from the shapes of their
+ * types, for the file of {@link Compatibility}. Thread-safe.
  */
 @API(status = API.Status.INTERNAL)
 public final class RecordedUses {
@@ -39,6 +39,9 @@ public final class RecordedUses {
       return !value.contains(" ") && !value.startsWith("java.");
     }
   }
+
+  /** The prefix of the uses that end with their saga's version, which has a section of its own. */
+  public static final String OF_SAGA = "saga ";
 
   private static final PerSystem<SortedMap<String, Use>> DECLARED =
       new PerSystem<>(system -> new ConcurrentSkipListMap<>());

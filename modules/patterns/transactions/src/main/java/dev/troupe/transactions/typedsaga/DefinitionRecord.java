@@ -1,5 +1,7 @@
 package dev.troupe.transactions.typedsaga;
 
+import static dev.troupe.core.extension.RecordedUses.OF_SAGA;
+
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RecordedSteps;
 import dev.troupe.core.extension.RecordedUses;
@@ -18,7 +20,7 @@ record DefinitionRecord(ActorSystem<?> system, SagaDefinition definition) {
     RecordedSteps.declare(system, definition.name(), definition.version(), definition.steps());
     RecordedUses.declare(
         system,
-        "saga %s, data".formatted(definition.name()),
+        OF_SAGA + definition.name() + ", data",
         data.getName(),
         "keep the class, or give the saga a new name");
     for (Stage stage : definition.stages()) {
@@ -28,7 +30,7 @@ record DefinitionRecord(ActorSystem<?> system, SagaDefinition definition) {
 
   private void declare(Step step, boolean isPivot) {
     String place =
-        "saga %s %d, step %s".formatted(definition.name(), definition.version(), step.name());
+        OF_SAGA + "%s %d, step %s".formatted(definition.name(), definition.version(), step.name());
     String kind =
         (LocalStep.isLocal(step.participant()) ? "in the flow" : "on a participant")
             + (step.undo().isPresent() ? ", compensated" : "")
@@ -37,6 +39,13 @@ record DefinitionRecord(ActorSystem<?> system, SagaDefinition definition) {
     if (step.action().request() instanceof LocalStep it && it.result() != Void.class) {
       var unused = JsonValues.of(system, it.result()); // records the shape of the type
       RecordedUses.declare(system, place + ", result", it.result().getName(), NEW_VERSION);
+      if (step.name().startsWith(LocalStep.SIGNAL)) {
+        RecordedUses.declare(
+            system,
+            OF_SAGA + definition.name() + ", " + step.name(),
+            it.result().getName(),
+            "a sender does not know a saga's version, so keep the class, or give the signal a new name");
+      }
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.troupe.transactions.typedsaga;
 import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.RecordedUses;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.settings.Keys;
@@ -91,6 +92,14 @@ public final class SagaParticipant<T, S> {
       return data.readOfAnyBuild(facts.text(Sagas.DATA));
     }
 
+    private void recordUse(String role, Class<?> type) {
+      RecordedUses.declare(
+          placement.system(),
+          "participant %s, %s".formatted(name, role),
+          type.getName(),
+          "keep the class, or use a new participant");
+    }
+
     private boolean isSameData(Facts first, Facts later) {
       return data.isSameOfAnyBuild(first.text(Sagas.DATA), later.text(Sagas.DATA));
     }
@@ -98,6 +107,8 @@ public final class SagaParticipant<T, S> {
     /** Starts the participant. */
     public SagaParticipant<T, S> start() {
       Objects.requireNonNull(keyOf, "Call statePer before you start the participant " + name);
+      recordUse("data", data.type());
+      recordUse("state", stateType);
       int maxResident =
           new Keys(placement.system().settings().config())
               .integer("troupe.saga.max-resident-keys", 2, 100_000_000);
