@@ -130,8 +130,8 @@ groups:
       - alert: TroupeEventNeedsAttention
         # increase() cannot see an event before the first scrape.
         expr: >-
-          increase(troupe_events_total{what=~"saga-parked|saga-version-refused|replica-damaged|replica-diverged|state-unreadable|state-unstorable|outbox-cut-off|clock-refused|two-leaders-in-one-term|two-values-chosen"}[1h]) > 0
-          or (troupe_events_total{what=~"saga-parked|saga-version-refused|replica-damaged|replica-diverged|state-unreadable|state-unstorable|outbox-cut-off|clock-refused|two-leaders-in-one-term|two-values-chosen"} > 0
+          increase(troupe_events_total{what=~"saga-parked|saga-version-refused|replica-damaged|replica-diverged|state-unreadable|state-unstorable|outbox-cut-off|volumes-rolled-back|clock-refused|two-leaders-in-one-term|two-values-chosen"}[1h]) > 0
+          or (troupe_events_total{what=~"saga-parked|saga-version-refused|replica-damaged|replica-diverged|state-unreadable|state-unstorable|outbox-cut-off|volumes-rolled-back|clock-refused|two-leaders-in-one-term|two-values-chosen"} > 0
           unless troupe_events_total offset 1h)
         labels: {severity: warning}
         annotations:

@@ -174,16 +174,45 @@ class PausedCopyTest {
   }
 
   @Test
+  void viewThatIsAheadOfRolledBackVolumesStaysStoppedUntilItIsReset() {
+    var database = new JdbcDataSource();
+    database.setURL("jdbc:h2:mem:ahead-of-a-rollback;DB_CLOSE_DELAY=-1");
+    Function<ActorSystem<?>, ReadModel> view = it -> receipts(it, database);
+    try (var started = simulation("", it -> assertThat(view.apply(it)).isNotNull())) {
+      sim = started.runFor(ofSeconds(20));
+      await(it -> Receipts.persist(it, "kept"));
+      var image = sim.runFor(ofSeconds(5)).node("n1").disk().backup();
+      await(it -> Receipts.persist(it, "lost"));
+      sim.runFor(ofSeconds(5)).node("n1").crash();
+      sim.node("n1").disk().restore(image);
+      sim.node("n1").restart();
+      sim.runFor(ofSeconds(20));
+      for (int i = 0; i < 8; i++) {
+        String text = "new " + i;
+        await(it -> Receipts.persist(it, text));
+      }
+      sim.runFor(ofSeconds(30));
+
+      assertThat(await(it -> view.apply(it).status()).problem().orElseThrow()).contains("--reset");
+      await(it -> view.apply(it).reset());
+      sim.runFor(ofSeconds(20));
+      assertThat(await(it -> view.apply(it).status()).problem()).isEmpty();
+    }
+  }
+
+  private static ReadModel receipts(ActorSystem<?> system, JdbcDataSource database) {
+    return Transactions.get(system)
+        .view("receipts")
+        .create("CREATE TABLE receipts (text VARCHAR(20))")
+        .on(String.class, "INSERT INTO receipts VALUES (?)", text -> List.of(text))
+        .start(database);
+  }
+
+  @Test
   void viewThatIsAheadOfTheRestoredJournalNamesItsRepair() {
     var database = new JdbcDataSource();
     database.setURL("jdbc:h2:mem:ahead-of-a-restore;DB_CLOSE_DELAY=-1");
-    Function<ActorSystem<?>, ReadModel> view =
-        it ->
-            Transactions.get(it)
-                .view("receipts")
-                .create("CREATE TABLE receipts (text VARCHAR(20))")
-                .on(String.class, "INSERT INTO receipts VALUES (?)", text -> List.of(text))
-                .start(database);
+    Function<ActorSystem<?>, ReadModel> view = it -> receipts(it, database);
     try (var started = simulation("", it -> assertThat(view.apply(it)).isNotNull())) {
       sim = started.runFor(ofSeconds(20));
       await(it -> Receipts.persist(it, "kept"));

@@ -2,11 +2,13 @@ package dev.troupe.starter;
 
 import static dev.troupe.starter.RestoreTest.continuous;
 import static java.time.Duration.ofSeconds;
+import static java.util.concurrent.CompletableFuture.completedStage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.clusterjournal.backup.BackupFolder;
 import dev.troupe.clusterjournal.backup.Chain;
 import dev.troupe.clusterjournal.backup.Verification;
+import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.disk.DiskImage;
 import java.io.IOException;
@@ -57,6 +59,17 @@ class VolumeRollbackTest {
         .isEqualTo(newest);
   }
 
+  private static boolean hasReportedARollback(Relay app) {
+    return Relay.VOTERS.stream()
+        .map(
+            node ->
+                app.await(
+                    node,
+                    it -> completedStage(Monitoring.get(it).meters().positive("troupe.events"))))
+        .flatMap(List::stream)
+        .anyMatch(it -> it.tagValues.contains("volumes-rolled-back"));
+  }
+
   private static void assertRestoresLastLap(Relay app, Path folder) throws IOException {
     long lap = app.lap;
     assertNewestPointIsRecent(app, folder);
@@ -71,10 +84,12 @@ class VolumeRollbackTest {
       app.audit();
       var images = snapshot(app);
       runAndBackUp(app, 30);
+      assertThat(hasReportedARollback(app)).isFalse();
       for (int laps : List.of(15, 2)) {
         startFrom(app, images);
         runAndBackUp(app, laps);
         assertNewestPointIsRecent(app, root);
+        assertThat(hasReportedARollback(app)).isTrue();
       }
 
       assertRestoresLastLap(app, root);

@@ -29,6 +29,7 @@ public final class Meters {
           "state-unreadable",
           "state-unstorable",
           "outbox-cut-off",
+          "volumes-rolled-back",
           "clock-refused",
           "two-leaders-in-one-term",
           "two-values-chosen",
@@ -95,6 +96,13 @@ public final class Meters {
   public List<Series> all() {
     exported.complete(Done.done());
     return series.values().stream().flatMap(some -> some.values().stream()).toList();
+  }
+
+  /** Returns the series of one metric that are above zero. That does not count as an export. */
+  public List<Series> positive(String metric) {
+    return series.getOrDefault(metric, Map.of()).values().stream()
+        .filter(it -> it.value() > 0)
+        .toList();
   }
 
   /** Completes when an exporter first reads the series, for gauges that cost requests. */

@@ -174,10 +174,14 @@ public final class BackupRepository {
   }
 
   private CompletionStage<Done> record(Repository next) {
+    boolean isRollback = Generation.of(next.history()) > generation();
     return groups
         .change(0, new Amend(Layout.of(next)))
         .thenApply(
             merged -> {
+              if (isRollback) {
+                groups.node().trace().emit("volumes-rolled-back");
+              }
               learn((Layout) merged);
               return Done.done();
             });

@@ -15,6 +15,7 @@ import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.watch.Wakeups;
 import dev.troupe.clusterjournal.watch.Wakeups.Interest;
 import dev.troupe.journal.query.JournalStreams;
+import dev.troupe.journal.query.OffsetAheadException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -72,6 +73,9 @@ public final class OrderedStreams {
       return end.isEmpty() && parts.stream().allMatch(it -> it.isAtEnd() && it.held().isEmpty());
     }
   }
+
+  /** The distance of a billion writes. The positions of another journal are further away. */
+  private static final long WITHIN_REACH = (1L << 30) * Slices.COUNT;
 
   private final JournalRuntime groups;
   private final ChunkClient chunks;
@@ -205,9 +209,12 @@ public final class OrderedStreams {
 
   private static Part part(Share share, long after, OrderedPage page) {
     if (after > page.newest()) { // continuing would skip future events
-      throw new IllegalArgumentException(
+      String problem =
           "offset %d is past the end of the journal (%d), so it belongs to another journal or to other slices. Rebuild the view from the start: troupe view rebuild NAME --reset"
-              .formatted(after, page.newest()));
+              .formatted(after, page.newest());
+      throw after - page.newest() < WITHIN_REACH
+          ? new OffsetAheadException(problem)
+          : new IllegalArgumentException(problem);
     }
     return new Part(share, page.found(), page.seenTo(), page.newest());
   }

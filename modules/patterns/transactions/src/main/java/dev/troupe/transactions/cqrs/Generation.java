@@ -31,6 +31,17 @@ public record Generation(
     REPLACED
   }
 
+  /** Precedes the source once the journal is known to have lost events that were applied. */
+  static final String AHEAD = "ahead of ";
+
+  boolean isAhead() {
+    return source.startsWith(AHEAD);
+  }
+
+  String eventSource() {
+    return isAhead() ? source.substring(AHEAD.length()) : source;
+  }
+
   /** Returns the schema of its tables. */
   String schema() {
     return "%s_%d".formatted(view, number);

@@ -155,6 +155,20 @@ final class Generations {
         });
   }
 
+  /** Records that a generation has applied events which the journal no longer has. */
+  int markAhead(Generation it) throws SQLException {
+    return transact(
+        (connection, views) ->
+            run(
+                connection,
+                "UPDATE %s SET source = ? WHERE name = ? AND number = ? AND source = ?"
+                    .formatted(views),
+                Generation.AHEAD + it.eventSource(),
+                it.view(),
+                it.number(),
+                it.eventSource()));
+  }
+
   private int replaceUnfinished(Connection connection, String views) throws SQLException {
     return update(
         connection, views, "state = 'REPLACED' WHERE state IN ('BUILDING', 'INCOMPLETE')");
@@ -243,7 +257,7 @@ final class Generations {
           var current = all(connection, views).stream().filter(Generations::serves).findFirst();
           var next = Progress.read(connection, views, built);
           var served = Progress.read(connection, views, current.orElse(built));
-          if (current.isPresent() && current.get().source().equals(built.source())) {
+          if (current.isPresent() && current.get().eventSource().equals(built.source())) {
             boolean isBehind = built.isBehind(current.get());
             if (built.isBehind(target.orElse(built))
                 || !isBehind && built.events() < current.get().events()) {

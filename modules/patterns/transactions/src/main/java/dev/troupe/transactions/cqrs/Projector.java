@@ -2,9 +2,11 @@ package dev.troupe.transactions.cqrs;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.journal.query.ConsumerOffsets;
+import dev.troupe.journal.query.OffsetAheadException;
 import dev.troupe.transactions.cqrs.Generation.State;
 import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.offsets.Envelopes;
@@ -266,10 +268,19 @@ final class Projector {
             (now, failure) -> {
               // Otherwise this actor stopped the stream itself.
               if (streams.remove(it.number(), killSwitch)) {
+                markIfAhead(it, failure);
                 ended(now, failure);
               }
             });
       }
+    }
+  }
+
+  /** New events will reach its offset, and the journal would then let it skip them. */
+  private void markIfAhead(Generation it, Throwable failure) {
+    if (failure != null && Callbacks.cause(failure) instanceof OffsetAheadException) {
+      // If this fails, the next attempt of the stream repeats it.
+      view.runners().sql(() -> view.database().markAhead(it));
     }
   }
 

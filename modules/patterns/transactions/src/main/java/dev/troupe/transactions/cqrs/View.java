@@ -125,6 +125,11 @@ record View(
    * Returns a generation's events after the cursor, including those that this build cannot read.
    */
   Source<EventEnvelope, NotUsed> events(Generation it, Cursor cursor, boolean isLive) {
+    if (it.isAhead()) {
+      return Source.failed(
+          new IllegalArgumentException(
+              "the view has applied events that the journal has lost, as after a rollback of its volumes"));
+    }
     var events = versions.getOrDefault(it.version(), projection).events();
     var lenient = UnreadableEvents.lenient(system(), settings.readJournal());
     BiFunction<Offset, Boolean, Source<EventEnvelope, NotUsed>> read =
