@@ -1,5 +1,6 @@
 package dev.troupe.starter;
 
+import static dev.troupe.simulation.ClusterStage.UPDATE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
@@ -10,6 +11,7 @@ import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.coordination.extension.JobQueue;
 import dev.troupe.simulation.ClusterCheck;
 import dev.troupe.simulation.ClusterStage;
+import dev.troupe.simulation.Release;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Step;
@@ -18,6 +20,7 @@ import dev.troupe.transactions.typedsaga.Sagas;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -29,6 +32,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 @Tag("sweep")
@@ -70,6 +75,42 @@ class CheckedApplicationTest {
     var definition = SagaDefinition.named("order", 1).pivot(Step.of("stok", "reserve")).build();
     var check = startingSagas(it -> Transactions.get(it).sagas(String.class, definition));
     assertThatThrownBy(() -> check.run(1)).hasMessageContainingAll("waits for a deploy", "'stok'");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"order, 2", "renamed, 1"})
+  void releaseThatDropsTheCodeOfUnfinishedSagasFailsTheCheck(String name, int version) {
+    var previous =
+        Release.of(
+            "1.0.0",
+            node ->
+                Behaviors.setup(
+                    context -> {
+                      var sagas = Transactions.get(context.getSystem()).sagas(sleeping("order", 1));
+                      var unused = sagas.start("old", "data");
+                      return Behaviors.empty();
+                    }));
+    var check =
+        ClusterCheck.of(
+                node ->
+                    Behaviors.setup(
+                        context -> {
+                          var unused =
+                              Transactions.get(context.getSystem()).sagas(sleeping(name, version));
+                          return Behaviors.empty();
+                        }))
+            .config("include required(classpath(\"troupe.conf\"))\ntroupe.voters = [n1, n2, n3]")
+            .without(EnumSet.complementOf(EnumSet.of(UPDATE)).toArray(ClusterStage[]::new))
+            .recoveryTimeout(Duration.ofMinutes(1))
+            .previousRelease(previous);
+
+    assertThatThrownBy(() -> check.run(1)).hasMessageContainingAll("waits for a deploy", "'order'");
+  }
+
+  private static SagaFlow<String> sleeping(String name, int version) {
+    var flow = new SagaFlow<>(name, version, String.class);
+    flow.sleep("cool-off", Duration.ofMinutes(30));
+    return flow;
   }
 
   @Test

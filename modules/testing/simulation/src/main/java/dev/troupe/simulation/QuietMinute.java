@@ -37,7 +37,8 @@ record QuietMinute(Simulation sim, List<String> exits, StuckWork stuck, Duration
           failures
               .latestAfter(known)
               .map(it -> it + ". If this is expected, add allowFailure(...) through customize")
-              .or(() -> stuck.latestAfter(position));
+              .or(() -> stuck.latestAfter(position))
+              .or(stuck::stranded);
       if (failure.isEmpty() && behind.get().isEmpty()) {
         return;
       }

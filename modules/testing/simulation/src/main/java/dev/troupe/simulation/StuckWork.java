@@ -1,5 +1,6 @@
 package dev.troupe.simulation;
 
+import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.trace.TraceEvent;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,22 @@ record StuckWork(Simulation sim, boolean allowsParkedSagas) {
           "a saga's step waits for a deploy: %s",
           "saga-version-refused",
           "a saga cannot start: %s");
+
+  /** The gauges of sagas that no running code can continue. Their events may be long past. */
+  private static final List<String> STRANDED =
+      List.of("troupe.sagas.stranded", "troupe.sagas.without.node");
+
+  Optional<String> stranded() {
+    return sim.nodes().stream()
+        .filter(SimulatedNode::isUp)
+        .map(node -> Monitoring.get(node.incarnation().system()).meters())
+        .flatMap(meters -> STRANDED.stream().flatMap(it -> meters.positive(it).stream()))
+        .findFirst()
+        .map(
+            it ->
+                "a saga waits for a deploy: this release lacks version %s of '%s'. Keep a version until its sagas have finished"
+                    .formatted(it.tagValues.get(1), it.tagValues.get(0)));
+  }
 
   /** Returns a position for {@link #latestAfter}. */
   int position() {

@@ -13,6 +13,9 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class StorageFailures {
+  /** Troupe's own actors with this prefix start their children again. */
+  private static final String PARTITION_HOST = "troupe-partitions-";
+
   private boolean isTolerated;
   private final HandledFailures handled;
 
@@ -33,7 +36,7 @@ public final class StorageFailures {
   /** Returns whether the run goes on. */
   boolean accepts(ActorRef actor, Throwable thrown) {
     boolean accepts =
-        isTolerated
+        (isTolerated || actor.path().parent().name().startsWith(PARTITION_HOST))
             && isOfStorage(thrown)
             && actor instanceof ActorRefWithCell child
             && child.getParent() instanceof ActorRefWithCell ref
