@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.core.extension.Compatibility;
 import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Signal;
 import java.io.IOException;
@@ -26,10 +27,17 @@ import org.junit.jupiter.api.io.TempDir;
 class ChangedReleaseTest {
   record Mail(String to) {}
 
-  record Payout(long cents, Mail owner, String currency, String note) {
+  record Payout(long cents, Mail owner, String currency, String note, List<String> tags) {
     Payout {
+      tags = List.copyOf(tags);
       Objects.requireNonNull(owner);
       Objects.requireNonNull(currency);
+    }
+  }
+
+  record Charged(long cents, List<String> fees) {
+    Charged {
+      fees = List.copyOf(fees);
     }
   }
 
@@ -80,9 +88,10 @@ class ChangedReleaseTest {
     transactions.participant("credit", String.class, Long.class).statePer(it -> it, 0L).start();
     var flow = new SagaFlow<>("wallet", 2, String.class);
     flow.await(new Signal<>("approval", Mail.class), ofDays(1));
+    flow.step(Step.of("credit", "debit")).asPivot();
     transactions.sagas(flow);
     Path file = folder.resolve("types.txt");
-    Compatibility.check(troupe.system(), file);
+    Compatibility.check(troupe.system(), file, Charged.class);
     String current = Files.readString(file);
 
     record Change(String now, String before, String message) {}
@@ -94,15 +103,18 @@ class ChangedReleaseTest {
                 "wallet, signal:approval = .*",
                 "wallet, signal:approval = java.lang.Boolean",
                 "give the signal a new name"),
+            new Change("on the participant credit", "on the participant wallet", "debit changed"),
+            new Change("class (.*)Charged", "class $1Billed", "overrides transformClassName"),
+            new Change("\\.fees.* = .*", "", ".fees is new"),
             new Change("\\.currency = .*", "", ".currency is new"))) {
       Files.writeString(file, current.replaceAll(it.now(), it.before()));
       assertThatThrownBy(() -> Compatibility.check(troupe.system(), file), "%s", it)
           .hasMessageContaining(it.message());
     }
 
-    Files.writeString(file, current.replaceAll("\\.note = .*", ""));
+    Files.writeString(file, current.replaceAll("\\.(note|tags).* = .*", ""));
     Compatibility.check(troupe.system(), file);
-    assertThat(file).as("after an optional field was added").hasContent(current);
+    assertThat(file).as("after optional fields were added").hasContent(current);
   }
 
   @Test

@@ -156,7 +156,7 @@ public final class Shape {
     for (Fields.Field field : fields.of(type).all()) {
       field.names().forEach(name -> paths.put(path + "." + name, ALIAS));
       describe(path + "." + field.name(), field.type());
-      if (!field.type().isReferenceType() && !field.type().isContainerType()) {
+      if (!field.type().isReferenceType()) {
         nullChecks.put(
             path + "." + field.name(),
             () -> NullProbe.rejectsNull(type.getRawClass(), field.member()));

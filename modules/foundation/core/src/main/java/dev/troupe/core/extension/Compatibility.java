@@ -49,12 +49,18 @@ public final class Compatibility {
    */
   public static void check(ActorSystem<?> system, Path file, Class<?>... more) {
     var codecs = Codecs.get(system);
-    Stream.of(more).flatMap(Shape::concrete).forEach(type -> JsonValues.of(system, type));
+    List<Class<?>> concrete = Stream.of(more).flatMap(Shape::concrete).toList();
+    concrete.forEach(type -> JsonValues.of(system, type));
     try {
       var recorded = read(file);
       var problems = new ArrayList<String>();
       var lines = new ArrayList<>(List.of(HEADER));
       var uses = usesWithin(system, recorded, problems);
+      var listed =
+          new ListedClasses(
+              concrete, fieldsOf(recorded.get(RecordedUses.SECTION)).keySet(), codecs.used());
+      listed.addTo(uses);
+      problems.addAll(listed.problems(system.settings().config()));
       boolean hasChanged = !uses.equals(fieldsOf(recorded.remove(RecordedUses.SECTION)));
       for (Codec<?> codec : codecs.used()) {
         String type = codec.type().toCanonical();
@@ -65,7 +71,8 @@ public final class Compatibility {
         var shape = withStoredHelpers(new Shape(codec).paths(), before);
         hasChanged |= !shape.equals(before);
         if (before != null) {
-          compare(before, shape, codec).forEach(problem -> problems.add(type + problem));
+          compare(before, shape, codec, listed.contains(type))
+              .forEach(problem -> problems.add(type + problem));
         }
         lines.addAll(List.of("", "[%s] %s".formatted(type, shape.get(""))));
         shape.tailMap(" ").forEach((path, kind) -> lines.add(path + " = " + kind));
@@ -129,7 +136,9 @@ public final class Compatibility {
                   .ifPresent(problem -> problems.add(name + " " + problem));
             });
     before.keySet().stream()
-        .filter(name -> !uses.containsKey(name) && !name.startsWith(RecordedUses.OF_SAGA))
+        .filter(name -> !uses.containsKey(name))
+        .filter(name -> !name.startsWith(RecordedUses.OF_SAGA))
+        .filter(name -> !name.startsWith(ListedClasses.PREFIX))
         .forEach(
             name ->
                 problems.add(
@@ -172,7 +181,10 @@ public final class Compatibility {
   }
 
   private static List<String> compare(
-      SortedMap<String, String> before, SortedMap<String, String> now, Codec<?> codec) {
+      SortedMap<String, String> before,
+      SortedMap<String, String> now,
+      Codec<?> codec,
+      boolean isStoredByPekko) {
     int version = Integer.parseInt(before.get("").replaceAll("\\D", ""));
     if (version != codec.version()) {
       return version <= codec.maxVersion()
@@ -211,11 +223,12 @@ public final class Compatibility {
                 path
                     + " is new beside a dropped field, which looks like a renaming: add it in the next release");
           }
+          boolean isReadAsNull = isStoredByPekko || !is.matches("list|set|map");
           boolean hasDefault = parent(path).isEmpty() && codec.initial().isPresent();
           if (!before.containsKey(path)
               && before.containsKey(parent(path))
               && !hasDefault
-              && (is.startsWith(Shape.REQUIRED) || shape.rejectsNull(path))) {
+              && (is.startsWith(Shape.REQUIRED) || (isReadAsNull && shape.rejectsNull(path)))) {
             problems.add(
                 path
                     + " is new, and stored data has no value for it: make it an Optional, or migrate the type");

@@ -32,7 +32,9 @@ record DefinitionRecord(ActorSystem<?> system, SagaDefinition definition) {
     String place =
         OF_SAGA + "%s %d, step %s".formatted(definition.name(), definition.version(), step.name());
     String kind =
-        (LocalStep.isLocal(step.participant()) ? "in the flow" : "on a participant")
+        (LocalStep.isLocal(step.participant())
+                ? "in the flow"
+                : "on the participant " + step.participant())
             + (step.undo().isPresent() ? ", compensated" : "")
             + (isPivot ? ", the pivot" : "");
     RecordedUses.declare(system, place, kind, NEW_VERSION);

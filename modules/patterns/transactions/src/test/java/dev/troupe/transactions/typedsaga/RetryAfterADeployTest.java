@@ -8,6 +8,7 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.simulation.Release;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.transactions.Transactions;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -38,7 +39,7 @@ class RetryAfterADeployTest {
 
     Release release() {
       var flow = new SagaFlow<>("payment", 1, type);
-      flow.await(new Signal<>("approval", String.class), ofSeconds(600));
+      flow.await(new Signal<>("approval", String.class), Duration.ofMinutes(10));
       return Release.of(
           "1.0.0",
           node ->
