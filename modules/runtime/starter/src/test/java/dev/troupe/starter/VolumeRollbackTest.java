@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The cluster starts from older snapshots of its data volumes, and the backups keep their files.
+ * Which point is the newest after a start from older snapshots of the volumes, or a wrong clock.
  */
 @Tag("slow")
 @Tag("sweep")
@@ -76,6 +76,17 @@ class VolumeRollbackTest {
     Instant newest = Chain.select(folder, Optional.empty()).target().orElseThrow().time();
     app.loseAll(RestoreTest.from(folder, newest));
     assertThat(app.audit()).isEqualTo(lap);
+  }
+
+  @Test
+  void pointsHaveTheClustersTimeIfTheWritersClockIsWrong() throws IOException {
+    String backups = "backup { folder = \"%s\", increment-interval = 2s }".formatted(root);
+    try (var app = new Relay(1, "", node -> node.equals("n2") ? backups : "")) {
+      app.audit();
+      app.sim.node("n2").clocks().jump(ofSeconds(-40));
+      runAndBackUp(app, 2);
+      assertNewestPointIsRecent(app, root);
+    }
   }
 
   @Test

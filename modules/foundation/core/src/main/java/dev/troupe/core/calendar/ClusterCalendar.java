@@ -70,6 +70,19 @@ public final class ClusterCalendar {
   }
 
   /**
+   * Returns the time of this node's wall clock, or that of the calendar if the other voters show
+   * the clock to be wrong by more than a second. It does not start a calendar.
+   */
+  public static Instant correctedWallTime(ActorSystem<?> system, NodeContext node) {
+    Instant wall = node.wall().now();
+    return Optional.ofNullable(INSTANCE.in(system).get())
+        .filter(it -> it.isAgreed() && !it.others.isEmpty())
+        .map(ClusterCalendar::withoutSkips)
+        .filter(it -> Duration.between(it, wall).abs().compareTo(Duration.ofSeconds(1)) > 0)
+        .orElse(wall);
+  }
+
+  /**
    * Replaces the voters that a group or a setting names. The clocks of all those are read.
    *
    * @param source the name of the group or the setting

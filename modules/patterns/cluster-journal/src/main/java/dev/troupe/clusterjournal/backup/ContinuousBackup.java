@@ -281,10 +281,7 @@ public final class ContinuousBackup {
 
   /** A base from the far future means that a clock was wrong, so it does not count. */
   private boolean isDue(PointName newest) {
-    return Duration.between(newest.time(), exports.node().wall().now())
-            .abs()
-            .compareTo(settings.interval())
-        >= 0;
+    return Duration.between(newest.time(), exports.now()).abs().compareTo(settings.interval()) >= 0;
   }
 
   private CompletionStage<Void> write(Survey survey, boolean wantsBase) {

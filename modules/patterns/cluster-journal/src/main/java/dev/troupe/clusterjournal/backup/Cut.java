@@ -47,13 +47,13 @@ public record Cut(Exports exports, List<Located> groups, long began, long at, Su
    */
   public static CompletionStage<Cut> take(
       Exports exports, Survey before, Predicate<GroupSurvey> captures) {
-    long began = exports.node().wall().now().toEpochMilli();
+    long began = exports.now().toEpochMilli();
     return completedStage(before)
         .thenApply(Cut::groupsOf)
         .thenCompose(all -> locate(exports, all, captures))
         .thenCompose(
             groups -> {
-              long at = exports.node().wall().now().toEpochMilli();
+              long at = exports.now().toEpochMilli();
               return exports
                   .surveyor()
                   .survey(List.of())

@@ -14,11 +14,13 @@ import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.consensus.replicatedlog.raft.LogAccess.EntriesGoneException;
 import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.ask.Asks;
+import dev.troupe.core.calendar.ClusterCalendar;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
@@ -50,6 +52,11 @@ public record Exports(
     Section section(boolean whole) {
       return new Section(group.name(), whole, position.index(), position.featureLevel());
     }
+  }
+
+  /** Returns the time for a point. A restore to a time relies on it. */
+  Instant now() {
+    return ClusterCalendar.correctedWallTime(system, node);
   }
 
   /** Returns the members that can export, the leader first. Those of older builds cannot. */

@@ -5,9 +5,11 @@ import dev.troupe.clusterjournal.backup.BackupFolder.Increment;
 import dev.troupe.clusterjournal.protocol.Admin.Repository;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,8 @@ final class History {
    * @param isNewest whether no intact file is known to be newer
    */
   record Unreadable(String damage, boolean isNewest) {}
+
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
   final List<Base> bases;
   final List<Increment> increments;
@@ -125,6 +129,32 @@ final class History {
     return points()
         .filter(it -> isRestorable(it.id()) && !incrementsFrom.containsKey(it.id()))
         .max(PointName::compareTo);
+  }
+
+  /**
+   * Returns the end of a branch that is clearly later than the newest point, although its log is
+   * shorter. Either the data was rolled back together with the folder, so that no node noticed, or
+   * the clock of a second writer was ahead. The files cannot tell which branch is the live one.
+   */
+  Optional<PointName> laterBranch() {
+    return newestRestorable()
+        .flatMap(
+            newest ->
+                points()
+                    .filter(it -> isRestorable(it.id()) && !incrementsFrom.containsKey(it.id()))
+                    .filter(it -> it.history() == newest.history())
+                    .filter(it -> it.time().isAfter(newest.time().plus(CLOCK_TOLERANCE)))
+                    .filter(it -> !Collections.disjoint(ancestors(it.id()), ancestors(newest.id())))
+                    .max(Comparator.comparing(PointName::time)));
+  }
+
+  private Set<Long> ancestors(long point) {
+    var found = new TreeSet<Long>();
+    long at = point;
+    while (found.add(at) && incrementTo.containsKey(at)) {
+      at = incrementTo.get(at).from();
+    }
+    return found;
   }
 
   boolean isRestorable(long point) {

@@ -245,6 +245,10 @@ public final class Verification {
     // A period may since have grown past the end of a short branch.
     var merged = new ArrayList<Period>();
     all.forEach(it -> add(it, merged));
+    if (usable.laterBranch().isPresent()) {
+      merged.sort(Comparator.comparing(Period::until));
+      return merged;
+    }
     // After a wrong clock, the latest time is not that of the newest point.
     usable
         .newestRestorable()

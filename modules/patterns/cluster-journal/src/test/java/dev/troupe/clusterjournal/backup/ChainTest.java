@@ -43,8 +43,10 @@ class ChainTest {
   private BackupFolder folder;
   private int format = 6;
 
-  /** The id of each point is its log index. */
   private Point last;
+
+  /** The id of a point is its log index plus this. */
+  private long idOffset;
 
   private long origin;
   private long serial;
@@ -59,11 +61,17 @@ class ChainTest {
   }
 
   private Point next(double second) {
-    long id = last == null ? 1 : last.id() + 1;
+    long index = last == null ? 1 : PointName.of(last).index() + 1;
     long at = Math.round(second * 1000);
     var details =
         Optional.of(new Details(at, 1000, completeBase, List.of())).filter(any -> format == 6);
-    return new Point(id, at, origin, 0, new TreeMap<>(Map.of(GROUP, new Mark(id, 1, 0))), details);
+    return new Point(
+        index + idOffset,
+        at,
+        origin,
+        0,
+        new TreeMap<>(Map.of(GROUP, new Mark(index, 1, 0))),
+        details);
   }
 
   private static Path write(Path file, Object... records) throws IOException {
@@ -84,15 +92,11 @@ class ChainTest {
   private void increments(double... seconds) throws IOException {
     for (double second : seconds) {
       Point next = next(second);
+      long index = PointName.of(next).index();
       var entries =
-          new Transcript(Optional.empty(), List.of(new Entry(next.id(), 1, new Entry.Blank())));
+          new Transcript(Optional.empty(), List.of(new Entry(index, 1, new Entry.Blank())));
       Path file = format == 6 ? folder.increment(last.id(), PointName.of(next)) : nextSerialFile();
-      write(
-          file,
-          last,
-          new Section(GROUP, false, next.id(), 3),
-          new Data(entries.bytes(), 0, 0),
-          next);
+      write(file, last, new Section(GROUP, false, index, 3), new Data(entries.bytes(), 0, 0), next);
       increments.put(next.id(), file);
       last = next;
     }
@@ -187,6 +191,21 @@ class ChainTest {
     assertThat(restored(12.5)).isEqualTo(3);
     assertThat(restored(16.5)).isEqualTo(7);
     assertThat(newest()).isEqualTo(8);
+  }
+
+  @Test
+  void laterBranchWithAShorterLogIsNotHiddenByTheAbandonedOne() throws IOException {
+    firstBase(10);
+    increments(11);
+    Point snapshot = last;
+    increments(12, 13, 14, 15);
+    last = snapshot;
+    idOffset = 100;
+    increments(600, 601);
+
+    assertThat(verified().intact().periods().getLast().until()).isEqualTo(time(601));
+    assertThat(restored(601)).isEqualTo(104);
+    assertThatThrownBy(this::newest).hasMessageContainingAll("two branches", time(601).toString());
   }
 
   @ParameterizedTest
