@@ -2,6 +2,7 @@ package dev.troupe.starter;
 
 import static dev.troupe.simulation.ClusterStage.UPDATE;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.Duration.ofMinutes;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.coordination.extension.JobQueue;
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.simulation.ClusterCheck;
 import dev.troupe.simulation.ClusterStage;
 import dev.troupe.simulation.Release;
@@ -18,10 +20,12 @@ import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Sagas;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -114,6 +118,23 @@ class CheckedApplicationTest {
   }
 
   @Test
+  void stepThatAlwaysFailsFailsTheCheckAlthoughItsBackoffExceedsAMinute() {
+    var flow = new SagaFlow<>("order", 1, String.class);
+    flow.step(
+            "charge",
+            it -> {
+              throw new IOException("no route");
+            })
+        .retried(RetryPolicy.DEFAULT.withDelays(ofMinutes(4), ofMinutes(4)), ofMinutes(1))
+        .asPivot();
+    var check =
+        startingSagas(it -> Transactions.get(it).sagas(flow))
+            .workload(List.of("o"), (it, id) -> Transactions.get(it).sagas(flow).start(id, "data"));
+
+    assertThatThrownBy(() -> check.run(1)).hasMessageContainingAll("keeps failing", "no route");
+  }
+
+  @Test
   void sagasThatAreParkedFailTheCheckUnlessThatIsAllowed() {
     var flow = new SagaFlow<>("order", 1, String.class);
     flow.step("charge", String.class, it -> "x".repeat(5_000)).asPivot();
@@ -134,6 +155,24 @@ class CheckedApplicationTest {
                 List.of("mail", "mial"),
                 (it, name) ->
                     CoordinationService.get(it).jobQueue(name, String.class).enqueue("m"));
+    assertThat(reportOf(check)).contains("the queues [mial], for which no node starts a worker");
+  }
+
+  @Test
+  @ResourceLock(Resources.SYSTEM_OUT)
+  void passNamesAJobThatNeverEnds() {
+    var check =
+        ClusterCheck.of(node -> mailer(it -> new CompletableFuture<String>()))
+            .config("include required(classpath(\"troupe.conf\"))\ntroupe.voters = [n1, n2, n3]")
+            .without(ClusterStage.values())
+            .workload(
+                List.of("mail"),
+                (it, name) ->
+                    CoordinationService.get(it).jobQueue(name, String.class).enqueue("key", "m"));
+    assertThat(reportOf(check)).contains("whether the job mail ever ends");
+  }
+
+  private static String reportOf(ClusterCheck check) {
     PrintStream usual = System.out;
     var report = new ByteArrayOutputStream();
     System.setOut(new PrintStream(report, true, UTF_8));
@@ -142,8 +181,7 @@ class CheckedApplicationTest {
     } finally {
       System.setOut(usual);
     }
-    assertThat(report.toString(UTF_8))
-        .contains("the queues [mial], for which no node starts a worker");
+    return report.toString(UTF_8);
   }
 
   @Test

@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Says what a pass of a {@link ClusterCheck} means. */
-record CheckReport(ClusterCheck check, Simulation sim, Optional<Outages> workload) {
+record CheckReport(
+    ClusterCheck check, Simulation sim, Optional<Outages> workload, List<String> unfinished) {
   static final String INTERRUPTED_WRITE = "interrupted write";
 
   String text() {
@@ -56,7 +57,15 @@ record CheckReport(ClusterCheck check, Simulation sim, Optional<Outages> workloa
             : "requests and their data: there is no workload");
     all.add("failures that your code catches");
     count(all, sim.timesReached("saga-parked"), "what becomes of the sagas that were parked");
-    count(all, sim.timesReached("job-dead-lettered"), "what becomes of dead-lettered jobs");
+    // Each replica reports a job, and does so again when it recovers.
+    long deadJobs =
+        sim.events().stream()
+            .filter(it -> it.what().equals("job-dead-lettered"))
+            .map(it -> it.text("job"))
+            .distinct()
+            .count();
+    count(all, deadJobs, "what becomes of dead-lettered jobs");
+    all.addAll(unfinished);
     List<String> queues =
         OpenedQueues.withoutWorker(
             sim.nodes().stream()

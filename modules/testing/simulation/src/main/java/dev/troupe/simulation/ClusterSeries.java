@@ -84,12 +84,14 @@ final class ClusterSeries {
     check.ownStages.forEach(
         (name, action) -> stage(name, "the test's stage begins", () -> action.accept(sim)));
     health.requireWorkingSettings(); // of the new release
-    new QuietMinute(sim, exits, new StuckWork(sim, check.allowsParkedSagas), check.recoveryTimeout)
-        .await();
+    List<String> unfinished =
+        new QuietMinute(
+                sim, exits, new StuckWork(sim, check.allowsParkedSagas), check.recoveryTimeout)
+            .await();
     health.awaitRecovery();
     var attempt = sim.context().attempt();
     if (attempt.plan().isEmpty() && !attempt.isRecorded()) { // not while a failure is explained
-      System.out.print(new CheckReport(check, sim, health.workload()).text());
+      System.out.print(new CheckReport(check, sim, health.workload(), unfinished).text());
     }
   }
 

@@ -1,7 +1,9 @@
 package dev.troupe.simulation;
 
+import dev.troupe.core.runner.Call;
 import dev.troupe.simulation.SimulationFailure.Reason;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
@@ -10,7 +12,7 @@ import java.util.function.Supplier;
  * The end of a {@link ClusterCheck}: a minute in which nothing fails, and after which projections
  * have read what was stored before it. A failure may be a late result of the last stage, such as a
  * timeout, so it starts the minute again until the recovery timeout has passed. The minute is
- * longer if a restart is waiting for its backoff.
+ * longer if a restart or retry is waiting for its backoff.
  */
 record QuietMinute(Simulation sim, List<String> exits, StuckWork stuck, Duration timeout) {
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -18,13 +20,15 @@ record QuietMinute(Simulation sim, List<String> exits, StuckWork stuck, Duration
   private static final String KEEPS_FAILING = "something keeps failing without any fault";
   static final String BEHIND = "a projection does not catch up";
 
-  void await() {
+  /** Returns what was still unfinished at the end, for the report. */
+  List<String> await() {
     var failures = sim.context().sharedState().handledFailures();
     Duration deadline = sim.time().plus(timeout);
     exits.clear();
     while (true) {
       long known = failures.count();
       int position = stuck.position();
+      List<Call<?>> calls = stuck.unfinishedCalls();
       Supplier<List<String>> behind = sim.database().activity().projections().behindNow();
       Duration backoff = failures.lastRestart().minus(sim.time()).plusSeconds(10);
       Duration quiet =
@@ -40,7 +44,13 @@ record QuietMinute(Simulation sim, List<String> exits, StuckWork stuck, Duration
               .or(() -> stuck.latestAfter(position))
               .or(stuck::stranded);
       if (failure.isEmpty() && behind.get().isEmpty()) {
-        return;
+        var unfinished = new ArrayList<>(stuck.stillUnfinished(calls));
+        if (failures.lastRestart().compareTo(sim.time()) > 0) {
+          failures
+              .latestAfter(0)
+              .ifPresent(it -> unfinished.add("a retry that is not due yet, after: " + it));
+        }
+        return unfinished;
       }
       if (sim.time().compareTo(deadline) >= 0) {
         throw failure.isPresent()

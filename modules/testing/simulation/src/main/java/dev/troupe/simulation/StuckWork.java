@@ -1,10 +1,15 @@
 package dev.troupe.simulation;
 
 import dev.troupe.core.monitoring.Monitoring;
+import dev.troupe.core.runner.Call;
+import dev.troupe.core.runner.Runner;
 import dev.troupe.core.trace.TraceEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Finds the sagas of a {@link ClusterCheck} that stop without any failed attempt. */
 record StuckWork(Simulation sim, boolean allowsParkedSagas) {
@@ -26,15 +31,33 @@ record StuckWork(Simulation sim, boolean allowsParkedSagas) {
       List.of("troupe.sagas.stranded", "troupe.sagas.without.node");
 
   Optional<String> stranded() {
-    return sim.nodes().stream()
-        .filter(SimulatedNode::isUp)
-        .map(node -> Monitoring.get(node.incarnation().system()).meters())
+    return systems()
+        .map(it -> Monitoring.get(it).meters())
         .flatMap(meters -> STRANDED.stream().flatMap(it -> meters.positive(it).stream()))
         .findFirst()
         .map(
             it ->
                 "a saga waits for a deploy: this release lacks version %s of '%s'. Keep a version until its sagas have finished"
                     .formatted(it.tagValues.get(1), it.tagValues.get(0)));
+  }
+
+  List<Call<?>> unfinishedCalls() {
+    return systems().flatMap(it -> Runner.unfinishedWork(it).stream()).toList();
+  }
+
+  /** Describes those of the calls that have not ended since. They may hang, or just take long. */
+  List<String> stillUnfinished(List<Call<?>> earlier) {
+    Set<Call<?>> now = Set.copyOf(unfinishedCalls());
+    return earlier.stream()
+        .filter(now::contains)
+        .map(Call::describe)
+        .distinct()
+        .map(it -> "whether " + it + " ever ends: a call lasted for the whole final minute")
+        .toList();
+  }
+
+  private Stream<ActorSystem<?>> systems() {
+    return sim.nodes().stream().filter(SimulatedNode::isUp).map(it -> it.incarnation().system());
   }
 
   /** Returns a position for {@link #latestAfter}. */

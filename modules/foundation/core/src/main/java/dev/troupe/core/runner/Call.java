@@ -65,6 +65,11 @@ public final class Call<T extends @Nullable Object> {
     return runner.kind;
   }
 
+  /** Names the code, such as "the job mail". */
+  public String describe() {
+    return "the %s %s".formatted(runner.kind, runner.name);
+  }
+
   public Attempt attempt() {
     return attempt;
   }

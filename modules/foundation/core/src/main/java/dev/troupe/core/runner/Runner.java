@@ -77,6 +77,15 @@ public final class Runner {
     this.awaitingPermit = new WaitingCalls<>(permits);
   }
 
+  /** Returns a node's open and waiting calls of sagas, services, jobs and outboxes. */
+  public static List<Call<?>> unfinishedWork(ActorSystem<?> system) {
+    return !system.hasExtension(CallEnvironment.INSTANCE)
+        ? List.of()
+        : CallEnvironment.INSTANCE.in(system).unfinished().stream()
+            .filter(it -> PAUSED_KINDS.contains(it.kind()))
+            .toList();
+  }
+
   /** Makes a call that waits for no other and has no timeout, because its caller awaits it. */
   public static <T extends @Nullable Object> Call<T> callAlone(
       ActorSystem<?> system,

@@ -26,6 +26,7 @@ final class RetrySites extends Sites {
       Set.of(
           "org/apache/pekko/actor/typed/internal/RestartSupervisor",
           "org/apache/pekko/stream/scaladsl/RestartWithBackoffLogic");
+  private static final String RETRY_POLICY = "dev/troupe/core/extension/RetryPolicy";
   private static final String DELAY = "Lscala/concurrent/duration/FiniteDuration;";
   private static final int FAILURE_PARAMETER = 2;
 
@@ -35,6 +36,7 @@ final class RetrySites extends Sites {
 
   @Override
   Code rewrite(MethodVisitor next, String method, String parameters) {
+    boolean isRetryDelay = type.equals(RETRY_POLICY) && method.equals("delay");
     return new Code(next) {
       @Override
       public void visitCode() {
@@ -60,6 +62,15 @@ final class RetrySites extends Sites {
           super.visitInsn(Opcodes.DUP);
           call(FAILURES, "backsOff", "(" + DELAY + ")V");
         }
+      }
+
+      @Override
+      public void visitInsn(int opcode) {
+        if (opcode == Opcodes.ARETURN && isRetryDelay) {
+          super.visitInsn(Opcodes.DUP);
+          call(FAILURES, "backsOff", "(Ljava/time/Duration;)V");
+        }
+        super.visitInsn(opcode);
       }
 
       private void report(String what) {

@@ -37,6 +37,11 @@ public final class HandledFailures {
 
   /** Called when a supervisor or a stream has chosen the delay before its restart. */
   public static void backsOff(FiniteDuration delay) {
+    backsOff(Duration.ofNanos(delay.toNanos()));
+  }
+
+  /** Called when a saga, job, outbox or view has chosen the delay before its retry. */
+  public static void backsOff(Duration delay) {
     Incarnation node = Incarnation.running();
     if (node != null) {
       long due = node.loop().nanos() + node.toLoopNanos(delay.toNanos());
@@ -46,7 +51,9 @@ public final class HandledFailures {
     }
   }
 
-  /** Returns the simulated time by which every restart that is pending now has happened. */
+  /**
+   * Returns the simulated time by which every restart or retry that is pending now has happened.
+   */
   public Duration lastRestart() {
     lastRestarts.keySet().removeIf(it -> !it.alive());
     return Duration.ofNanos(lastRestarts.values().stream().reduce(0L, Math::max));
