@@ -234,8 +234,9 @@ public final class Sagas<T> {
   /**
    * Compensates a saga, after the current attempts of its steps have ended.
    *
-   * @return whether it is compensating or compensated; false once it has requested its pivot. Fails
-   *     like {@link #signal}, and with {@link UnavailableException} if it must wait for a deploy
+   * @return whether it is compensating or compensated; false once it has requested its pivot, and
+   *     while it is parked. Fails like {@link #signal}, and with {@link UnavailableException} if it
+   *     must wait for a deploy
    */
   public CompletionStage<Boolean> cancel(String key, String reason) {
     return call(
