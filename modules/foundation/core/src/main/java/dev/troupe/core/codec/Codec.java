@@ -9,7 +9,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.text.Texts;
 import java.io.IOException;
 import java.io.Serial;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
@@ -203,11 +206,13 @@ public record Codec<T>(
     var hints = new TypeHints();
     JsonNode tree = versions.migrate(version, hints.attach(stored, types));
     boolean isAsWritten = version == versions.current() && !json.contains(METADATA);
+    var supplied = new TreeSet<String>();
     T value;
     try {
       value = isAsWritten ? mapper.readValue(json, type) : hints.read(mapper, tree, type);
     } catch (JsonProcessingException e) { // The constructor may reject null for a new field.
-      value = hints.read(mapper, withInitial(tree, name -> true), type);
+      supplied.addAll(fieldsThatTheConstructorNeeds(tree, hints));
+      value = hints.read(mapper, withInitial(tree, supplied::contains), type);
     }
     String seen = writer().writeValueAsString(value);
     if ((isAsWritten && json.equals(seen + endOfVersion1()))
@@ -216,10 +221,36 @@ public record Codec<T>(
     }
     var mismatch = new Mismatch(this, tree, value);
     if (!mismatch.absent.isEmpty()) {
-      value = hints.read(mapper, withInitial(tree, mismatch.absent::contains), type);
+      supplied.addAll(mismatch.absent);
+      value = hints.read(mapper, withInitial(tree, supplied::contains), type);
       mismatch = new Mismatch(this, tree, value);
     }
     return new Decoded<>(this, json, version, value, Optional.of(mismatch));
+  }
+
+  /** Any other absent field may have been omitted because it was null, and must stay so. */
+  private Set<String> fieldsThatTheConstructorNeeds(JsonNode tree, TypeHints hints)
+      throws IOException, ClassNotFoundException {
+    var needed = new TreeSet<String>();
+    initialFields().fieldNames().forEachRemaining(needed::add);
+    needed.removeIf(tree::has);
+    for (String name : List.copyOf(needed)) {
+      needed.remove(name);
+      try {
+        hints.read(mapper, withInitial(tree, needed::contains), type);
+      } catch (JsonProcessingException rejected) {
+        needed.add(name);
+      }
+    }
+    return needed;
+  }
+
+  JsonNode initialFields() {
+    try {
+      return initial.isEmpty() ? mapper.missingNode() : new ObjectTree(this, initial.get()).root;
+    } catch (IOException e) {
+      throw unwritable(e);
+    }
   }
 
   private JsonNode withInitial(JsonNode tree, Predicate<String> fields) throws IOException {
@@ -227,7 +258,7 @@ public record Codec<T>(
       return tree;
     }
     var filled = mapper.createObjectNode();
-    for (var field : new ObjectTree(this, initial.get()).root.properties()) {
+    for (var field : initialFields().properties()) {
       if (fields.test(field.getKey())) {
         filled.set(field.getKey(), field.getValue());
       }

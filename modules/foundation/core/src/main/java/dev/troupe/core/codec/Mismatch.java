@@ -104,13 +104,14 @@ final class Mismatch {
       boolean isAbsent = field.names().stream().noneMatch(stored::has);
       boolean isWritten = seen.has(field.name()); // An application may omit default values.
       if (isAbsent && !extra.isEmpty()) {
-        throw new IllegalArgumentException(
-            "%s is not stored, and the stored field '%s' is unknown. If it was renamed, migrate it; if it was removed, name it in @JsonIgnoreProperties"
-                .formatted(label, Texts.cut(extra.fieldNames().next(), 100)));
+        throw looksRenamed(label, extra);
       } else if (isAbsent
           && isWritten
           && hasDefaults
           && (field.type().isPrimitive() || !field.mayBeOmitted())) {
+        if (!emptied.isEmpty() && !isEmpty(codec.initialFields().path(field.name()))) {
+          throw looksRenamed(label, emptied);
+        }
         absent.add(field.name());
       } else if (isWritten
           && field.isRequired()
@@ -132,6 +133,12 @@ final class Mismatch {
             compare(new Place(label(bean, name), ignorals), value, seen.path(name));
           }
         });
+  }
+
+  private static IllegalArgumentException looksRenamed(String absent, ObjectNode unknown) {
+    return new IllegalArgumentException(
+        "%s is not stored, and the stored field '%s' is unknown. If it was renamed, migrate it; if it was removed, name it in @JsonIgnoreProperties"
+            .formatted(absent, Texts.cut(unknown.fieldNames().next(), 100)));
   }
 
   /** A set may have reordered its elements, so they are paired by their common fields first. */

@@ -28,13 +28,19 @@ record DefinitionRecord(ActorSystem<?> system, SagaDefinition definition) {
     }
   }
 
+  private static String performer(Step step) {
+    return switch (step.participant()) {
+      case LocalStep.CALLS -> "in the flow";
+      case LocalStep.WAITS -> "a wait in the flow";
+      default -> "on the participant " + step.participant();
+    };
+  }
+
   private void declare(Step step, boolean isPivot) {
     String place =
         OF_SAGA + "%s %d, step %s".formatted(definition.name(), definition.version(), step.name());
     String kind =
-        (LocalStep.isLocal(step.participant())
-                ? "in the flow"
-                : "on the participant " + step.participant())
+        performer(step)
             + (step.undo().isPresent() ? ", compensated" : "")
             + (isPivot ? ", the pivot" : "");
     RecordedUses.declare(system, place, kind, NEW_VERSION);
