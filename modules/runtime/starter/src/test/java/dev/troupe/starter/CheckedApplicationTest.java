@@ -23,6 +23,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -132,6 +133,22 @@ class CheckedApplicationTest {
             .workload(List.of("o"), (it, id) -> Transactions.get(it).sagas(flow).start(id, "data"));
 
     assertThatThrownBy(() -> check.run(1)).hasMessageContainingAll("keeps failing", "no route");
+  }
+
+  @Test
+  void assertionThatFailsOnceInAStepFailsTheCheck() {
+    var calls = new ArrayList<String>();
+    var flow = new SagaFlow<>("order", 1, String.class);
+    flow.step(
+            "charge",
+            it -> {
+              calls.add(it.data());
+              assertThat(calls.size()).as("overlapping charges").isNotEqualTo(3);
+            })
+        .asPivot();
+    var check = startingSagas(it -> Transactions.get(it).sagas(flow));
+
+    assertThatThrownBy(() -> check.run(1)).hasMessageContaining("overlapping charges");
   }
 
   @Test

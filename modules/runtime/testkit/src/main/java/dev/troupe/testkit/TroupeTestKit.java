@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.calendar.DueWork;
 import dev.troupe.core.calendar.SkippedTime;
+import dev.troupe.core.monitoring.LogSetup;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.StepStatus;
@@ -19,12 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs Troupe's extensions as one node for a unit test. It has a temporary folder of its own, opens
@@ -40,6 +43,7 @@ public final class TroupeTestKit implements AutoCloseable {
   private final Path folder;
   private final Config config;
   private final SkippedTime skipped = new SkippedTime();
+  private final AtomicReference<@Nullable AssertionError> failedAssertion = new AtomicReference<>();
   private ActorTestKit actors;
 
   private TroupeTestKit(Path folder, Config settings) {
@@ -82,8 +86,16 @@ public final class TroupeTestKit implements AutoCloseable {
   }
 
   private ActorTestKit start() {
-    var setup = ActorSystemSetup.create(BootstrapSetup.create(config), skipped);
+    var setup =
+        ActorSystemSetup.create(
+            BootstrapSetup.create(config), skipped, LogSetup.reporting(this::noteFailure));
     return ActorTestKit.create(ActorSystem.create(Behaviors.empty(), "troupe-test", setup));
+  }
+
+  private void noteFailure(Throwable failure) {
+    if (failure instanceof AssertionError it) {
+      failedAssertion.compareAndSet(null, it);
+    }
   }
 
   /** Returns the actor system, from which you get the extensions. A restart replaces it. */
@@ -161,7 +173,12 @@ public final class TroupeTestKit implements AutoCloseable {
     actors = start();
   }
 
-  /** Shuts the node down, and deletes its data. A second call does nothing. */
+  /**
+   * Shuts the node down, and deletes its data. A second call does nothing.
+   *
+   * @throws AssertionError if an assertion has failed in a step, job, outbox or view, which retries
+   *     would otherwise hide
+   */
   @Override
   public void close() {
     if (!Files.exists(folder)) {
@@ -171,6 +188,11 @@ public final class TroupeTestKit implements AutoCloseable {
       stop();
     } finally {
       delete(folder);
+    }
+    AssertionError hidden = failedAssertion.get();
+    if (hidden != null) {
+      throw new AssertionError(
+          "An assertion failed in code that Troupe has called: " + hidden.getMessage(), hidden);
     }
   }
 

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -18,6 +19,7 @@ record QuietMinute(Simulation sim, List<String> exits, StuckWork stuck, Duration
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Duration MAX_BACKOFF = Duration.ofMinutes(15);
   private static final String KEEPS_FAILING = "something keeps failing without any fault";
+  private static final String ASSERTION = "an assertion failed in code that was then retried";
   static final String BEHIND = "a projection does not catch up";
 
   /** Returns what was still unfinished at the end, for the report. */
@@ -36,6 +38,13 @@ record QuietMinute(Simulation sim, List<String> exits, StuckWork stuck, Duration
       sim.runUntil(quiet, () -> !exits.isEmpty() || failures.count() > known);
       if (!exits.isEmpty()) {
         throw sim.failure("a node exits without any fault: %s", exits);
+      }
+      Optional<Throwable> assertion = failures.firstAssertion();
+      if (assertion.isPresent()) {
+        throw SimulationFailure.of(
+            sim,
+            new Reason(ASSERTION + ": " + assertion.get().getMessage(), ASSERTION, false),
+            assertion.get());
       }
       var failure =
           failures

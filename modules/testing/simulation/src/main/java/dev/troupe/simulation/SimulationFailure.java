@@ -1,5 +1,6 @@
 package dev.troupe.simulation;
 
+import dev.troupe.simulation.pekko.HandledFailures;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -63,8 +64,7 @@ public final class SimulationFailure extends AssertionError {
 
   /** ScalaTest's assertions throw no {@link AssertionError}. */
   static boolean isAssertion(Throwable thrown) {
-    return thrown instanceof AssertionError
-        || thrown.getClass().getName().equals("org.scalatest.exceptions.TestFailedException");
+    return HandledFailures.isAssertion(thrown);
   }
 
   /** Wraps a failed assertion of the test. Its kind is the lines that led to the assertion. */

@@ -1,5 +1,6 @@
 package dev.troupe.core.monitoring;
 
+import java.util.function.Consumer;
 import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
@@ -23,6 +24,17 @@ public final class LogSetup extends Setup {
 
   public LogSetup(Sink sink) {
     this.sink = sink;
+  }
+
+  /** Returns a setup that logs as usual, and also passes on each failure that is logged. */
+  public static LogSetup reporting(Consumer<Throwable> failures) {
+    return new LogSetup(
+        (level, event, line, failure) -> {
+          writeToSlf4j(level, event, line, failure);
+          if (failure != null) {
+            failures.accept(failure);
+          }
+        });
   }
 
   static Sink sink(ActorSystem<?> system) {

@@ -22,6 +22,7 @@ public final class HandledFailures {
   private long count;
   private String latest = "";
   private @Nullable Throwable latestCause;
+  private @Nullable Throwable firstAssertion;
 
   HandledFailures(List<Class<? extends Throwable>> allowed) {
     this.allowed = allowed;
@@ -67,6 +68,10 @@ public final class HandledFailures {
     if (causes.stream().anyMatch(this::isAllowed)) {
       return;
     }
+    if (firstAssertion == null) {
+      firstAssertion =
+          causes.stream().filter(HandledFailures::isAssertion).findFirst().orElse(null);
+    }
     if (causes.stream().anyMatch(it -> it == latestCause)) {
       count++;
     } else {
@@ -89,8 +94,19 @@ public final class HandledFailures {
     latest = description;
   }
 
+  /** Returns whether a test framework has thrown it. */
+  public static boolean isAssertion(Throwable thrown) {
+    return thrown instanceof AssertionError
+        || thrown.getClass().getName().equals("org.scalatest.exceptions.TestFailedException");
+  }
+
   private boolean isAllowed(Throwable cause) {
     return allowed.stream().anyMatch(it -> it.isInstance(cause));
+  }
+
+  /** Returns the first failed assertion that a retry or a restart has hidden. */
+  public Optional<Throwable> firstAssertion() {
+    return Optional.ofNullable(firstAssertion);
   }
 
   public long count() {
