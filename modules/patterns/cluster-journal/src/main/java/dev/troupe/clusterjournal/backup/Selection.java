@@ -55,11 +55,14 @@ record Selection(BackupFolder folder, History history) {
       // Not a doubt: another node may have written them to a folder of its own.
       throw new Chain.AbsentException(damaged(newerFilesMissing()).getMessage());
     }
-    if (history.laterBranch().orElse(null) instanceof PointName later) {
+    Optional<PointName> later = history.laterBranch();
+    if (later.isPresent()) {
       throw new Chain.AbsentException(
           "%s has two branches, as after a rollback of the data and backup volumes. One ends at %s, and the other at %s: restore to one of these times"
               .formatted(
-                  folder.path(), history.newestRestorable().orElseThrow().time(), later.time()));
+                  folder.path(),
+                  history.newestRestorable().orElseThrow().time(),
+                  later.get().time()));
     }
     Optional<PointName> newest = history.newest();
     if (!history.withoutPoints.isEmpty()) {

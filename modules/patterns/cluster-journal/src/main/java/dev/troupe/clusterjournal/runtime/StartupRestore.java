@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
@@ -63,7 +64,7 @@ public final class StartupRestore implements LocalNode.Restores {
   private volatile boolean doubts;
 
   /** What this node's restore is doing, while it runs. */
-  private volatile Optional<String> progress = Optional.empty();
+  private volatile Optional<AtomicReference<String>> progress = Optional.empty();
 
   private long ticks;
 
@@ -158,7 +159,7 @@ public final class StartupRestore implements LocalNode.Restores {
     seeder.run();
     groups.promotion().update(); // repeats a read that has failed
     if (++ticks % SECONDS_PER_PROGRESS_LINE == 0) {
-      progress.ifPresent(it -> system.log().info("The restore is {}", it));
+      progress.ifPresent(it -> system.log().info("The restore is {}", it.get()));
     }
   }
 
@@ -204,7 +205,7 @@ public final class StartupRestore implements LocalNode.Restores {
     }
     String detail =
         unusable
-            .or(() -> progress.map(it -> "This node is " + it))
+            .or(() -> progress.map(it -> "This node is " + it.get()))
             .or(() -> runner.state().failure().map(it -> "The last attempt failed: " + it))
             .map(it -> ". " + it)
             .orElse("");
@@ -325,14 +326,13 @@ public final class StartupRestore implements LocalNode.Restores {
     Chain chain = offer.chain().orElseThrow();
     String what = file.orElseThrow() + chain.target().map(it -> " as of " + it.time()).orElse("");
     system.log().info("Verifying and restoring the backup {}", what);
+    // A report can arrive after the end, so it must not set the field.
+    var latest = new AtomicReference<>("reading the backup");
+    progress = Optional.of(latest);
     var options =
-        new JournalRestore.Options(
-            settings.pausesCopy(), offer.fingerprint(), it -> progress = Optional.of(it));
+        new JournalRestore.Options(settings.pausesCopy(), offer.fingerprint(), latest::set);
     return new JournalRestore(system, groups, file.orElseThrow(), chain, options)
-        .run(
-            it ->
-                progress =
-                    Optional.of("committing the backup: %d events so far".formatted(it.events())))
+        .run(it -> latest.set("committing the backup: %d events so far".formatted(it.events())))
         .whenComplete((content, failure) -> progress = Optional.empty())
         .thenAccept(
             it ->
