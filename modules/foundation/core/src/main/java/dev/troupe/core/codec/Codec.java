@@ -219,11 +219,15 @@ public record Codec<T>(
         || seen.equals(mapper.writeValueAsString(tree))) {
       return new Decoded<>(this, json, version, value, Optional.empty());
     }
-    var mismatch = new Mismatch(this, tree, value);
+    boolean isTyped =
+        use != Use.PLAIN
+            && version == versions.current()
+            && (json.endsWith(VERSION_1) || json.contains(METADATA));
+    var mismatch = new Mismatch(this, tree, value, isTyped);
     if (!mismatch.absent.isEmpty()) {
       supplied.addAll(mismatch.absent);
       value = hints.read(mapper, withInitial(tree, supplied::contains), type);
-      mismatch = new Mismatch(this, tree, value);
+      mismatch = new Mismatch(this, tree, value, isTyped);
     }
     return new Decoded<>(this, json, version, value, Optional.of(mismatch));
   }

@@ -19,11 +19,15 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** How stored JSON differs from the value that this build has read from it. */
 final class Mismatch {
   /** The field that holds a value, with what it ignores in that value. */
   private record Place(String label, JsonIgnoreProperties.Value ignorals) {}
+
+  private static final Pattern DATE_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT");
+  private static final Pattern TIME_OR_ZONE = Pattern.compile("[TZ+-]");
 
   /** The fields with a value that this build neither has nor ignores, as {@code Class.field}. */
   final SortedSet<String> unknown = new TreeSet<>();
@@ -38,14 +42,19 @@ final class Mismatch {
   private final Map<Object, ObjectNode> extras = new IdentityHashMap<>();
 
   private final Codec<?> codec;
+  private final boolean isTyped;
   private final Fields fields;
   private final ObjectTree read;
   private boolean hasUnknownFields;
 
   /**
-   * @throws IllegalArgumentException if a field would be invented, or lose a part of its value
+   * @param isTyped whether a codec has written this version. A migration or an untyped client may
+   *     rely on Jackson's conversions
+   * @throws IllegalArgumentException if a field would be invented, converted, or lose a part of its
+   *     value
    */
-  Mismatch(Codec<?> codec, JsonNode stored, Object value) throws IOException {
+  Mismatch(Codec<?> codec, JsonNode stored, Object value, boolean isTyped) throws IOException {
+    this.isTyped = isTyped;
     this.codec = codec;
     this.fields = new Fields(codec.mapper());
     this.read = new ObjectTree(codec, value);
@@ -71,7 +80,24 @@ final class Mismatch {
           "%s would change from %s to %s".formatted(field.label(), stored, seen));
     } else if ((!isEmpty(stored) && seen.isNull()) || losesPrecision(stored, seen)) {
       loses(field);
+    } else if (isTyped && isConverted(stored, seen)) {
+      throw new IllegalArgumentException(
+          field.label() + " was stored with another type: migrate it");
     }
+  }
+
+  private static boolean isConverted(JsonNode stored, JsonNode seen) {
+    if (stored.isTextual() && seen.isTextual()) {
+      String before = stored.asText();
+      return DATE_TIME.matcher(before).lookingAt()
+          && before.startsWith(seen.asText())
+          && TIME_OR_ZONE.matcher(before.substring(seen.asText().length())).lookingAt();
+    }
+    return isScalar(stored) && isScalar(seen) && stored.getNodeType() != seen.getNodeType();
+  }
+
+  private static boolean isScalar(JsonNode value) {
+    return value.isTextual() || value.isNumber() || value.isBoolean();
   }
 
   /** Plain JSON was never compared with its copy, so this build may have written it. */
