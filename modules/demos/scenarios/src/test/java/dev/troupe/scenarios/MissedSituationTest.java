@@ -22,14 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("sweep")
 class MissedSituationTest {
-  private static final String ZOMBIE =
-      """
-      name = zombie, pattern = [fencing], description = "The leader is paused.", nodes = 3
-      workload { kind = invoicing, rate = 40/s }
-      faults = [{ when = batch-half-sent, pause = leader, for = 2s }]
-      settle = 10s, expect = [every-invoice-once], reached = [%s]
-      twin { of = fencing, must-break = every-invoice-once }
-      """;
 
   /** Records the runs that it opens. */
   private record RecordingStage(String world, List<String> runs) implements Stage {
@@ -74,7 +66,16 @@ class MissedSituationTest {
   }
 
   private Outcome play(String world, String situation) throws IOException {
-    Files.writeString(folder.resolve("zombie.conf"), ZOMBIE.formatted(situation));
+    Files.writeString(
+        folder.resolve("zombie.conf"),
+        """
+      name = zombie, pattern = [fencing], description = "The leader is paused.", nodes = 3
+      workload { kind = invoicing, rate = 40/s }
+      faults = [{ when = batch-half-sent, pause = leader, for = 2s }]
+      settle = 10s, expect = [every-invoice-once], reached = [%s]
+      twin { of = fencing, must-break = every-invoice-once }
+      """
+            .formatted(situation));
     var stage = new RecordingStage(world, runs);
     return ScenarioRunner.play(Scripts.named("zombie", folder), stage, 1, folder, "", line -> {});
   }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.calendar.DueWork;
 import dev.troupe.core.calendar.SkippedTime;
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.monitoring.LogSetup;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
@@ -18,9 +19,11 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -43,7 +46,7 @@ public final class TroupeTestKit implements AutoCloseable {
   private final Path folder;
   private final Config config;
   private final SkippedTime skipped = new SkippedTime();
-  private final AtomicReference<@Nullable AssertionError> failedAssertion = new AtomicReference<>();
+  private final AtomicReference<@Nullable Throwable> failedAssertion = new AtomicReference<>();
   private ActorTestKit actors;
 
   private TroupeTestKit(Path folder, Config settings) {
@@ -93,9 +96,11 @@ public final class TroupeTestKit implements AutoCloseable {
   }
 
   private void noteFailure(Throwable failure) {
-    if (failure instanceof AssertionError it) {
-      failedAssertion.compareAndSet(null, it);
-    }
+    Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(10)
+        .filter(Callbacks::isAssertion)
+        .findFirst()
+        .ifPresent(it -> failedAssertion.compareAndSet(null, it));
   }
 
   /** Returns the actor system, from which you get the extensions. A restart replaces it. */
@@ -189,7 +194,7 @@ public final class TroupeTestKit implements AutoCloseable {
     } finally {
       delete(folder);
     }
-    AssertionError hidden = failedAssertion.get();
+    Throwable hidden = failedAssertion.get();
     if (hidden != null) {
       throw new AssertionError(
           "An assertion failed in code that Troupe has called: " + hidden.getMessage(), hidden);

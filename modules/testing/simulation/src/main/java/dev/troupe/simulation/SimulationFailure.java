@@ -1,6 +1,6 @@
 package dev.troupe.simulation;
 
-import dev.troupe.simulation.pekko.HandledFailures;
+import dev.troupe.core.extension.Callbacks;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ public final class SimulationFailure extends AssertionError {
 
   /** ScalaTest's assertions throw no {@link AssertionError}. */
   static boolean isAssertion(Throwable thrown) {
-    return HandledFailures.isAssertion(thrown);
+    return Callbacks.isAssertion(thrown);
   }
 
   /** Wraps a failed assertion of the test. Its kind is the lines that led to the assertion. */

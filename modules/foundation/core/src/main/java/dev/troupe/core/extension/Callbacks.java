@@ -45,4 +45,10 @@ public final class Callbacks {
         failure instanceof CompletionException || failure instanceof ExecutionException;
     return isWrapper && failure.getCause() != null ? cause(failure.getCause()) : failure;
   }
+
+  /** Returns whether a test framework has thrown it. */
+  public static boolean isAssertion(Throwable thrown) {
+    return thrown instanceof AssertionError
+        || thrown.getClass().getName().equals("org.scalatest.exceptions.TestFailedException");
+  }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.simulation.pekko;
 
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.simulation.kernel.CallerFrame;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -69,8 +70,7 @@ public final class HandledFailures {
       return;
     }
     if (firstAssertion == null) {
-      firstAssertion =
-          causes.stream().filter(HandledFailures::isAssertion).findFirst().orElse(null);
+      firstAssertion = causes.stream().filter(Callbacks::isAssertion).findFirst().orElse(null);
     }
     if (causes.stream().anyMatch(it -> it == latestCause)) {
       count++;
@@ -92,12 +92,6 @@ public final class HandledFailures {
   private void add(String description) {
     count++;
     latest = description;
-  }
-
-  /** Returns whether a test framework has thrown it. */
-  public static boolean isAssertion(Throwable thrown) {
-    return thrown instanceof AssertionError
-        || thrown.getClass().getName().equals("org.scalatest.exceptions.TestFailedException");
   }
 
   private boolean isAllowed(Throwable cause) {
