@@ -11,9 +11,9 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Currency;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +44,8 @@ final class NullProbe {
           Duration.ofSeconds(1),
           Optional.empty(),
           List.of(),
-          Set.of(),
-          Map.of());
+          new TreeSet<>(),
+          new TreeMap<>());
 
   private NullProbe() {}
 
