@@ -100,9 +100,7 @@ public final class Meters {
 
   /** Returns the series of one metric that are above zero. That does not count as an export. */
   public List<Series> positive(String metric) {
-    return series.getOrDefault(metric, Map.of()).values().stream()
-        .filter(it -> it.value() > 0)
-        .toList();
+    return series.get(metric).values().stream().filter(it -> it.value() > 0).toList();
   }
 
   /** Completes when an exporter first reads the series, for gauges that cost requests. */
