@@ -82,8 +82,8 @@ public final class RecordMachine<S extends Record> {
   /**
    * Applies a command unless one of its class was applied with this key, and returns the first
    * reply. After {@link OutcomeUnknownException}, call it again with the same key, on any node. If
-   * the first command had other values, it fails with {@link RejectedException}, unless a deploy
-   * has changed the class since.
+   * the first command had other values, it fails with {@link RejectedException}, unless it filled
+   * other fields or its class has changed, as in a retry after a deploy.
    *
    * @param key 1 to 200 characters. It is kept for {@code troupe.idempotency-ttl}
    */
