@@ -90,6 +90,8 @@ public final class RenamedSettings {
   private static final Config FORMER_DEFAULTS =
       ConfigFactory.parseResources(RenamedSettings.class.getClassLoader(), FORMER_DEFAULTS_FILE);
 
+  private static volatile ConfigValue newest; // the last block `troupe` that had nothing to move
+
   private RenamedSettings() {}
 
   /**
@@ -98,7 +100,12 @@ public final class RenamedSettings {
    * @throws SettingsException if both names are set, to different values
    */
   public static Config apply(Config config) {
-    return apply(config, "troupe", "troupe");
+    ConfigValue block = config.root().get("troupe");
+    Config result = block == newest ? config : apply(config, "troupe", "troupe");
+    if (result == config) {
+      newest = block;
+    }
+    return result;
   }
 
   /**
