@@ -86,8 +86,13 @@ public final class Meters {
   private final BiConsumer<String, Details> log;
 
   Meters(BiConsumer<String, Details> log) {
+    this(log, METRICS.stream().map(Metric::name).toList());
+  }
+
+  /** Has only the named metrics, which keeps the interleavings of a model checker short. */
+  Meters(BiConsumer<String, Details> log, List<String> metrics) {
     this.log = log;
-    METRICS.forEach(metric -> series.put(metric.name(), new ConcurrentSkipListMap<>()));
+    metrics.forEach(name -> series.put(name, new ConcurrentSkipListMap<>()));
     Metric events = SOURCES.get("event").getFirst().metric();
     ALERTING_EVENTS.forEach(event -> add(events, List.of(event), 0));
   }

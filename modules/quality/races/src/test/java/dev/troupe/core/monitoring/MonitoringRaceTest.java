@@ -5,6 +5,7 @@ import static dev.troupe.races.Races.explore;
 import static dev.troupe.races.Races.inParallel;
 
 import dev.troupe.races.Races.Action;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class MonitoringRaceTest {
   void counterLosesNoIncrement() {
     explore(
         () -> {
-          var meters = new Meters((event, details) -> {});
+          var meters = new Meters((event, details) -> {}, List.of("troupe.events"));
           Action count = () -> meters.update("event", NONE);
           count.run();
           var counter = meters.all().getFirst();
@@ -30,7 +31,7 @@ class MonitoringRaceTest {
   void newSubscriberReceivesANewSeriesOnce() {
     explore(
         () -> {
-          var meters = new Meters((event, details) -> {});
+          var meters = new Meters((event, details) -> {}, List.of("troupe.events"));
           var received = new AtomicInteger();
           return inParallel(
                   () -> meters.update("event", NONE),
