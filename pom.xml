@@ -124,12 +124,16 @@
     <tests.cluster.skip>${skipTests}</tests.cluster.skip>
     <skipTests>false</skipTests>
     <test.jvm.more/>
+    <!-- Flags that suit this machine. -->
+    <test.jvm.machine/>
+    <!-- Error Prone needs a JVM with access to the compiler's internals. scripts/test makes Maven's own such a JVM. -->
+    <lint.fork>true</lint.fork>
     <!--
       Several test JVMs share a small machine and live for a minute or two. In that time the optimizing compiler
       costs more than it saves. The sizes of metaspace and code cache avoid full collections while classes load.
       A full collection leaves no dead objects, which the tests that measure the heap would count.
     -->
-    <test.jvm>-Xmx512m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -Dtroupe.simulation.checks=all -Dtroupe.simulation.reuse=true -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</test.jvm>
+    <test.jvm>-Xmx512m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -Dtroupe.simulation.checks=all -Dtroupe.simulation.reuse=true -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 ${test.jvm.machine}</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -857,7 +861,7 @@
                   <testIncludes>none,${lint.files}</testIncludes>
                   <outputDirectory>${project.build.directory}/lint</outputDirectory>
                   <implicit>none</implicit>
-                  <fork>true</fork>
+                  <fork>${lint.fork}</fork>
                   <annotationProcessorPaths combine.self="override">
                     <path>
                       <groupId>com.google.errorprone</groupId>

@@ -23,8 +23,10 @@ final class SharedJvm {
           "-XX:MaxInlineLevel=9",
           "-XX:FreqInlineSize=150",
           "-XX:ReservedCodeCacheSize=400m",
-          "-Xmx1g",
-          "-Xmn400m");
+          "-Xmx1500m",
+          "-Xmn900m");
+
+  private static final int FIRST_JDK_WITH_COMPACT_HEADERS = 25;
 
   private static final Duration LIMIT = Duration.ofHours(4);
 
@@ -49,6 +51,9 @@ final class SharedJvm {
     classPath.addAll(TestKiller.launcher(root));
 
     var main = new ArrayList<>(FLAGS);
+    if (Runtime.version().feature() >= FIRST_JDK_WITH_COMPACT_HEADERS) {
+      main.add("-XX:+UseCompactObjectHeaders");
+    }
     Stream.of(args).filter(arg -> arg.startsWith("-")).forEach(main::add);
     main.add(SharedJvmMain.class.getName());
     modules.forEach(module -> main.add(module.folder().resolve("target").toString()));
