@@ -219,15 +219,16 @@ public record Codec<T>(
         || seen.equals(mapper.writeValueAsString(tree))) {
       return new Decoded<>(this, json, version, value, Optional.empty());
     }
-    boolean isTyped =
-        use != Use.PLAIN
-            && version == versions.current()
-            && (json.endsWith(VERSION_1) || json.contains(METADATA));
-    var mismatch = new Mismatch(this, tree, value, isTyped);
+    boolean isMarked = json.endsWith(VERSION_1) || json.contains(METADATA);
+    Conversions conversions =
+        use == Use.PLAIN || version != versions.current()
+            ? Conversions.ALL
+            : isMarked ? Conversions.NONE : Conversions.LOSSLESS;
+    var mismatch = new Mismatch(this, tree, value, conversions);
     if (!mismatch.absent.isEmpty()) {
       supplied.addAll(mismatch.absent);
       value = hints.read(mapper, withInitial(tree, supplied::contains), type);
-      mismatch = new Mismatch(this, tree, value, isTyped);
+      mismatch = new Mismatch(this, tree, value, conversions);
     }
     return new Decoded<>(this, json, version, value, Optional.of(mismatch));
   }

@@ -19,15 +19,11 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /** How stored JSON differs from the value that this build has read from it. */
 final class Mismatch {
   /** The field that holds a value, with what it ignores in that value. */
   private record Place(String label, JsonIgnoreProperties.Value ignorals) {}
-
-  private static final Pattern DATE_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT");
-  private static final Pattern TIME_OR_ZONE = Pattern.compile("[TZ+-]");
 
   /** The fields with a value that this build neither has nor ignores, as {@code Class.field}. */
   final SortedSet<String> unknown = new TreeSet<>();
@@ -42,19 +38,19 @@ final class Mismatch {
   private final Map<Object, ObjectNode> extras = new IdentityHashMap<>();
 
   private final Codec<?> codec;
-  private final boolean isTyped;
+  private final Conversions conversions;
   private final Fields fields;
   private final ObjectTree read;
   private boolean hasUnknownFields;
 
   /**
-   * @param isTyped whether a codec has written this version. A migration or an untyped client may
-   *     rely on Jackson's conversions
+   * @param conversions those that the value's writer may rely on
    * @throws IllegalArgumentException if a field would be invented, converted, or lose a part of its
    *     value
    */
-  Mismatch(Codec<?> codec, JsonNode stored, Object value, boolean isTyped) throws IOException {
-    this.isTyped = isTyped;
+  Mismatch(Codec<?> codec, JsonNode stored, Object value, Conversions conversions)
+      throws IOException {
+    this.conversions = conversions;
     this.codec = codec;
     this.fields = new Fields(codec.mapper());
     this.read = new ObjectTree(codec, value);
@@ -80,24 +76,10 @@ final class Mismatch {
           "%s would change from %s to %s".formatted(field.label(), stored, seen));
     } else if ((!isEmpty(stored) && seen.isNull()) || losesPrecision(stored, seen)) {
       loses(field);
-    } else if (isTyped && isConverted(stored, seen)) {
+    } else if (!conversions.allow(stored, seen)) {
       throw new IllegalArgumentException(
           field.label() + " was stored with another type: migrate it");
     }
-  }
-
-  private static boolean isConverted(JsonNode stored, JsonNode seen) {
-    if (stored.isTextual() && seen.isTextual()) {
-      String before = stored.asText();
-      return DATE_TIME.matcher(before).lookingAt()
-          && before.startsWith(seen.asText())
-          && TIME_OR_ZONE.matcher(before.substring(seen.asText().length())).lookingAt();
-    }
-    return isScalar(stored) && isScalar(seen) && stored.getNodeType() != seen.getNodeType();
-  }
-
-  private static boolean isScalar(JsonNode value) {
-    return value.isTextual() || value.isNumber() || value.isBoolean();
   }
 
   /** Plain JSON was never compared with its copy, so this build may have written it. */

@@ -29,6 +29,8 @@ class ChangedTypeTest {
 
   record AsLong(long value) {}
 
+  record AsDouble(double value) {}
+
   record AsText(String value) {}
 
   record AsFlag(boolean value) {}
@@ -71,9 +73,54 @@ class ChangedTypeTest {
         .hasMessageContainingAll(".value", "migrate");
   }
 
+  static Stream<Arguments> losses() {
+    return Stream.of(
+        Arguments.of("1798675200000", AsInstant.class),
+        Arguments.of("\"0012345\"", AsLong.class),
+        Arguments.of("\"+4930123\"", AsLong.class),
+        Arguments.of("\"\"", AsLong.class),
+        Arguments.of("\"\"", AsFlag.class),
+        Arguments.of("\"9007199254740993\"", AsDouble.class),
+        Arguments.of("2", AsFlag.class),
+        Arguments.of("[\"007\"]", AsLongs.class),
+        Arguments.of("\"1970-01-01T09:30:00\"", AsDate.class));
+  }
+
+  @ParameterizedTest
+  @MethodSource("losses")
+  void lossStopsTheReadOfAValueWithoutAVersion(String field, Class<?> type) {
+    assertThatThrownBy(() -> codec(type).decode("{\"value\":%s}".formatted(field)))
+        .isInstanceOf(Codec.IncompatibleException.class)
+        .hasMessageContainingAll(".value", "migrate");
+  }
+
   @Test
-  void wideningAndTheJsonOfUntypedClientsAreRead() {
+  void lossStopsTheReadOfAPlainJdkValue() {
+    assertThatThrownBy(() -> read("007", Long.class))
+        .isInstanceOf(Codec.IncompatibleException.class);
+  }
+
+  static Stream<Arguments> ofUntypedClients() {
+    return Stream.of(
+        Arguments.of("\"5\"", new AsLong(5)),
+        Arguments.of("\"1.10\"", new AsDouble(1.1)),
+        Arguments.of("5", new AsText("5")),
+        Arguments.of("1", new AsFlag(true)),
+        Arguments.of("\"true\"", new AsFlag(true)),
+        Arguments.of("60", new AsInstant(Instant.ofEpochSecond(60))),
+        Arguments.of("\"1970-01-01T00:00:00.000Z\"", new AsDate(LocalDate.EPOCH)),
+        Arguments.of("\"1970-01-01T09:30:00Z\"", new AsDateTime(LocalDate.EPOCH.atTime(9, 30))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("ofUntypedClients")
+  void valueWithoutAVersionIsConvertedIfNothingIsLost(String field, Object expected) {
+    assertThat(codec(expected.getClass()).decode("{\"value\":%s}".formatted(field)).value())
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void wideningIsRead() {
     assertThat(read(new AsInt(5), AsLong.class)).isEqualTo(new AsLong(5));
-    assertThat(codec(AsLong.class).decode("{\"value\":\"5\"}").value()).isEqualTo(new AsLong(5));
   }
 }

@@ -1,0 +1,65 @@
+package dev.troupe.core.codec;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
+import java.util.regex.Pattern;
+
+/** Which of Jackson's conversions of a stored scalar to its field's type are accepted. */
+enum Conversions {
+  /** A codec has written the value, so a conversion means that the field's type has changed. */
+  NONE,
+
+  /** An untyped client may have written the value, with {@code "5"} for a number. */
+  LOSSLESS,
+
+  /** The value is a migration's result, or plain JSON. */
+  ALL;
+
+  private static final Pattern DATE_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT");
+  private static final Pattern TIME_OR_ZONE = Pattern.compile("[TZ+-]");
+  private static final Pattern MIDNIGHT_OR_UTC = Pattern.compile("(T[0:.]+)?(Z|\\+00:00)?");
+  private static final Pattern NUMBER =
+      Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d{1,4})?");
+
+  /** What epoch milliseconds become when they are read as seconds. */
+  private static final Pattern FAR_FUTURE = Pattern.compile("\\+\\d{5,}-\\d\\d-\\d\\d");
+
+  /**
+   * @param seen what this build writes for the value that it has read
+   */
+  boolean allow(JsonNode stored, JsonNode seen) {
+    if (this == ALL || !isScalar(stored) || !isScalar(seen)) {
+      return true;
+    } else if (stored.isTextual() && seen.isTextual()) {
+      String cut = cutFromDate(stored.asText(), seen.asText());
+      return cut.isEmpty() || (this == LOSSLESS && MIDNIGHT_OR_UTC.matcher(cut).matches());
+    }
+    return stored.getNodeType() == seen.getNodeType()
+        || (this == LOSSLESS && meansTheSame(stored, seen));
+  }
+
+  private static boolean isScalar(JsonNode value) {
+    return value.isTextual() || value.isNumber() || value.isBoolean();
+  }
+
+  /** Returns the time or zone that was dropped from a date, if any. */
+  private static String cutFromDate(String stored, String seen) {
+    boolean isShorter = DATE_TIME.matcher(stored).lookingAt() && stored.startsWith(seen);
+    String cut = isShorter ? stored.substring(seen.length()) : "";
+    return TIME_OR_ZONE.matcher(cut).lookingAt() ? cut : "";
+  }
+
+  private static boolean meansTheSame(JsonNode stored, JsonNode seen) {
+    String text = stored.asText().strip();
+    if (seen.isBoolean()) {
+      return stored.isTextual() ? !text.isEmpty() : text.equals("0") || text.equals("1");
+    } else if (seen.isTextual()) {
+      return !FAR_FUTURE.matcher(seen.asText()).lookingAt();
+    } else if (NUMBER.matcher(text).matches()) {
+      return new BigDecimal(text).compareTo(new BigDecimal(seen.asText())) == 0;
+    }
+    // A date or a name may be written as a number. Leading zeros and signs would be lost.
+    return text.chars().anyMatch(it -> Character.isLetter(it) || it == ':')
+        || text.lastIndexOf('-') > 0;
+  }
+}
