@@ -256,6 +256,11 @@ class StoredFormTest {
   }
 
   @Test
+  void liftOfTokensKeepsItsStoredForm() throws IOException {
+    assertForms(Stream.of(new Admin.LiftTokens(Journal.FIRST_TOKEN + 9)), "lift-1.txt");
+  }
+
+  @Test
   void fencingTokensKeepTheirStoredForm(@TempDir Path folder) throws IOException {
     long token = Journal.FIRST_TOKEN + 9;
     List<Object> changes =

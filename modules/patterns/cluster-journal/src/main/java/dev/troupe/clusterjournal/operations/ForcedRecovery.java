@@ -9,9 +9,11 @@ import dev.troupe.clusterjournal.admin.GroupSurvey;
 import dev.troupe.clusterjournal.admin.Plans;
 import dev.troupe.clusterjournal.admin.SplitHistory;
 import dev.troupe.clusterjournal.admin.Survey;
+import dev.troupe.clusterjournal.backup.Generation;
 import dev.troupe.clusterjournal.backup.RestoredTokens;
 import dev.troupe.clusterjournal.protocol.Admin.Catalog;
 import dev.troupe.clusterjournal.protocol.Admin.Forced;
+import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Failures;
@@ -169,12 +171,15 @@ public record ForcedRecovery(ActorSystem<?> system, JournalRuntime groups) {
   }
 
   /**
-   * A restored journal's tokens follow the clock. Skipping more than that would put them above the
-   * first token of the next restore.
+   * After a restore or a rollback, tokens follow the clock. Skipping more than that would put them
+   * above the first token of the next restore.
    */
   private long tokenFloor(ForcedGroup it) {
-    boolean wasRestored = groups.placement().layout().restored().orElse(0L) > 0;
-    return wasRestored && it.source().members().featureLevel() >= FeatureLevel.LEVEL_4
+    Layout layout = groups.placement().layout();
+    boolean followsClock =
+        layout.restored().orElse(0L) > 0
+            || layout.repository().filter(of -> Generation.rollbacks(of.history()) > 0).isPresent();
+    return followsClock && it.source().members().featureLevel() >= FeatureLevel.LEVEL_4
         ? RestoredTokens.at(groups.node().wall().now())
         : 0;
   }

@@ -32,8 +32,9 @@ public final class Admin {
   public sealed interface Operation extends Change {
 
     default int requiredFeatureLevel() {
-      if (this instanceof Amend(Layout it)
-          && (it.repository().isPresent() || it.restoredPoint().isPresent())) {
+      if (this instanceof LiftTokens
+          || this instanceof Amend(Layout it)
+              && (it.repository().isPresent() || it.restoredPoint().isPresent())) {
         return FeatureLevel.LEVEL_4;
       }
       return this instanceof ExpectRestore
@@ -96,6 +97,9 @@ public final class Admin {
   public record Forced(
       List<LostDisk> lost, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long tokenFloor)
       implements Operation {}
+
+  /** Lifts lower fencing tokens to the floor, which voids their claims. Needs feature level 4. */
+  public record LiftTokens(long floor) implements Operation {}
 
   /**
    * Merges a plan or a deletion into the group's layout, and replies with that {@link Layout}. In

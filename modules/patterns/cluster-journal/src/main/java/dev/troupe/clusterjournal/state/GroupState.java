@@ -178,6 +178,10 @@ final class GroupState {
         writers.voidClaims(tokenFloor);
         yield new Done();
       }
+      case Admin.LiftTokens(long floor) -> {
+        writers.continueAfter(floor);
+        yield new Done();
+      }
       case Admin.Amend it -> {
         if (layout.apply(it)) {
           positions.skipLostPositions();

@@ -95,7 +95,7 @@ final class Writers {
     return tokens.last();
   }
 
-  /** After a restore, voids the claims that are below the tokens of the restored journal. */
+  /** After a restore or a rollback, voids the claims that are below the new tokens. */
   void continueAfter(long token) {
     if (token > tokens.last()) {
       store(new Tokens(token, token));

@@ -50,6 +50,9 @@ public final class Machine {
 
   private static final long MAX_LOST_TOKENS = 1L << 32;
 
+  /** In the seed's session, the sequence number of {@link #liftingTokens}. */
+  private static final long LIFT = -1;
+
   /** The result of applying an entry. */
   sealed interface Outcome permits Noted, Deferred, Opened, Done, Taken, Expired {}
 
@@ -136,6 +139,11 @@ public final class Machine {
         user.skipTokens(last -> last < floor ? floor : last + MAX_LOST_TOKENS);
         yield new Done(entry.index(), Bytes.NONE);
       }
+      case Command it when liftsTokens(it) -> {
+        long floor = ByteBuffer.wrap(it.bytes().array()).getLong();
+        user.skipTokens(last -> Math.max(last, floor));
+        yield new Done(entry.index(), Bytes.NONE);
+      }
       case Command part when part.session() == Seed.SESSION && entry.term() >= Seed.FIRST_TERM -> {
         if (!isSeeded) {
           seed.add(part).ifPresent(whole -> continueFrom(whole, entry.term()));
@@ -159,6 +167,17 @@ public final class Machine {
         floor == 0
             ? Bytes.NONE
             : new Bytes(ByteBuffer.allocate(Long.BYTES).putLong(floor).array()));
+  }
+
+  /** Returns the command that lifts lower tokens to the floor, from feature level 4. */
+  static Command liftingTokens(long floor) {
+    return new Command(Seed.SESSION, LIFT, skippingTokens(floor).bytes());
+  }
+
+  static boolean liftsTokens(Command it) {
+    return it.session() == Seed.SESSION
+        && it.sequence() == LIFT
+        && it.bytes().length() == Long.BYTES;
   }
 
   boolean isSeeded() {

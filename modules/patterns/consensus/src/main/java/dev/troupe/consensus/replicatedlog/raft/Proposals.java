@@ -56,7 +56,9 @@ final class Proposals {
           request,
           "the command has %d bytes, at most %d are allowed: split it, or raise max-command-bytes"
               .formatted(request.command().length(), limits.commandBytes()));
-    } else if (request.session() != Propose.NO_SESSION && request.id() < 1) {
+    } else if (request.session() != Propose.NO_SESSION
+        && request.id() < 1
+        && !Machine.liftsTokens(command)) {
       refuse(request, "the commands of a session are numbered from 1, not " + request.id());
     } else if (fault(command).isPresent()) {
       refuse(request, fault(command).get());
