@@ -14,8 +14,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -115,6 +119,40 @@ class ChangedReleaseTest {
     Files.writeString(file, current.replaceAll("\\.(note|tags).* = .*", ""));
     Compatibility.check(troupe.system(), file);
     assertThat(file).as("after optional fields were added").hasContent(current);
+  }
+
+  record Line(String item, String warehouse) {}
+
+  record LineWithNote(String note, String item, String warehouse) {}
+
+  @Test
+  void checkNamesAChangedKeyOfAParticipant(TroupeTestKit troupe, @TempDir Path folder)
+      throws IOException {
+    Map<String, Function<LineWithNote, String>> keys =
+        Map.of(
+            "same", LineWithNote::item,
+            "field", LineWithNote::warehouse,
+            "case", it -> it.item().toLowerCase(Locale.ROOT),
+            "longer", it -> it.item() + "=" + it.warehouse(),
+            "parsed", it -> UUID.fromString(it.item()).toString());
+    var transactions = Transactions.get(troupe.system());
+    transactions.participant("before", Line.class, Long.class).statePer(Line::item, 0L).start();
+    keys.forEach(
+        (name, key) ->
+            transactions
+                .participant(name, LineWithNote.class, Long.class)
+                .statePer(key, 0L)
+                .start());
+    Path file = folder.resolve("types.txt");
+    Compatibility.check(troupe.system(), file);
+    Compatibility.check(troupe.system(), file);
+    String current = Files.readString(file);
+    assertThat(file).content().contains("before, statePer = the key Data.item");
+
+    Files.writeString(file, current.replaceAll("statePer = .*", "statePer = the key Data.item"));
+    assertThatThrownBy(() -> Compatibility.check(troupe.system(), file))
+        .hasMessageContainingAll("field, statePer", "case, statePer", "longer, statePer")
+        .hasMessageNotContainingAny("same, statePer", "parsed, statePer");
   }
 
   @Test

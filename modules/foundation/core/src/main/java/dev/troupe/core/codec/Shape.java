@@ -159,7 +159,7 @@ public final class Shape {
       if (!field.type().isReferenceType()) {
         nullChecks.put(
             path + "." + field.name(),
-            () -> NullProbe.rejectsNull(type.getRawClass(), field.member()));
+            () -> Samples.rejectsNull(type.getRawClass(), field.member()));
       }
       paths.compute(
           path + "." + field.name(),

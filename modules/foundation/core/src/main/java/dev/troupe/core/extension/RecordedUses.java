@@ -1,11 +1,12 @@
 package dev.troupe.core.extension;
 
 import dev.troupe.core.actor.PerSystem;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
@@ -19,6 +20,9 @@ public final class RecordedUses {
   /** The name of their section in the file. No class has a space in its name. */
   static final String SECTION = "queues and steps";
 
+  /** The value of a use that this build cannot tell. It matches any other. */
+  public static final String UNKNOWN = "not known";
+
   record Use(String value, String remedy) {
 
     /**
@@ -30,7 +34,8 @@ public final class RecordedUses {
     Optional<String> changeFrom(String recorded, Predicate<String> hasSection) {
       boolean isRenamed = isOwnType(recorded) && isOwnType(value) && !hasSection.test(recorded);
       boolean isWidened = recorded.equals("java.lang.Integer") && value.equals("java.lang.Long");
-      return recorded.equals(value) || isRenamed || isWidened
+      boolean isUnknown = recorded.equals(UNKNOWN) || value.equals(UNKNOWN);
+      return recorded.equals(value) || isRenamed || isWidened || isUnknown
           ? Optional.empty()
           : Optional.of("changed from '%s' to '%s': %s".formatted(recorded, value, remedy));
     }
@@ -43,7 +48,7 @@ public final class RecordedUses {
   /** The prefix of the uses that end with their saga's version, which has a section of its own. */
   public static final String OF_SAGA = "saga ";
 
-  private static final PerSystem<SortedMap<String, Use>> DECLARED =
+  private static final PerSystem<SortedMap<String, Supplier<Use>>> DECLARED =
       new PerSystem<>(system -> new ConcurrentSkipListMap<>());
 
   /** Beyond this many, the names come from data, and would fill the heap. */
@@ -58,13 +63,21 @@ public final class RecordedUses {
    * @param remedy what to do in place of changing it
    */
   public static void declare(ActorSystem<?> system, String use, String value, String remedy) {
+    declare(system, use, () -> value, remedy);
+  }
+
+  /** Notes a use whose value comes from the application's code, which only the check may call. */
+  public static void declare(
+      ActorSystem<?> system, String use, Supplier<String> value, String remedy) {
     var declared = DECLARED.in(system);
     if (declared.size() < MAX_USES) {
-      declared.putIfAbsent(use, new Use(value, remedy));
+      declared.putIfAbsent(use, () -> new Use(value.get(), remedy));
     }
   }
 
   static SortedMap<String, Use> declared(ActorSystem<?> system) {
-    return Collections.unmodifiableSortedMap(DECLARED.in(system));
+    var uses = new TreeMap<String, Use>();
+    DECLARED.in(system).forEach((name, use) -> uses.put(name, use.get()));
+    return uses;
   }
 }

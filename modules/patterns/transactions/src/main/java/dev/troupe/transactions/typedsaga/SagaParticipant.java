@@ -1,6 +1,10 @@
 package dev.troupe.transactions.typedsaga;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.troupe.core.calendar.SkippedTime;
+import dev.troupe.core.codec.Samples;
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RecordedUses;
@@ -8,11 +12,13 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.resilience.deadline.Deadline;
+import dev.troupe.text.Texts;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.typedsaga.ParticipantState.Action;
 import dev.troupe.transactions.typedsaga.ParticipantState.Change;
+import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -100,6 +106,17 @@ public final class SagaParticipant<T, S> {
           "keep the class, or use a new participant");
     }
 
+    /** Describes the key of made-up data, which shows whether its function has changed. */
+    private String keyOfSample() {
+      return Callbacks.call(
+          () ->
+              Samples.withDistinctFields(data.type())
+                  .map(keyOf)
+                  .map(it -> "the key " + URLEncoder.encode(Texts.cut(it, 200), UTF_8))
+                  .orElse(RecordedUses.UNKNOWN),
+          rejected -> RecordedUses.UNKNOWN);
+    }
+
     private boolean isSameData(Facts first, Facts later) {
       return data.isSameOfAnyBuild(first.text(Sagas.DATA), later.text(Sagas.DATA));
     }
@@ -109,6 +126,11 @@ public final class SagaParticipant<T, S> {
       Objects.requireNonNull(keyOf, "Call statePer before you start the participant " + name);
       recordUse("data", data.type());
       recordUse("state", stateType);
+      RecordedUses.declare(
+          placement.system(),
+          "participant %s, statePer".formatted(name),
+          this::keyOfSample,
+          "other keys do not find the stored states. Keep the function, or use a new participant. If you have only renamed a field, delete this line");
       int maxResident =
           new Keys(placement.system().settings().config())
               .integer("troupe.saga.max-resident-keys", 2, 100_000_000);

@@ -16,25 +16,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds out whether a record's constructor rejects null for a component, by calling it with simple
- * values, once with that component and once without. If it rejects those values, nothing is known.
- */
-final class NullProbe {
+/** Makes up values of an application's records, to see how its code treats them. */
+@API(status = API.Status.INTERNAL)
+public final class Samples {
   private static final int MAX_DEPTH = 5;
+  private static final int MAX_NUMBER = 97;
 
-  private static final List<Object> SAMPLES =
+  private static final List<Object> OTHERS =
       List.of(
-          "1",
-          1,
-          1L,
           1.0,
           true,
           BigDecimal.ONE,
           BigInteger.ONE,
-          new UUID(0, 1),
           Currency.getInstance("EUR"),
           Instant.EPOCH,
           LocalDate.EPOCH,
@@ -47,20 +43,37 @@ final class NullProbe {
           new TreeSet<>(),
           new TreeMap<>());
 
-  private NullProbe() {}
+  private Samples() {}
 
+  /**
+   * Returns whether a record's constructor rejects null for a component. If it rejects the simple
+   * values of the others, nothing is known.
+   */
   static boolean rejectsNull(Class<?> type, String component) {
     return type.isRecord()
-        && construct(type, "", 0) != null
-        && construct(type, component, 0) == null;
+        && construct(type, "", "", 0) != null
+        && construct(type, component, "", 0) == null;
   }
 
-  private static @Nullable Object construct(Class<?> type, String omitted, int depth) {
+  /**
+   * Returns a value whose texts, whole numbers and UUIDs depend only on the path of their field. It
+   * is empty if the type is not supported, or rejects them.
+   */
+  public static <T> Optional<T> withDistinctFields(Class<T> type) {
+    return Optional.ofNullable(sample(type, "Data", 0)).filter(type::isInstance).map(type::cast);
+  }
+
+  /**
+   * @param path empty for simple values
+   */
+  private static @Nullable Object construct(Class<?> type, String omitted, String path, int depth) {
     RecordComponent[] components = type.getRecordComponents();
-    Object[] values =
-        Stream.of(components)
-            .map(it -> it.getName().equals(omitted) ? null : sample(it.getType(), depth + 1))
-            .toArray();
+    Object[] values = new Object[components.length];
+    for (int i = 0; i < values.length; i++) {
+      String name = components[i].getName();
+      String inner = path.isEmpty() ? "" : path + "." + name;
+      values[i] = name.equals(omitted) ? null : sample(components[i].getType(), inner, depth + 1);
+    }
     try {
       Constructor<?> canonical =
           type.getDeclaredConstructor(
@@ -71,16 +84,22 @@ final class NullProbe {
     }
   }
 
-  private static @Nullable Object sample(Class<?> type, int depth) {
+  private static @Nullable Object sample(Class<?> type, String path, int depth) {
+    int number = 1 + Math.floorMod(path.hashCode(), MAX_NUMBER);
     if (type == int.class || type == long.class || type == double.class) {
-      return 1;
+      return number;
     } else if (type.isPrimitive()) {
       return Array.get(Array.newInstance(type, 1), 0);
     } else if (type.isEnum()) {
       return Stream.of(type.getEnumConstants()).findFirst().orElse(null);
     } else if (type.isRecord()) {
-      return depth < MAX_DEPTH ? construct(type, "", depth) : null;
+      return depth < MAX_DEPTH ? construct(type, "", path, depth) : null;
     }
-    return SAMPLES.stream().filter(type::isInstance).findFirst().orElse(null);
+    Stream<Object> scalars =
+        Stream.of(path.isEmpty() ? "1" : path, number, (long) number, new UUID(0, number));
+    return Stream.concat(scalars, OTHERS.stream())
+        .filter(type::isInstance)
+        .findFirst()
+        .orElse(null);
   }
 }
