@@ -8,6 +8,7 @@ import dev.troupe.scenarios.ScriptsTest;
 import dev.troupe.scenarios.stage.Scene;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
+import dev.troupe.scenarios.sweep.SeedOneRuns;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -70,14 +71,26 @@ class DiagramsTest {
   void pageShowsWhatTheSimulationDoes(String name) throws IOException {
     String[] parts = Files.readString(EXCERPTS.resolve(name + ".txt")).split("\n\n");
     var script = script(parts[0].split(" "));
-    var stage = new StageWithTraffic(SimulatedStage.fast());
-    var twin = logs(name + ".twin", seed -> ScenarioRunner.twin(script, stage, seed));
-    var pattern = logs(name + ".pattern", seed -> ScenarioRunner.pattern(script, stage, seed));
+    boolean isWhole = !parts[0].contains(" ");
+    var twin = logs(name + ".twin", seed -> run(script, isWhole, true, seed));
+    var pattern = logs(name + ".pattern", seed -> run(script, isWhole, false, seed));
     var drawn = new StringBuilder("\nExcerpts from a simulated run of `" + script.name() + "`. ");
     for (int part = 1; part < parts.length; part++) {
       drawn.append(draw(parts[part], name, part == 1 ? twin : pattern));
     }
     Pages.assertShows(name, DiagramsTest.class, drawn.toString());
+  }
+
+  private static CompletedRun run(Script script, boolean isWhole, boolean isTwin, long seed) {
+    var stage = new StageWithTraffic(SimulatedStage.fast());
+    CompletedRun run =
+        isTwin
+            ? ScenarioRunner.twin(script, stage, seed)
+            : ScenarioRunner.pattern(script, stage, seed);
+    if (isWhole && seed == 1) {
+      SeedOneRuns.offer(script, isTwin, run);
+    }
+    return run;
   }
 
   private static Script script(String[] words) {

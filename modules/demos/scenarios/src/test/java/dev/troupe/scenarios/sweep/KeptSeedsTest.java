@@ -2,10 +2,8 @@ package dev.troupe.scenarios.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Verdict;
 import dev.troupe.harness.script.Script;
-import dev.troupe.reports.outcome.RunResult;
 import dev.troupe.reports.outcome.RunVerdict;
 import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.ScenarioRunner;
@@ -13,11 +11,8 @@ import dev.troupe.scenarios.Scripts;
 import dev.troupe.scenarios.ScriptsTest;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
+import dev.troupe.scenarios.sweep.SeedOneRuns.Side;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,26 +41,6 @@ class KeptSeedsTest {
   private static final long MAX_WORK_RATIO = 20;
 
   private static final Stage STAGE = SimulatedStage.fast();
-  private static final Map<String, Lazy> RUNS = new ConcurrentHashMap<>();
-
-  private record Side(RunResult checked, SortedMap<String, Long> work) {
-
-    static Side of(Script script, ScenarioRunner.CompletedRun run) {
-      return new Side(run.verdicts(), Work.in(script, run.result().recording().history()));
-    }
-
-    double figure(String name) {
-      return checked.figures().get(name).doubleValue();
-    }
-
-    Verdict verdict(String check) {
-      return checked.checks().stream()
-          .filter(result -> result.name().equals(check))
-          .map(CheckResult::verdict)
-          .findFirst()
-          .orElseThrow();
-    }
-  }
 
   private record Sides(Side pattern, Side twin) {}
 
@@ -208,39 +183,13 @@ class KeptSeedsTest {
   }
 
   private static Side pattern(String name) {
-    return once("pattern of " + name, () -> pattern(script(name)));
-  }
-
-  private static Side pattern(Script script) {
-    return Side.of(script, ScenarioRunner.pattern(script, STAGE, 1));
+    return SeedOneRuns.pattern(script(name));
   }
 
   private static Side twin(String name) {
     Script script = script(name);
     assertThat(script.twin()).as("the twin of %s", name).isPresent();
-    return once("twin of " + name, () -> Side.of(script, ScenarioRunner.twin(script, STAGE, 1)));
-  }
-
-  private static Side once(String key, Supplier<Side> run) {
-    return RUNS.computeIfAbsent(key, any -> new Lazy(run)).get();
-  }
-
-  /** Runs outside the map, whose lock would block other keys for the whole run. */
-  private static final class Lazy {
-
-    private final Supplier<Side> run;
-    private Side result;
-
-    Lazy(Supplier<Side> run) {
-      this.run = run;
-    }
-
-    synchronized Side get() {
-      if (result == null) {
-        result = run.get();
-      }
-      return result;
-    }
+    return SeedOneRuns.twin(script);
   }
 
   private static boolean isLoadTest(String name) {
