@@ -127,10 +127,11 @@ final class SharedJvmMain {
             "Time elapsed: %.1f s",
             (summary.getTimeFinished() - summary.getTimeStarted()) / 1000.0);
     var counts = Counts.of(summary);
-    REPORT.printf("%s, %s -- in %s%n", counts.line(), elapsed, name);
+    // Unlike printf, this writes a line at once, so that another JVM's output cannot split it.
+    REPORT.println(counts.line() + ", " + elapsed + " -- in " + name);
     for (var failure : summary.getFailures()) {
       String test = failure.getTestIdentifier().getLegacyReportingName();
-      REPORT.printf("[ERROR] %s.%s -- %s <<< FAILURE!%n", name, test, elapsed);
+      REPORT.println("[ERROR] " + name + "." + test + " -- " + elapsed + " <<< FAILURE!");
       failure.getException().printStackTrace(REPORT);
     }
     return counts;
