@@ -219,11 +219,7 @@ public record Codec<T>(
         || seen.equals(mapper.writeValueAsString(tree))) {
       return new Decoded<>(this, json, version, value, Optional.empty());
     }
-    boolean isMarked = json.endsWith(VERSION_1) || json.contains(METADATA);
-    Conversions conversions =
-        use == Use.PLAIN || version != versions.current()
-            ? Conversions.ALL
-            : isMarked ? Conversions.NONE : Conversions.LOSSLESS;
+    Conversions conversions = version == versions.current() ? conversionsOf(json) : Conversions.ALL;
     var mismatch = new Mismatch(this, tree, value, conversions);
     if (!mismatch.absent.isEmpty()) {
       supplied.addAll(mismatch.absent);
@@ -231,6 +227,14 @@ public record Codec<T>(
       mismatch = new Mismatch(this, tree, value, conversions);
     }
     return new Decoded<>(this, json, version, value, Optional.of(mismatch));
+  }
+
+  private Conversions conversionsOf(String json) {
+    if (use == Use.PLAIN) {
+      return type.getRawClass().getClassLoader() == null ? Conversions.LOSSLESS : Conversions.ALL;
+    }
+    boolean isMarked = json.endsWith(VERSION_1) || json.contains(METADATA);
+    return isMarked ? Conversions.NONE : Conversions.LOSSLESS;
   }
 
   /** Any other absent field may have been omitted because it was null, and must stay so. */

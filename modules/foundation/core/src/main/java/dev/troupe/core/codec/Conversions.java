@@ -2,6 +2,7 @@ package dev.troupe.core.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.regex.Pattern;
 
 /** Which of Jackson's conversions of a stored scalar to its field's type are accepted. */
@@ -12,14 +13,17 @@ enum Conversions {
   /** An untyped client may have written the value, with {@code "5"} for a number. */
   LOSSLESS,
 
-  /** The value is a migration's result, or plain JSON. */
+  /** The value is a migration's result, or an application's class as plain JSON. */
   ALL;
 
   private static final Pattern DATE_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT");
   private static final Pattern TIME_OR_ZONE = Pattern.compile("[TZ+-]");
   private static final Pattern MIDNIGHT_OR_UTC = Pattern.compile("(T[0:.]+)?(Z|\\+00:00)?");
   private static final Pattern NUMBER =
-      Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d{1,4})?");
+      Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d{1,4})?");
+
+  /** A postcode or a telephone number, for example, which is not the same without its prefix. */
+  private static final Pattern PREFIXED_DIGITS = Pattern.compile("[0+]\\d{1,40}");
 
   /** What epoch milliseconds become when they are read as seconds. */
   private static final Pattern FAR_FUTURE = Pattern.compile("\\+\\d{5,}-\\d\\d-\\d\\d");
@@ -30,12 +34,23 @@ enum Conversions {
   boolean allow(JsonNode stored, JsonNode seen) {
     if (this == ALL || !isScalar(stored) || !isScalar(seen)) {
       return true;
+    } else if (FAR_FUTURE.matcher(seen.asText()).lookingAt()
+        && NUMBER.matcher(stored.asText()).matches()) {
+      return false;
     } else if (stored.isTextual() && seen.isTextual()) {
       String cut = cutFromDate(stored.asText(), seen.asText());
       return cut.isEmpty() || (this == LOSSLESS && MIDNIGHT_OR_UTC.matcher(cut).matches());
     }
     return stored.getNodeType() == seen.getNodeType()
         || (this == LOSSLESS && meansTheSame(stored, seen));
+  }
+
+  /** Returns whether a map's key was read unchanged, as far as that can be told. */
+  boolean allowKey(String stored, JsonNode seen) {
+    return this == ALL
+        || seen.has(stored)
+        || !PREFIXED_DIGITS.matcher(stored).matches()
+        || !seen.has(new BigInteger(stored).toString());
   }
 
   private static boolean isScalar(JsonNode value) {
@@ -53,13 +68,10 @@ enum Conversions {
     String text = stored.asText().strip();
     if (seen.isBoolean()) {
       return stored.isTextual() ? !text.isEmpty() : text.equals("0") || text.equals("1");
-    } else if (seen.isTextual()) {
-      return !FAR_FUTURE.matcher(seen.asText()).lookingAt();
-    } else if (NUMBER.matcher(text).matches()) {
-      return new BigDecimal(text).compareTo(new BigDecimal(seen.asText())) == 0;
+    } else if (seen.isNumber() && NUMBER.matcher(text).matches()) {
+      return !PREFIXED_DIGITS.matcher(text).matches()
+          && new BigDecimal(text).compareTo(new BigDecimal(seen.asText())) == 0;
     }
-    // A date or a name may be written as a number. Leading zeros and signs would be lost.
-    return text.chars().anyMatch(it -> Character.isLetter(it) || it == ':')
-        || text.lastIndexOf('-') > 0;
+    return seen.isTextual() || !text.isEmpty(); // A date or a name may be written as a number.
   }
 }

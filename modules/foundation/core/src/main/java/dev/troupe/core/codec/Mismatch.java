@@ -66,7 +66,7 @@ final class Mismatch {
       read.beanAt(seen)
           .ifPresentOrElse(
               bean -> compareBean(field, bean, stored, seen),
-              () -> stored.forEachEntry((name, value) -> compare(field, value, seen.path(name))));
+              () -> compareEntries(field, stored, seen));
     } else if (stored.isArray() && seen.isArray()) {
       compareElements(field, stored, seen);
     } else if (stored.isFloatingPointNumber()
@@ -77,9 +77,22 @@ final class Mismatch {
     } else if ((!isEmpty(stored) && seen.isNull()) || losesPrecision(stored, seen)) {
       loses(field);
     } else if (!conversions.allow(stored, seen)) {
-      throw new IllegalArgumentException(
-          field.label() + " was stored with another type: migrate it");
+      throw hadAnotherType(field);
     }
+  }
+
+  private void compareEntries(Place field, JsonNode stored, JsonNode seen) {
+    for (var entry : stored.properties()) {
+      if (!conversions.allowKey(entry.getKey(), seen)) {
+        throw hadAnotherType(field);
+      }
+      compare(field, entry.getValue(), seen.path(entry.getKey()));
+    }
+  }
+
+  private static IllegalArgumentException hadAnotherType(Place field) {
+    return new IllegalArgumentException(
+        field.label() + " was stored with another type: migrate it");
   }
 
   /** Plain JSON was never compared with its copy, so this build may have written it. */
@@ -149,7 +162,9 @@ final class Mismatch {
             .formatted(absent, Texts.cut(unknown.fieldNames().next(), 100)));
   }
 
-  /** A set may have reordered its elements, so they are paired by their common fields first. */
+  /**
+   * A set may have reordered its elements, so they are paired by their text or common fields first.
+   */
   private void compareElements(Place field, JsonNode stored, JsonNode seen) {
     if (seen.size() < stored.size()) {
       loses(field);
@@ -158,7 +173,10 @@ final class Mismatch {
     var common = namesIn(stored);
     common.retainAll(namesIn(seen));
     Function<JsonNode, List<String>> key =
-        it -> common.stream().map(name -> it.path(name).asText()).toList();
+        it ->
+            it.isTextual()
+                ? List.of(it.asText())
+                : common.stream().map(name -> it.path(name).asText()).toList();
     var positions = new LinkedHashMap<List<String>, Deque<Integer>>();
     for (int i = 0; i < seen.size(); i++) {
       positions.computeIfAbsent(key.apply(seen.get(i)), it -> new ArrayDeque<>()).add(i);

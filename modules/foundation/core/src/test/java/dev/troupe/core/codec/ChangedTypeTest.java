@@ -10,7 +10,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +46,12 @@ class ChangedTypeTest {
 
   record AsTexts(List<String> value) {}
 
+  record ByText(Map<String, Integer> value) {}
+
+  record ByNumber(Map<Long, Integer> value) {}
+
+  record Sorted(SortedSet<String> value) {}
+
   record AsLongs(List<Long> value) {}
 
   private static Codec<Object> codec(Class<?> type) {
@@ -59,6 +68,7 @@ class ChangedTypeTest {
         Arguments.of(new AsLong(1_798_675_200_000L), AsInstant.class),
         Arguments.of(new AsText("0012345"), AsLong.class),
         Arguments.of(new AsInt(2), AsFlag.class),
+        Arguments.of(new ByText(Map.of("007", 1)), ByNumber.class),
         Arguments.of(new AsTexts(List.of("007")), AsLongs.class),
         Arguments.of(new AsInstant(Instant.EPOCH), AsDate.class),
         Arguments.of(new AsInstant(Instant.EPOCH), AsDateTime.class),
@@ -82,6 +92,8 @@ class ChangedTypeTest {
         Arguments.of("\"\"", AsFlag.class),
         Arguments.of("\"9007199254740993\"", AsDouble.class),
         Arguments.of("2", AsFlag.class),
+        Arguments.of("\"1798675200000\"", AsInstant.class),
+        Arguments.of("{\"007\":1,\"7\":2}", ByNumber.class),
         Arguments.of("[\"007\"]", AsLongs.class),
         Arguments.of("\"1970-01-01T09:30:00\"", AsDate.class));
   }
@@ -96,7 +108,15 @@ class ChangedTypeTest {
 
   @Test
   void lossStopsTheReadOfAPlainJdkValue() {
-    assertThatThrownBy(() -> read("007", Long.class))
+    var plain =
+        new Codec<Long>(
+            MAPPER,
+            MAPPER.constructType(Long.class),
+            Codec.Use.PLAIN,
+            Migrations.NONE,
+            Optional.empty());
+    assertThat(plain.decode("\"7\"").value()).isEqualTo(7);
+    assertThatThrownBy(() -> plain.decode("\"007\""))
         .isInstanceOf(Codec.IncompatibleException.class);
   }
 
@@ -104,6 +124,11 @@ class ChangedTypeTest {
     return Stream.of(
         Arguments.of("\"5\"", new AsLong(5)),
         Arguments.of("\"1.10\"", new AsDouble(1.1)),
+        Arguments.of("\".5\"", new AsDouble(0.5)),
+        Arguments.of("\"09.90\"", new AsDouble(9.9)),
+        Arguments.of(
+            "[\"2026-01-01T10:00:00Z\",\"2026-01-01\"]",
+            new Sorted(new TreeSet<>(List.of("2026-01-01", "2026-01-01T10:00:00Z")))),
         Arguments.of("5", new AsText("5")),
         Arguments.of("1", new AsFlag(true)),
         Arguments.of("\"true\"", new AsFlag(true)),
