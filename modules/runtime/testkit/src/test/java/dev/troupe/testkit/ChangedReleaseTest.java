@@ -13,10 +13,12 @@ import dev.troupe.transactions.typedsaga.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -123,6 +125,9 @@ class ChangedReleaseTest {
 
   record Line(String item, String warehouse) {}
 
+  record Cart(
+      long customer, Optional<String> tenant, List<Line> lines, LocalDate from, LocalDate to) {}
+
   record LineWithNote(String note, String item, String warehouse) {}
 
   @Test
@@ -147,12 +152,41 @@ class ChangedReleaseTest {
     Compatibility.check(troupe.system(), file);
     Compatibility.check(troupe.system(), file);
     String current = Files.readString(file);
-    assertThat(file).content().contains("before, statePer = the key Data.item");
+    assertThat(file).content().contains("before, statePer = the key 'Data.item'");
 
-    Files.writeString(file, current.replaceAll("statePer = .*", "statePer = the key Data.item"));
+    Files.writeString(file, current.replaceAll("statePer = .*", "statePer = the key 'Data.item'"));
     assertThatThrownBy(() -> Compatibility.check(troupe.system(), file))
         .hasMessageContainingAll("field, statePer", "case, statePer", "longer, statePer")
         .hasMessageNotContainingAny("same, statePer", "parsed, statePer");
+  }
+
+  @Test
+  void checkTellsOrdinaryKeyFunctionsApart(TroupeTestKit troupe, @TempDir Path folder)
+      throws IOException {
+    List<Function<Cart, String>> keys =
+        List.of(
+            it -> "",
+            it -> "" + it.customer() % 100,
+            it -> "" + it.customer() % 1000,
+            it -> it.tenant().orElse(""),
+            it -> it.lines().getFirst().item(),
+            it -> it.from().toString(),
+            it -> it.to().toString());
+    for (int i = 0; i < keys.size(); i++) {
+      Transactions.get(troupe.system())
+          .participant("p" + i, Cart.class, Long.class)
+          .statePer(keys.get(i), 0L)
+          .start();
+    }
+    Path file = folder.resolve("types.txt");
+    Compatibility.check(troupe.system(), file);
+    Compatibility.check(troupe.system(), file);
+
+    assertThat(Files.readAllLines(file))
+        .filteredOn(it -> it.contains("statePer = the key"))
+        .map(it -> it.substring(it.indexOf('=')))
+        .hasSameSizeAs(keys)
+        .doesNotHaveDuplicates();
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.troupe.core.codec;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class Samples {
   private static final int MAX_DEPTH = 5;
   private static final int MAX_NUMBER = 97;
+  private static final int MAX_LONG = 999_983;
 
   private static final List<Object> OTHERS =
       List.of(
@@ -32,8 +34,6 @@ public final class Samples {
           BigDecimal.ONE,
           BigInteger.ONE,
           Currency.getInstance("EUR"),
-          Instant.EPOCH,
-          LocalDate.EPOCH,
           LocalDate.EPOCH.atStartOfDay(),
           Instant.EPOCH.atOffset(ZoneOffset.UTC),
           Instant.EPOCH.atZone(ZoneOffset.UTC),
@@ -56,8 +56,8 @@ public final class Samples {
   }
 
   /**
-   * Returns a value whose texts, whole numbers and UUIDs depend only on the path of their field. It
-   * is empty if the type is not supported, or rejects them.
+   * Returns a value whose texts, whole numbers, dates and UUIDs depend only on the path of their
+   * field. It is empty if the type is not supported, or rejects them.
    */
   public static <T> Optional<T> withDistinctFields(Class<T> type) {
     return Optional.ofNullable(sample(type, "Data", 0)).filter(type::isInstance).map(type::cast);
@@ -72,7 +72,7 @@ public final class Samples {
     for (int i = 0; i < values.length; i++) {
       String name = components[i].getName();
       String inner = path.isEmpty() ? "" : path + "." + name;
-      values[i] = name.equals(omitted) ? null : sample(components[i].getType(), inner, depth + 1);
+      values[i] = name.equals(omitted) ? null : component(components[i], inner, depth + 1);
     }
     try {
       Constructor<?> canonical =
@@ -84,10 +84,28 @@ public final class Samples {
     }
   }
 
+  private static @Nullable Object component(RecordComponent it, String path, int depth) {
+    if (!path.isEmpty()
+        && it.getGenericType() instanceof ParameterizedType generic
+        && generic.getActualTypeArguments()[0] instanceof Class<?> of) {
+      Optional<Object> element = Optional.ofNullable(sample(of, path, depth));
+      if (it.getType() == Optional.class) {
+        return element;
+      } else if (it.getType() == List.class) {
+        return element.stream().toList();
+      }
+    }
+    return sample(it.getType(), path, depth);
+  }
+
   private static @Nullable Object sample(Class<?> type, String path, int depth) {
     int number = 1 + Math.floorMod(path.hashCode(), MAX_NUMBER);
-    if (type == int.class || type == long.class || type == double.class) {
+    // An int may be a quantity that its constructor limits, and a long an id that is hashed.
+    long large = 1L + Math.floorMod(path.hashCode(), MAX_LONG);
+    if (type == int.class || type == double.class) {
       return number;
+    } else if (type == long.class) {
+      return large;
     } else if (type.isPrimitive()) {
       return Array.get(Array.newInstance(type, 1), 0);
     } else if (type.isEnum()) {
@@ -96,7 +114,13 @@ public final class Samples {
       return depth < MAX_DEPTH ? construct(type, "", path, depth) : null;
     }
     Stream<Object> scalars =
-        Stream.of(path.isEmpty() ? "1" : path, number, (long) number, new UUID(0, number));
+        Stream.of(
+            path.isEmpty() ? "1" : path,
+            number,
+            large,
+            new UUID(0, large),
+            LocalDate.ofEpochDay(number - 1L),
+            Instant.ofEpochSecond(large - 1));
     return Stream.concat(scalars, OTHERS.stream())
         .filter(type::isInstance)
         .findFirst()

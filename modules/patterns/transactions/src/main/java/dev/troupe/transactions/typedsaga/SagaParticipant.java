@@ -112,7 +112,7 @@ public final class SagaParticipant<T, S> {
           () ->
               Samples.withDistinctFields(data.type())
                   .map(keyOf)
-                  .map(it -> "the key " + URLEncoder.encode(Texts.cut(it, 200), UTF_8))
+                  .map(it -> "the key '%s'".formatted(URLEncoder.encode(Texts.cut(it, 200), UTF_8)))
                   .orElse(RecordedUses.UNKNOWN),
           rejected -> RecordedUses.UNKNOWN);
     }
