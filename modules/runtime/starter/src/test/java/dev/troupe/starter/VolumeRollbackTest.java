@@ -163,6 +163,11 @@ class VolumeRollbackTest {
       app.admin(it -> it.forceNewCluster(List.of("n1", "n3"), false));
       app.sim.runFor(ofSeconds(15));
       assertNewestPointIsRecent(app, root);
+
+      long leader = app.leaderTokens.getLast();
+      startFrom(app, images);
+      app.sim.runFor(ofSeconds(15));
+      assertThat(app.leaderTokens.getLast()).as("after a second rollback").isGreaterThan(leader);
     }
   }
 

@@ -32,6 +32,9 @@ final class RollbackTokens {
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final long MAX_LOST_TOKENS = 1L << 32;
 
+  /** Allows for 15 forced new clusters, each of which puts the terms ahead of the clock. */
+  private static final long MAX_LOST_TERMS = 1L << 24;
+
   private final JournalRuntime groups;
   private final Floors floors;
   private final Set<String> lifted = new ConcurrentSkipListSet<>();
@@ -41,7 +44,7 @@ final class RollbackTokens {
     long restored = groups.placement().layout().restored().orElse(0L);
     // The tokens of a restored journal can be ahead of the clock.
     long token = Math.max(RestoredTokens.at(now), restored + rollbacks * MAX_LOST_TOKENS);
-    this.floors = new Floors(token, restored, now.getEpochSecond());
+    this.floors = new Floors(token, restored, now.getEpochSecond() + rollbacks * MAX_LOST_TERMS);
   }
 
   /**
