@@ -13,7 +13,8 @@ import org.apiguardian.api.API;
  * stores the highest token per id and rejects lower ones is safe from an actor that has been
  * replaced.
  *
- * <p>Tokens keep rising after a forced new cluster and a restore.
+ * <p>Tokens keep rising after a forced new cluster, a restore and, with {@code
+ * troupe.tokens-follow-clock}, a rollback of the disks.
  */
 @API(status = API.Status.STABLE)
 public final class FencingToken {

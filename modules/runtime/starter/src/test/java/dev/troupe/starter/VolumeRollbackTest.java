@@ -7,11 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.clusterjournal.backup.BackupFolder;
 import dev.troupe.clusterjournal.backup.Chain;
-import dev.troupe.clusterjournal.backup.RestoredTokens;
 import dev.troupe.clusterjournal.backup.Verification;
-import dev.troupe.clusterjournal.runtime.JournalRuntime;
-import dev.troupe.coordination.extension.CoordinationService;
-import dev.troupe.coordination.extension.HeldLock;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.disk.DiskImage;
@@ -74,20 +70,6 @@ class VolumeRollbackTest {
         .anyMatch(it -> it.tagValues.contains("volumes-rolled-back"));
   }
 
-  /** Returns the newest tokens of a lock, a leader and the journal. */
-  private static List<Long> tokens(Relay app) {
-    long lock =
-        app.await(
-            "n4",
-            it -> CoordinationService.get(it).callWithLock("l", ofSeconds(30), HeldLock::token));
-    long journal = app.await("n4", it -> JournalRuntime.in(it).catalog()).lastToken();
-    return List.of(lock, app.leaderTokens.getLast(), journal);
-  }
-
-  private static void assertTokensExceed(Relay app, List<Long> before) {
-    assertThat(tokens(app)).zipSatisfy(before, (now, then) -> assertThat(now).isGreaterThan(then));
-  }
-
   private static void assertRestoresLastLap(Relay app, Path folder) throws IOException {
     long lap = app.lap;
     assertNewestPointIsRecent(app, folder);
@@ -108,37 +90,20 @@ class VolumeRollbackTest {
   }
 
   @Test
-  void writesAndTokensAfterEachRollbackAreTheNewest(@TempDir Path ofTheCopy) throws IOException {
+  void writesAfterEachRollbackAreTheNewest() throws IOException {
     try (var app = new Relay(1, continuous(root))) {
       app.audit();
       var images = snapshot(app);
       runAndBackUp(app, 30);
       assertThat(hasReportedARollback(app)).isFalse();
       for (int laps : List.of(15, 2)) {
-        List<Long> before = tokens(app);
         startFrom(app, images);
-        app.sim.runFor(ofSeconds(15));
         runAndBackUp(app, laps);
         assertNewestPointIsRecent(app, root);
         assertThat(hasReportedARollback(app)).isTrue();
-        assertTokensExceed(app, before);
       }
 
-      List<Long> before = tokens(app);
       assertRestoresLastLap(app, root);
-      assertTokensExceed(app, before);
-      assertThat(tokens(app))
-          .as("repeated lifts do not run ahead of the clock")
-          .allMatch(it -> it <= RestoredTokens.at(app.now()));
-
-      app.sim.nodes().forEach(it -> it.configure(continuous(ofTheCopy)));
-      images = snapshot(app);
-      startFrom(app, images);
-      runAndBackUp(app, 30);
-      before = tokens(app);
-      startFrom(app, images);
-      app.sim.runFor(ofSeconds(15));
-      assertTokensExceed(app, before);
     }
   }
 
@@ -163,11 +128,6 @@ class VolumeRollbackTest {
       app.admin(it -> it.forceNewCluster(List.of("n1", "n3"), false));
       app.sim.runFor(ofSeconds(15));
       assertNewestPointIsRecent(app, root);
-
-      long leader = app.leaderTokens.getLast();
-      startFrom(app, images);
-      app.sim.runFor(ofSeconds(15));
-      assertThat(app.leaderTokens.getLast()).as("after a second rollback").isGreaterThan(leader);
     }
   }
 

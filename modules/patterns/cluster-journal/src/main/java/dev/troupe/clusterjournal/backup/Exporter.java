@@ -77,10 +77,6 @@ public final class Exporter {
 
   record Renew(long export) implements Message, Wire {}
 
-  /** See {@link LogAccess#liftTokens}. The reply is {@link Lifted}. */
-  record LiftTokens(String group, LogAccess.Floors floors, ActorRef<Reply> replyTo)
-      implements Message, Wire {}
-
   private record Opened(long export, Source<Data, NotUsed> data) implements Message {}
 
   private record Expired(long export) implements Message {}
@@ -95,8 +91,6 @@ public final class Exporter {
 
   /** The page after the last has no data. */
   record Page(Optional<Data> data) implements Reply {}
-
-  record Lifted() implements Reply {}
 
   record Failed(String reason, boolean entriesGone) implements Reply {}
 
@@ -140,12 +134,6 @@ public final class Exporter {
       case ReadPage it -> reply(it.replyTo(), page(it.export(), it.number()));
       case Keep it ->
           LogAccess.of(system, node, it.group()).thenAccept(log -> log.keepAfter(it.after()));
-      case LiftTokens it ->
-          reply(
-              it.replyTo(),
-              LogAccess.of(system, node, it.group())
-                  .thenCompose(log -> log.liftTokens(it.floors()))
-                  .thenApply(applied -> new Lifted()));
       case Renew(long export) -> timers.startSingleTimer(new Expired(export), EXPIRY);
       case Expired(long export) ->
           Optional.ofNullable(exports.remove(export)).ifPresent(it -> it.queue().cancel());

@@ -11,7 +11,6 @@ import dev.troupe.clusterjournal.backup.Exporter.Reply;
 import dev.troupe.clusterjournal.protocol.Archive.Mark;
 import dev.troupe.clusterjournal.protocol.Archive.Section;
 import dev.troupe.clusterjournal.protocol.Failures;
-import dev.troupe.consensus.replicatedlog.raft.LogAccess;
 import dev.troupe.consensus.replicatedlog.raft.LogAccess.EntriesGoneException;
 import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.ask.Asks;
@@ -93,12 +92,6 @@ public record Exports(
   /** Returns the group's position. It fails while the group serves no client. */
   public CompletionStage<Position> position(GroupSurvey group) {
     return locate(group, false, false).thenApply(Located::position);
-  }
-
-  /** See {@link LogAccess#liftTokens}. The group must have a leader. */
-  public CompletionStage<?> liftTokens(GroupSurvey group, LogAccess.Floors floors) {
-    NodeId leader = group.leader().orElseThrow().node();
-    return ask(group, leader, to -> new Exporter.LiftTokens(group.name(), floors, to));
   }
 
   /** Returns the sections of these captured states. They do not expire while the stream runs. */

@@ -25,11 +25,6 @@ public final class Generation {
     return history - history % STEP;
   }
 
-  /** Returns how many rollbacks precede a {@link PointName#history}. */
-  public static int rollbacks(int history) {
-    return history / STEP;
-  }
-
   /**
    * Returns the lowest generation in which new points rank above all points in a folder.
    *

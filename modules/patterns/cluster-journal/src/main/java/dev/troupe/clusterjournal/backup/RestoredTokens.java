@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal.backup;
 
 import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.consensus.replicatedlog.raft.TokenFloor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -17,9 +18,6 @@ public final class RestoredTokens {
 
   /** Allows for 2^32 tokens and 255 forced new clusters since a token was seen. */
   private static final long MARGIN = 1L << 40;
-
-  /** Tokens stay exact in JSON, until the year 2219. */
-  private static final long MAX = 1L << 53;
 
   private static final long PER_SECOND = 1_000_000;
   static final String NOTE = "restored-";
@@ -41,7 +39,7 @@ public final class RestoredTokens {
             : at(now) + lead;
     long noted = folder.isPresent() ? noted(folder.get()) : 0;
     token = token < noted + PER_SECOND ? noted + MARGIN : token;
-    if (at(now) >= MAX) {
+    if (at(now) >= TokenFloor.MAX) {
       throw new IllegalArgumentException(
           "this node's clock says %s: correct it before a restore".formatted(now));
     }
@@ -60,7 +58,7 @@ public final class RestoredTokens {
    * a correct clock stays below it.
    */
   public static long at(Instant time) {
-    return Journal.FIRST_TOKEN + Math.max(0, time.toEpochMilli()) * (PER_SECOND / 1000);
+    return TokenFloor.at(time);
   }
 
   private static long noted(Path folder) throws IOException {

@@ -9,11 +9,9 @@ import dev.troupe.clusterjournal.admin.GroupSurvey;
 import dev.troupe.clusterjournal.admin.Plans;
 import dev.troupe.clusterjournal.admin.SplitHistory;
 import dev.troupe.clusterjournal.admin.Survey;
-import dev.troupe.clusterjournal.backup.Generation;
 import dev.troupe.clusterjournal.backup.RestoredTokens;
 import dev.troupe.clusterjournal.protocol.Admin.Catalog;
 import dev.troupe.clusterjournal.protocol.Admin.Forced;
-import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Failures;
@@ -30,6 +28,7 @@ import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ForceNewCluster;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.FoundAnew;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
+import dev.troupe.consensus.replicatedlog.raft.TokenFloor;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
@@ -171,14 +170,13 @@ public record ForcedRecovery(ActorSystem<?> system, JournalRuntime groups) {
   }
 
   /**
-   * After a restore or a rollback, tokens follow the clock. Skipping more than that would put them
-   * above the first token of the next restore.
+   * After a restore or a cold start, tokens follow the clock. Skipping more than that would put
+   * them above the first token of the next restore.
    */
   private long tokenFloor(ForcedGroup it) {
-    Layout layout = groups.placement().layout();
     boolean followsClock =
-        layout.restored().orElse(0L) > 0
-            || layout.repository().filter(of -> Generation.rollbacks(of.history()) > 0).isPresent();
+        groups.placement().layout().restored().orElse(0L) > 0
+            || system.settings().config().getBoolean(TokenFloor.SETTING);
     return followsClock && it.source().members().featureLevel() >= FeatureLevel.LEVEL_4
         ? RestoredTokens.at(groups.node().wall().now())
         : 0;

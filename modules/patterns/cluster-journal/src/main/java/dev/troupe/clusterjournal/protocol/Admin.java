@@ -98,7 +98,7 @@ public final class Admin {
       List<LostDisk> lost, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long tokenFloor)
       implements Operation {}
 
-  /** Lifts lower fencing tokens to the floor, which voids their claims. Needs feature level 4. */
+  /** Lifts lower fencing tokens to the floor. The claims stay. Needs feature level 4. */
   public record LiftTokens(long floor) implements Operation {}
 
   /**

@@ -173,13 +173,10 @@ public final class BackupRepository {
                     : record(new Repository(nextNumber(), 0, generation(), 0, 0, 0)));
   }
 
-  /** A rollback is recorded after its tokens were lifted, so that an interrupted lift is redone. */
   private CompletionStage<Done> record(Repository next) {
     boolean isRollback = Generation.of(next.history()) > generation();
-    return (isRollback
-            ? RollbackTokens.lift(system, groups, Generation.rollbacks(next.history()))
-            : completedStage(null))
-        .thenCompose(lifted -> groups.change(0, new Amend(Layout.of(next))))
+    return groups
+        .change(0, new Amend(Layout.of(next)))
         .thenApply(
             merged -> {
               if (isRollback) {

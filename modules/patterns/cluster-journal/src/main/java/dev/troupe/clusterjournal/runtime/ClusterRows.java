@@ -88,7 +88,7 @@ public final class ClusterRows implements Rows {
   private Result checked(Reader reader, Result result) {
     if (!isCurrent(reader, result)) {
       throw new IllegalStateException(
-          "another actor has recovered %s since this one did, or the journal was forced or rolled back"
+          "another actor has recovered %s since this one did, or a new cluster was forced"
               .formatted(reader.id()));
     }
     return result;

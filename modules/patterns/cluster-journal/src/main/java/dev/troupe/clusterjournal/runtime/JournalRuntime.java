@@ -310,7 +310,7 @@ public final class JournalRuntime {
             answer -> {
               if (answer instanceof Journal.Fenced) {
                 throw new IllegalStateException(
-                    "another actor, on this node or another, has recovered %s since this one did, or the journal was forced or rolled back, so this one can no longer write"
+                    "another actor, on this node or another, has recovered %s since this one did, or a new cluster was forced, so this one can no longer write"
                         .formatted(id));
               }
               return answer;

@@ -179,7 +179,7 @@ final class GroupState {
         yield new Done();
       }
       case Admin.LiftTokens(long floor) -> {
-        writers.continueAfter(floor);
+        writers.lift(floor);
         yield new Done();
       }
       case Admin.Amend it -> {

@@ -22,6 +22,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -128,6 +129,13 @@ public final class JournalMachine implements StateMachine {
     } catch (IOException e) {
       throw files.failure(e);
     }
+  }
+
+  /** The files and the backups follow the commands, so every change must be one. */
+  @Override
+  public Optional<byte[]> commandThatLiftsTokens(long floor) {
+    byte[] lift = Journal.CODEC.bytes(new Admin.LiftTokens(floor));
+    return Optional.of(Journal.CODEC.bytes(new Changes(List.of(lift))));
   }
 
   /** Captures the state for a backup. */

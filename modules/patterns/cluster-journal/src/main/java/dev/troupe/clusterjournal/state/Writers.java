@@ -95,7 +95,14 @@ final class Writers {
     return tokens.last();
   }
 
-  /** After a restore or a rollback, voids the claims that are below the new tokens. */
+  /** The claims stay, because their holders may still run. */
+  void lift(long floor) {
+    if (floor > tokens.last()) {
+      store(new Tokens(floor, tokens.lowest()));
+    }
+  }
+
+  /** After a restore, voids the claims that are below the tokens of the restored journal. */
   void continueAfter(long token) {
     if (token > tokens.last()) {
       store(new Tokens(token, token));

@@ -1,5 +1,6 @@
 package dev.troupe.consensus.extension;
 
+import dev.troupe.consensus.replicatedlog.raft.LeaderToken;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.actor.PerSystem;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -62,7 +64,9 @@ public final class Consensus implements Extension {
     var node = troupe.node();
     var group = new RaftGroup(system, node, name);
     if (RaftGroup.runsMember(system, group.settings())) {
-      var runner = LeaderRunner.create(node.monotonic(), group.startElection(), work);
+      var token = new AtomicReference<>(LeaderToken.NONE);
+      var runner =
+          LeaderRunner.create(node.monotonic(), group.startElection(token::set), token::get, work);
       tasks.start(
           tasks.afterPause(runner, OwnThreads.DISPATCHER),
           OwnThreads.DISPATCHER,

@@ -14,22 +14,22 @@ import org.apiguardian.api.API;
 public final class LeaderLease implements Ownership {
 
   private final ActorSystem<?> system;
-  private final long term;
+  private final long token;
   private final MonotonicClock clock;
   volatile long validUntil;
   final CompletableFuture<Done> lost = new CompletableFuture<>();
 
-  LeaderLease(ActorSystem<?> system, long term, MonotonicClock clock, long validUntil) {
+  LeaderLease(ActorSystem<?> system, long token, MonotonicClock clock, long validUntil) {
     this.system = system;
-    this.term = term;
+    this.token = token;
     this.clock = clock;
     this.validUntil = validUntil;
   }
 
-  /** Returns the fencing token, which is the term. Send it with every write. */
+  /** Returns the fencing token, which rises with each term. Send it with every write. */
   @Override
   public long token() {
-    return term;
+    return token;
   }
 
   /** Returns whether no other node can be the leader now. A pause can still follow the check. */
@@ -41,6 +41,6 @@ public final class LeaderLease implements Ownership {
   /** Completes when the lease expires, this node stops leading, or the actor stops. */
   @Override
   public CompletionStage<Done> lost() {
-    return Runner.notification(system, "leader", Long.toString(term), lost);
+    return Runner.notification(system, "leader", Long.toString(token), lost);
   }
 }

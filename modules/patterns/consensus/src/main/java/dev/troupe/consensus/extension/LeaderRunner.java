@@ -3,10 +3,12 @@ package dev.troupe.consensus.extension;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leadership;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leading;
+import dev.troupe.consensus.replicatedlog.raft.LeaderToken;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.MonotonicClock;
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -24,22 +26,29 @@ final class LeaderRunner {
   private static final long ENDED = Long.MIN_VALUE;
 
   private final MonotonicClock clock;
+  private final Supplier<LeaderToken> newestToken;
   private final Function<LeaderLease, Behavior<?>> work;
   private ActorRef<?> child;
   private LeaderLease lease;
+  private LeaderToken leased = LeaderToken.NONE;
   private long finishedTerm;
   private long notBefore = Long.MIN_VALUE;
 
-  private LeaderRunner(MonotonicClock clock, Function<LeaderLease, Behavior<?>> work) {
+  private LeaderRunner(
+      MonotonicClock clock,
+      Supplier<LeaderToken> newestToken,
+      Function<LeaderLease, Behavior<?>> work) {
     this.clock = clock;
+    this.newestToken = newestToken;
     this.work = work;
   }
 
   static Behavior<Leadership> create(
       MonotonicClock clock,
       ActorRef<ReplicatedLog.Command> member,
+      Supplier<LeaderToken> newestToken,
       Function<LeaderLease, Behavior<?>> work) {
-    var runner = new LeaderRunner(clock, work);
+    var runner = new LeaderRunner(clock, newestToken, work);
     return Actors.withTimers(
         (context, timers) -> {
           member.tell(new ReplicatedLog.Subscribe(context.getSelf()));
@@ -60,14 +69,17 @@ final class LeaderRunner {
     if (now < until) { // Check this view again when it expires, unless a newer one arrives.
       timers.startSingleTimer(view, Duration.ofNanos(until - now));
     }
+    LeaderToken token = newestToken.get();
+    boolean leads = now < until && token.term() == view.term();
     if (child == null) {
-      if (now < until && now >= notBefore && view.term() != finishedTerm) {
-        var granted = new LeaderLease(context.getSystem(), view.term(), clock, until);
+      if (leads && now >= notBefore && view.term() != finishedTerm) {
+        var granted = new LeaderLease(context.getSystem(), token.value(), clock, until);
+        leased = token;
         lease = granted;
         child = context.spawnAnonymous(Behaviors.setup(own -> work.apply(granted).unsafeCast()));
         context.watch(child);
       }
-    } else if (now < until && view.term() == lease.token() && lease.validUntil != ENDED) {
+    } else if (leads && token.equals(leased) && lease.validUntil != ENDED) {
       lease.validUntil = until;
     } else {
       endLease();
@@ -80,7 +92,7 @@ final class LeaderRunner {
     if (signal instanceof ChildFailed) {
       notBefore = clock.nanos() + RESTART_DELAY;
     } else if (lease.validUntil != ENDED) {
-      finishedTerm = lease.token();
+      finishedTerm = leased.term();
     }
     child = null;
     return endLease();

@@ -2,7 +2,6 @@ package dev.troupe.consensus.extension;
 
 import com.typesafe.config.Config;
 import dev.troupe.consensus.replicatedlog.Members;
-import dev.troupe.consensus.replicatedlog.NoCommands;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Follower;
@@ -14,6 +13,7 @@ import dev.troupe.consensus.replicatedlog.Replicator;
 import dev.troupe.consensus.replicatedlog.Replicator.Plugins;
 import dev.troupe.consensus.replicatedlog.SharedHeartbeats;
 import dev.troupe.consensus.replicatedlog.StateMachine;
+import dev.troupe.consensus.replicatedlog.raft.LeaderToken;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.OpenCalls;
 import dev.troupe.consensus.state.Outcome;
@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -122,9 +123,9 @@ public final class RaftGroup {
   }
 
   /** Starts this node's member of a group that only elects a leader. */
-  ActorRef<Command> startElection() {
+  ActorRef<Command> startElection(Consumer<LeaderToken> tokens) {
     var hosting = hosting(system, node, name);
-    Supplier<StateMachine> machine = () -> new NoCommands(hosting.allowsBootstrap());
+    Supplier<StateMachine> machine = () -> new ElectionMachine(hosting.allowsBootstrap(), tokens);
     var member =
         Replicator.create(
             node,

@@ -1,8 +1,5 @@
 package dev.troupe.consensus.replicatedlog;
 
-import java.util.function.BooleanSupplier;
-import org.apiguardian.api.API;
-
 /**
  * The state machine of a group that only elects a leader: <b>Leader Election</b> (Joshi). Use
  * {@link ReplicatedLog.Subscribe} to learn which member leads.
@@ -15,21 +12,7 @@ public final class NoCommands implements StateMachine {
 
   private static final byte[] NOTHING = {};
 
-  private final BooleanSupplier allowsBootstrap;
-
-  public NoCommands() {
-    this(() -> true);
-  }
-
-  @API(status = API.Status.INTERNAL)
-  public NoCommands(BooleanSupplier allowsBootstrap) {
-    this.allowsBootstrap = allowsBootstrap;
-  }
-
-  @Override
-  public boolean allowsBootstrap() {
-    return allowsBootstrap.getAsBoolean();
-  }
+  public NoCommands() {}
 
   @Override
   public byte[] apply(long index, byte[] command) {

@@ -18,8 +18,10 @@ import dev.troupe.consensus.replicatedlog.raft.LogAccess;
 import dev.troupe.consensus.replicatedlog.raft.Observer;
 import dev.troupe.consensus.replicatedlog.raft.ProtocolTrace;
 import dev.troupe.consensus.replicatedlog.raft.ReplicatedLogState;
+import dev.troupe.consensus.replicatedlog.raft.TokenFloor;
 import dev.troupe.consensus.replicatedlog.storage.LogStore;
 import dev.troupe.consensus.replicatedlog.storage.LogStore.Store;
+import dev.troupe.core.calendar.ClusterCalendar;
 import dev.troupe.core.cluster.PlannedAbsences;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
@@ -189,7 +192,7 @@ public final class Replicator {
       return Behaviors.receive(
           (context, message) -> {
             if (message instanceof Recovered recovered) {
-              var protocol = protocol(recovered);
+              var protocol = protocol(recovered, context.getSystem());
               node.discovery().announce(ReplicatedLog.key(group), context.getSelf());
               return Behaviors.withTimers(
                   timers -> new Replicator(this, context, timers, store, protocol).begin(early));
@@ -202,7 +205,7 @@ public final class Replicator {
           });
     }
 
-    private ReplicatedLogState protocol(Recovered recovered) {
+    private ReplicatedLogState protocol(Recovered recovered, ActorSystem<?> system) {
       var empty = machine.get();
       long now = node.monotonic().nanos();
       var random = node.random("replicated-log-" + group);
@@ -213,6 +216,9 @@ public final class Replicator {
       protocol.server().provenance.started(run, recovered.sequenceNr());
       protocol.server().journal.recovered(recovered.loss());
       protocol.server().belongTo(incarnation.resultNow());
+      if (system.settings().config().getBoolean(TokenFloor.SETTING)) {
+        protocol.server().tokenFloor.follow(() -> ClusterCalendar.correctedWallTime(system, node));
+      }
       return protocol;
     }
   }

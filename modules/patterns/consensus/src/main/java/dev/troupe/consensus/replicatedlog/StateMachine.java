@@ -99,13 +99,22 @@ public interface StateMachine {
   }
 
   /**
-   * Skips the fencing tokens that entries lost in a forced new cluster may have issued.
+   * Skips the fencing tokens that lost entries may have issued.
    *
    * @param skip maps the last token of each counter to the one after which it continues
    */
   @API(status = API.Status.INTERNAL)
   default void skipTokens(LongUnaryOperator skip) {
     // Most state machines have no tokens.
+  }
+
+  /**
+   * Returns a command of its own that lifts lower fencing tokens to this floor. Without one, {@link
+   * #skipTokens} does that.
+   */
+  @API(status = API.Status.INTERNAL)
+  default Optional<byte[]> commandThatLiftsTokens(long floor) {
+    return Optional.empty();
   }
 
   /** Returns whether a restore would overwrite data of the application. */

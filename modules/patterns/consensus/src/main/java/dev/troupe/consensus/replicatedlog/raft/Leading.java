@@ -49,6 +49,9 @@ final class Leading implements Role {
   /** The index of this term's first entry. Its commit also commits all before it (§5.4.2, §8). */
   private final long first;
 
+  /** The index whose commit fixes this leader's token. */
+  private final long tokenKnownAt;
+
   private long beatAt;
   private boolean holdsCommits;
 
@@ -73,19 +76,35 @@ final class Leading implements Role {
     server.carried.leaderIs(server.self).ifPresent(server::answer);
     this.beatAt = now;
     server.startTime(now);
-    this.first = server.append(firstPayload(), now).index();
+    this.first = appendFirst(now).index();
+    this.tokenKnownAt = server.log.lastIndex();
     server.report("leader-elected", "generation", server.term(), "first", first);
   }
 
-  /** A no-op, or the first configuration if the log has no rules yet. */
-  private Entry.Payload firstPayload() {
+  /** Appends a no-op or a lift of the tokens, or the first configuration if the log has none. */
+  private Entry appendFirst(long now) {
     Members members = server.members();
-    return members.rules().isPresent()
-        ? new Blank()
-        : new NewMembers(
-            members
-                .ruledBy(Rules.of(server.settings))
-                .raisedTo(server.bootstrap().firstLevel(), server.settings));
+    if (members.rules().isPresent()) {
+      return appendLift(now).orElseGet(() -> server.append(new Blank(), now));
+    }
+    Entry founding =
+        server.append(
+            new NewMembers(
+                members
+                    .ruledBy(Rules.of(server.settings))
+                    .raisedTo(server.bootstrap().firstLevel(), server.settings)),
+            now);
+    if (server.machine.user instanceof LeaderToken.Receiver) {
+      appendLift(now);
+    }
+    return founding;
+  }
+
+  private Optional<Entry> appendLift(long now) {
+    return server
+        .tokenFloor
+        .lift(server.members(), server.machine.user)
+        .map(lift -> proposals.append(lift, now));
   }
 
   @Override
@@ -312,6 +331,9 @@ final class Leading implements Role {
       reads.commitIsKnown(replication.lastSentAt());
       change.resume();
       server.machine.user.leads(true);
+    }
+    if (server.machine.user instanceof LeaderToken.Receiver election && agreed >= tokenKnownAt) {
+      election.leadsWith(server.machine.leader());
     }
   }
 

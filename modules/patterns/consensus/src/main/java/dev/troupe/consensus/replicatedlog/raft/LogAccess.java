@@ -63,15 +63,6 @@ public record LogAccess(ActorSystem<?> system, ActorRef<ReplicatedLog.Command> m
       StateMachine machine,
       Supplier<Callable<byte[]>> capture) {}
 
-  /**
-   * The least values with which a group's tokens continue.
-   *
-   * @param token for the tokens of its state machine
-   * @param restored the first token of the restore that the group may come from
-   * @param terms how far its term must be beyond the one with which it began
-   */
-  public record Floors(long token, long restored, long terms) {}
-
   /** The member no longer has the requested entries, or has others. */
   public static final class EntriesGoneException extends IllegalStateException {
     private static final long serialVersionUID = 1;
@@ -201,31 +192,6 @@ public record LogAccess(ActorSystem<?> system, ActorRef<ReplicatedLog.Command> m
           }
           return state.role() instanceof Leading ? Seeding.READY : Seeding.WAITING;
         });
-  }
-
-  /**
-   * Lifts the tokens of this leader's group. Idempotent. Needs feature level 4.
-   *
-   * @return fails if the term was too low. The group then elects a leader, so ask again
-   */
-  public CompletionStage<Reply> liftTokens(Floors floors) {
-    Entry.Command lift = Machine.liftingTokens(floors.token());
-    return call((state, now) -> {
-          Server server = state.server();
-          long restored = server.machine.isSeeded() ? floors.restored() : 0;
-          long term = restored + server.incarnation().firstTerm() + floors.terms();
-          if (server.term() < term) {
-            state.raiseTerm(term, now);
-            throw new UnavailableException("its leader steps down, to raise the term");
-          }
-          return term;
-        })
-        .thenCompose(
-            term ->
-                ask(
-                    to ->
-                        new ReplicatedLog.Propose(
-                            lift.session(), lift.sequence(), lift.bytes(), to)));
   }
 
   /**

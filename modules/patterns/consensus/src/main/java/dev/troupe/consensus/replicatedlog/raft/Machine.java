@@ -28,6 +28,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
@@ -47,6 +48,9 @@ public final class Machine {
 
   /** Laid out as {@link #TIMED}, and says that the group has applied its {@link Seed}. */
   private static final int SEEDED = 5;
+
+  /** From feature level 4, if the leader's token is not the term. */
+  private static final int LIFTED = 6;
 
   private static final long MAX_LOST_TOKENS = 1L << 32;
 
@@ -75,6 +79,7 @@ public final class Machine {
 
   private long millis;
   private boolean isSeeded;
+  private LeaderToken leader = LeaderToken.NONE;
 
   /** The last applied configuration; null before the first. */
   private Members members;
@@ -105,6 +110,11 @@ public final class Machine {
     return millis;
   }
 
+  /** The token of the leader that wrote the last applied entry. */
+  LeaderToken leader() {
+    return leader;
+  }
+
   /** Applies the next entry. */
   Outcome apply(Entry entry) {
     if (entry.index() != applied + 1) {
@@ -113,6 +123,7 @@ public final class Machine {
     }
     applied = entry.index();
     bytes += entry.bytes();
+    leader = leader.in(entry.term());
     if (entry.moment() > millis) {
       millis = entry.moment();
       user.timeIs(millis);
@@ -136,12 +147,15 @@ public final class Machine {
               && featureLevel >= FeatureLevel.LEVEL_3 -> {
         long floor =
             it.bytes().length() == Long.BYTES ? ByteBuffer.wrap(it.bytes().array()).getLong() : 0;
-        user.skipTokens(last -> last < floor ? floor : last + MAX_LOST_TOKENS);
+        LongUnaryOperator skip = last -> last < floor ? floor : last + MAX_LOST_TOKENS;
+        user.skipTokens(skip);
+        leader = leader.skipped(skip);
         yield new Done(entry.index(), Bytes.NONE);
       }
       case Command it when liftsTokens(it) -> {
         long floor = ByteBuffer.wrap(it.bytes().array()).getLong();
         user.skipTokens(last -> Math.max(last, floor));
+        leader = leader.atLeast(floor);
         yield new Done(entry.index(), Bytes.NONE);
       }
       case Command part when part.session() == Seed.SESSION && entry.term() >= Seed.FIRST_TERM -> {
@@ -174,7 +188,7 @@ public final class Machine {
     return new Command(Seed.SESSION, LIFT, skippingTokens(floor).bytes());
   }
 
-  static boolean liftsTokens(Command it) {
+  private static boolean liftsTokens(Command it) {
     return it.session() == Seed.SESSION
         && it.sequence() == LIFT
         && it.bytes().length() == Long.BYTES;
@@ -203,7 +217,11 @@ public final class Machine {
     featureLevel = former.featureLevel;
     follow(members);
     user.membersAre(members);
-    user.continueAfterRestore(firstToken);
+    // A wrong clock may have lifted the tokens of this group alone.
+    long lifted = former.leader.value();
+    long first = lifted < firstToken ? firstToken : lifted + MAX_LOST_TOKENS;
+    leader = leader.atLeast(first);
+    user.continueAfterRestore(first);
     millis = Math.max(millis, former.millis);
     user.timeIs(millis);
     isSeeded = true;
@@ -279,9 +297,9 @@ public final class Machine {
 
   /**
    * Captures the sessions and the state machine. The supplier serializes them, and reads them back.
-   * Format 2 has the version, the bytes applied, the sessions and the user's snapshot. Formats 3
-   * and 4 have the group time after the bytes applied. Format 1 had neither number, and no
-   * fingerprints.
+   * Format 2 has the version, the bytes applied, the sessions and the user's snapshot. Formats 3 to
+   * 6 have the group time after the bytes applied. In format 6, a flag for the seed and the
+   * leader's token follow it. Format 1 had neither number, and no fingerprints.
    */
   Supplier<Bytes> image() {
     var head = new ByteArrayOutputStream();
@@ -291,6 +309,10 @@ public final class Machine {
       out.writeLong(bytes);
       if (version >= TIMED) {
         out.writeLong(millis);
+      }
+      if (version == LIFTED) {
+        out.writeBoolean(isSeeded);
+        out.writeLong(leader.value());
       }
       sessions.write(out);
     } catch (IOException e) {
@@ -325,6 +347,9 @@ public final class Machine {
   }
 
   private int imageVersion() {
+    if (leader.isLifted()) {
+      return LIFTED;
+    }
     if (featureLevel > FeatureLevel.INITIAL) {
       return isSeeded ? SEEDED : ABOVE_INITIAL_LEVEL;
     }
@@ -332,17 +357,21 @@ public final class Machine {
   }
 
   /** The fields at the start of an image. */
-  private record Head(int version, long bytes, long millis) {
+  private record Head(int version, long bytes, long millis, boolean isSeeded, long token) {
 
     static Head read(DataInputStream in, Snapshot of) throws IOException {
       int version = in.readByte();
-      if (version < 1 || version > SEEDED) {
+      if (version < 1 || version > LIFTED) {
         throw new IllegalStateException(
             "the snapshot at %d has format %d, this build reads up to %d: use the build that wrote it"
-                .formatted(of.index(), version, SEEDED));
+                .formatted(of.index(), version, LIFTED));
       }
       return new Head(
-          version, version > 1 ? in.readLong() : 0, version >= TIMED ? in.readLong() : 0);
+          version,
+          version > 1 ? in.readLong() : 0,
+          version >= TIMED ? in.readLong() : 0,
+          version == LIFTED ? in.readBoolean() : version == SEEDED,
+          version == LIFTED ? in.readLong() : of.term());
     }
   }
 
@@ -362,7 +391,8 @@ public final class Machine {
       var head = Head.read(in, snapshot);
       bytes = head.bytes();
       millis = head.millis();
-      isSeeded = head.version() == SEEDED;
+      isSeeded = head.isSeeded();
+      leader = new LeaderToken(snapshot.term(), head.token());
       seed.clear();
       follow(snapshot.members());
       sessions.read(in, head.version() > 1);

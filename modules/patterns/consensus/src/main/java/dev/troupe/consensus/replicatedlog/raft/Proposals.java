@@ -56,9 +56,7 @@ final class Proposals {
           request,
           "the command has %d bytes, at most %d are allowed: split it, or raise max-command-bytes"
               .formatted(request.command().length(), limits.commandBytes()));
-    } else if (request.session() != Propose.NO_SESSION
-        && request.id() < 1
-        && !Machine.liftsTokens(command)) {
+    } else if (request.session() != Propose.NO_SESSION && request.id() < 1) {
       refuse(request, "the commands of a session are numbered from 1, not " + request.id());
     } else if (fault(command).isPresent()) {
       refuse(request, fault(command).get());
@@ -100,9 +98,15 @@ final class Proposals {
       server.answer(request.replyTo(), new Overloaded(request.id(), entries, bytes));
       return;
     }
+    var entry = append(payload, now);
+    waiting.addLast(new Waiting(entry.index(), request, now + limits.patience().toNanos()));
+  }
+
+  /** Appends a command or a session, which counts as waiting until it is applied. */
+  Entry append(Entry.Payload payload, long now) {
     var entry = server.append(payload, now);
     bytes += entry.bytes();
-    waiting.addLast(new Waiting(entry.index(), request, now + limits.patience().toNanos()));
+    return entry;
   }
 
   /** Replies to the client of an applied entry, if it is still waiting. */

@@ -194,6 +194,7 @@ public final class ReplicatedLogState {
     first.ifPresent(this::appendForced);
     appendForced(new Entry.NewMembers(survivors));
     server.submitEntries();
+    server.tokenFloor.doubt(); // the lost entries may have lifted the tokens
     server.carried.keepForcedChange(request);
     server.report("founded-anew", "members", survivors.toString(), "generation", server.term());
     become(Candidacy.campaign(server, now, false), now);

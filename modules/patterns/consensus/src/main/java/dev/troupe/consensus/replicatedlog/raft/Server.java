@@ -52,6 +52,7 @@ public final class Server {
   final GroupTime time;
   public final JournalIdentity journal;
   public final Provenance provenance;
+  public final TokenFloor tokenFloor = new TokenFloor();
   final CarriedRequests carried = new CarriedRequests();
   final Snapshots snapshots;
   private final Bootstrap bootstrap;
@@ -405,6 +406,9 @@ public final class Server {
       Entry entry = log.get(commit);
       provenance.committed(entry);
       onApplied.accept(entry, machine.apply(entry));
+    }
+    if (log.term(commit) == term) {
+      tokenFloor.trust();
     }
     time.notBefore(machine.millis());
     if (snapshots.isDue() && !machine.seed.isIncomplete()) {

@@ -1,0 +1,91 @@
+package dev.troupe.consensus.replicatedlog.raft;
+
+import static dev.troupe.consensus.replicatedlog.raft.MemberFixture.append;
+import static dev.troupe.consensus.replicatedlog.raft.MemberFixture.command;
+import static dev.troupe.consensus.replicatedlog.raft.MemberFixture.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.consensus.replicatedlog.Entry;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.FoundAnew;
+import dev.troupe.consensus.replicatedlog.Rules;
+import dev.troupe.consensus.replicatedlog.Settings;
+import dev.troupe.core.node.NodeId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Which leaders lift the tokens to the clock. */
+class TokenFloorTest {
+  private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
+  private static final long FLOOR = TokenFloor.at(NOW);
+
+  /** A member that has started from a disk with one entry, of term 1. */
+  private static MemberFixture started(int featureLevel, Instant clock) {
+    var settings = Settings.small("snapshot-every-entries = 10");
+    var members = settings.founders().ruledBy(Rules.of(settings)).raisedTo(featureLevel, settings);
+    var first = new Entry(1, 1, new Entry.NewMembers(members));
+    var stored = MemberFixture.image(1, Optional.empty(), Optional.empty(), List.of(first));
+    return withClock(new MemberFixture("n1", settings, stored), clock);
+  }
+
+  private static MemberFixture withClock(MemberFixture member, Instant clock) {
+    member.protocol.server().tokenFloor.follow(() -> clock);
+    return member;
+  }
+
+  private static long commitAll(MemberFixture leader) {
+    Server server = leader.flush().store().protocol.server();
+    leader.accept("n2", server.log.lastIndex());
+    return server.machine.leader().value();
+  }
+
+  @Test
+  void leaderThatHasSeenNoOtherLiftsTheTokens() {
+    assertThat(commitAll(started(FeatureLevel.LEVEL_4, NOW).lead())).isEqualTo(FLOOR);
+  }
+
+  @Test
+  void successorOfARunningLeaderDoesNot() {
+    var member = started(FeatureLevel.LEVEL_4, NOW).hear("n2", 2, append(1, 1, 2, entry(2, 2)));
+    assertThat(commitAll(member.store().lead())).isEqualTo(member.term());
+  }
+
+  @Test
+  void successorOfALeaderThatCommittedNothingOfItsOwnDoes() {
+    var member = started(FeatureLevel.LEVEL_4, NOW).hear("n2", 2, append(1, 1, 1));
+    assertThat(commitAll(member.store().lead())).isEqualTo(FLOOR);
+  }
+
+  @Test
+  void survivorOfAForcedNewClusterDoesBecauseItMayHaveMissedALift() {
+    var member = started(FeatureLevel.LEVEL_4, NOW).hear("n2", 2, append(1, 1, 2, entry(2, 2)));
+    member.store().now = member.protocol.wakeAt();
+    member.wakeup().request(new FoundAnew(1, List.of(new NodeId("n2"), new NodeId("n3")), null));
+    assertThat(commitAll(member.store())).isEqualTo(FLOOR);
+  }
+
+  @Test
+  void groupThatTheFormerReleaseCanRejoinKeepsItsTokens() {
+    assertThat(commitAll(started(FeatureLevel.LEVEL_3, NOW).lead())).isEqualTo(2);
+  }
+
+  @Test
+  void clockThatWouldMakeTokensInexactIsIgnored() {
+    var member = started(FeatureLevel.LEVEL_4, Instant.parse("2300-01-01T00:00:00Z"));
+    assertThat(commitAll(member.lead())).isEqualTo(2);
+  }
+
+  @Test
+  void tokenRisesFromASnapshotIfTheClockGoesBack() {
+    var member = started(FeatureLevel.LEVEL_4, NOW).lead();
+    for (int id = 1; id <= 10; id++) {
+      commitAll(member.request(command(id)));
+    }
+    assertThat(member.store().disk.image().snapshot()).isPresent();
+
+    withClock(member.restart(), Instant.EPOCH);
+    assertThat(commitAll(member.lead())).isEqualTo(FLOOR + 1);
+  }
+}

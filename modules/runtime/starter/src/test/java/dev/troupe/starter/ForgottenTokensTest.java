@@ -1,0 +1,184 @@
+package dev.troupe.starter;
+
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.clusterjournal.FencingToken;
+import dev.troupe.consensus.extension.Consensus;
+import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.simulation.SimulatedNode;
+import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.disk.DiskImage;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.pattern.Patterns;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** No fencing token or job id is issued again after a start from older copies of all disks. */
+@Tag("slow")
+@Tag("sweep")
+class ForgottenTokensTest {
+  private static final Duration TIMEOUT = ofSeconds(120);
+
+  /** What a resource outside the cluster has seen, by the kind of token. */
+  private final Map<String, List<Long>> seen = new TreeMap<>();
+
+  private final List<String> leaders = new ArrayList<>(List.of("leader"));
+  private Simulation sim;
+
+  private final class Entity extends EventSourcedBehavior<String, String, String> {
+    private final ActorContext<String> context;
+
+    Entity(ActorContext<String> context) {
+      super(PersistenceId.ofUniqueId("entity"));
+      this.context = context;
+    }
+
+    @Override
+    public String emptyState() {
+      return "";
+    }
+
+    @Override
+    public CommandHandler<String, String, String> commandHandler() {
+      return (state, command) -> Effect().none();
+    }
+
+    @Override
+    public EventHandler<String, String> eventHandler() {
+      return (state, event) -> event;
+    }
+
+    @Override
+    public SignalHandler<String> signalHandler() {
+      return newSignalHandlerBuilder()
+          .onSignal(
+              RecoveryCompleted.instance(),
+              state -> see("entity", FencingToken.of(context, persistenceId())))
+          .build();
+    }
+  }
+
+  private Behavior<Void> see(String kind, long token) {
+    seen.computeIfAbsent(kind, any -> new ArrayList<>()).add(token);
+    return Behaviors.empty();
+  }
+
+  private Behavior<String> application(ActorContext<String> context) {
+    ActorSystem<?> system = context.getSystem();
+    leaders.forEach(name -> Consensus.get(system).runOnLeader(name, it -> see(name, it.token())));
+    var coordination = CoordinationService.get(system);
+    coordination.runWhileLocked("lock", it -> see("lock", it.token()));
+    var jobs = coordination.jobQueue("jobs", String.class);
+    Patterns.retry(() -> jobs.enqueue("job"), 10, ofSeconds(1), system)
+        .thenAccept(id -> see("job", id));
+    return new Entity(context);
+  }
+
+  private void start(String settings) {
+    sim =
+        Simulation.seeded(1)
+            .config(
+                "include required(classpath(\"troupe.conf\"))\ntroupe.voters = [n1]\n" + settings)
+            .nodes(1, node -> Behaviors.setup(this::application))
+            .start();
+    awaitNewTokens();
+  }
+
+  @AfterEach
+  void close() {
+    sim.close();
+  }
+
+  private SimulatedNode node() {
+    return sim.node("n1");
+  }
+
+  private void restartFrom(DiskImage disk) {
+    node().crash();
+    node().disk().restore(disk);
+    node().restart();
+    awaitNewTokens();
+  }
+
+  private void restart() {
+    restartFrom(node().disk().backup());
+  }
+
+  private void restore(Path backup) {
+    sim.runFor(ofSeconds(25));
+    node().crash();
+    node().disk().replace();
+    node().configure("troupe.cluster-journal.restore-from = \"%s\"".formatted(backup));
+    node().restart();
+    awaitNewTokens();
+    node().configure("troupe.cluster-journal.restore-from = \"\"");
+  }
+
+  private void awaitNewTokens() {
+    var kinds = new ArrayList<>(leaders);
+    kinds.addAll(List.of("lock", "job", "entity"));
+    var counts = new TreeMap<String, Integer>();
+    kinds.forEach(it -> counts.put(it, seen.getOrDefault(it, List.of()).size()));
+    sim.runUntil(
+        TIMEOUT,
+        () ->
+            kinds.stream()
+                .allMatch(it -> seen.getOrDefault(it, List.of()).size() > counts.get(it)));
+    counts.forEach(
+        (kind, count) ->
+            assertThat(seen.get(kind))
+                .as(kind)
+                .hasSizeGreaterThan(count)
+                .isSorted()
+                .doesNotHaveDuplicates());
+  }
+
+  @Test
+  void firstTokensAfterARollbackAreTheHighestEvenWithoutABackup() {
+    start("");
+    assertThat(seen.get("job")).as("in a new cluster").containsExactly(1L);
+    DiskImage old = node().disk().backup();
+    leaders.add("leader-of-the-next-release");
+    restart();
+    restartFrom(old);
+    restartFrom(old);
+  }
+
+  @Test
+  void tokensRiseWhenARestoreIsUndone(@TempDir Path backup) {
+    start("troupe.cluster-journal.backup.folder = \"%s\"".formatted(backup));
+    DiskImage old = node().disk().backup();
+    restore(backup);
+    restartFrom(old);
+  }
+
+  @Test
+  void tokensRiseInARestoreAfterAClockWasAheadAtOneStart(@TempDir Path backup) {
+    start("");
+    node().clocks().jump(ofDays(365));
+    restart();
+    node().clocks().jump(ofDays(-365));
+    node().configure("troupe.cluster-journal.backup.folder = \"%s\"".formatted(backup));
+    restart();
+    restore(backup);
+  }
+}
