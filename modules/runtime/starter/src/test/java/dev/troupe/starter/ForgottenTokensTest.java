@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("sweep")
 class ForgottenTokensTest {
-  private static final Duration TIMEOUT = ofSeconds(120);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** What a resource outside the cluster has seen, by the kind of token. */
   private final Map<String, List<Long>> seen = new TreeMap<>();
