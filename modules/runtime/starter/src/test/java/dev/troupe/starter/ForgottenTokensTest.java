@@ -123,11 +123,18 @@ class ForgottenTokensTest {
     restartFrom(node().disk().backup());
   }
 
+  private static String backupsTo(Path folder) {
+    return "troupe.cluster-journal.backup.folder = \"%s\"".formatted(folder);
+  }
+
   private void restore(Path backup) {
     sim.runFor(ofSeconds(25));
     node().crash();
     node().disk().replace();
-    node().configure("troupe.cluster-journal.restore-from = \"%s\"".formatted(backup));
+    node()
+        .configure(
+            "troupe.cluster-journal { restore-from = \"%s\", backup.folder = \"\" }"
+                .formatted(backup));
     node().restart();
     awaitNewTokens();
     node().configure("troupe.cluster-journal.restore-from = \"\"");
@@ -164,21 +171,33 @@ class ForgottenTokensTest {
   }
 
   @Test
-  void tokensRiseWhenARestoreIsUndone(@TempDir Path backup) {
-    start("troupe.cluster-journal.backup.folder = \"%s\"".formatted(backup));
-    DiskImage old = node().disk().backup();
+  void replacedClusterThatReturnsStaysFenced(@TempDir Path backup) {
+    start(backupsTo(backup));
+    DiskImage replaced = node().disk().backup();
     restore(backup);
-    restartFrom(old);
+    var restored = new TreeMap<>(seen);
+    seen.clear();
+
+    node().clocks().jump(ofDays(365));
+    restartFrom(replaced);
+    seen.forEach(
+        (kind, own) -> assertThat(own.getLast()).as(kind).isLessThan(restored.get(kind).getLast()));
   }
 
   @Test
-  void tokensRiseInARestoreAfterAClockWasAheadAtOneStart(@TempDir Path backup) {
-    start("");
+  void restoredClusterSurvivesARollbackAndAClockThatWasAhead(
+      @TempDir Path first, @TempDir Path second) {
+    start(backupsTo(first));
+    restore(first);
+    DiskImage old = node().disk().backup();
+    restart();
+    restartFrom(old);
+
     node().clocks().jump(ofDays(365));
     restart();
     node().clocks().jump(ofDays(-365));
-    node().configure("troupe.cluster-journal.backup.folder = \"%s\"".formatted(backup));
+    node().configure(backupsTo(second));
     restart();
-    restore(backup);
+    restore(second);
   }
 }

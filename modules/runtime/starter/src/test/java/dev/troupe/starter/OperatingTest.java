@@ -153,6 +153,15 @@ class OperatingTest {
 
   @SimulationTest(seeds = 1)
   void forcedNewClusterSkipsTheTokensThatItsSurvivorMissed(long seed) {
+    assertForceSkipsTokens(seed, "");
+  }
+
+  @SimulationTest(seeds = 1)
+  void forcedNewClusterSkipsThemWithoutTheClock(long seed) {
+    assertForceSkipsTokens(seed, "troupe.tokens-follow-clock = off");
+  }
+
+  private static void assertForceSkipsTokens(long seed, String settings) {
     try (var app = new OperatedApplication(seed, "n1", "n2", "n3")) {
       app.awaitHealth();
       app.sim.runFor(Duration.ofSeconds(5));
@@ -163,6 +172,7 @@ class OperatingTest {
       long leader = app.tokens.getLast();
       lost.forEach(node -> app.sim.node(node).crash());
       lost.forEach(node -> app.sim.node(node).disk().replace());
+      app.sim.nodes().forEach(node -> node.configure(settings));
       app.sim.nodes().forEach(node -> node.restart());
       app.awaitCluster();
 

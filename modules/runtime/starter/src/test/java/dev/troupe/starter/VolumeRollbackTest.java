@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.clusterjournal.backup.BackupFolder;
 import dev.troupe.clusterjournal.backup.Chain;
 import dev.troupe.clusterjournal.backup.Verification;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.disk.DiskImage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +70,12 @@ class VolumeRollbackTest {
                     it -> completedStage(Monitoring.get(it).meters().positive("troupe.events"))))
         .flatMap(List::stream)
         .anyMatch(it -> it.tagValues.contains("volumes-rolled-back"));
+  }
+
+  /** Returns the newest tokens of a lock, a leader and the journal. */
+  private static List<Long> tokens(Relay app) {
+    long journal = app.await("n4", it -> JournalRuntime.in(it).catalog()).lastToken();
+    return List.of(RestoreTest.lockToken(app), app.leaderTokens.getLast(), journal);
   }
 
   private static void assertRestoresLastLap(Relay app, Path folder) throws IOException {
@@ -128,6 +136,13 @@ class VolumeRollbackTest {
       app.admin(it -> it.forceNewCluster(List.of("n1", "n3"), false));
       app.sim.runFor(ofSeconds(15));
       assertNewestPointIsRecent(app, root);
+
+      List<Long> forced = tokens(app);
+      app.sim.nodes().forEach(it -> it.clocks().jump(Duration.ofDays(365)));
+      startFrom(app, images);
+      assertThat(tokens(app))
+          .as("the replaced cluster stays fenced")
+          .zipSatisfy(forced, (own, other) -> assertThat(own).isLessThan(other));
     }
   }
 

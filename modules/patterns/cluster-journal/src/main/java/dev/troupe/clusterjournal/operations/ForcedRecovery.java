@@ -28,7 +28,6 @@ import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ForceNewCluster;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.FoundAnew;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
-import dev.troupe.consensus.replicatedlog.raft.TokenFloor;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
@@ -170,14 +169,12 @@ public record ForcedRecovery(ActorSystem<?> system, JournalRuntime groups) {
   }
 
   /**
-   * After a restore or a cold start, tokens follow the clock. Skipping more than that would put
-   * them above the first token of the next restore.
+   * A restored journal's tokens follow the clock. Skipping more than that would put them above the
+   * first token of the next restore.
    */
   private long tokenFloor(ForcedGroup it) {
-    boolean followsClock =
-        groups.placement().layout().restored().orElse(0L) > 0
-            || system.settings().config().getBoolean(TokenFloor.SETTING);
-    return followsClock && it.source().members().featureLevel() >= FeatureLevel.LEVEL_4
+    boolean wasRestored = groups.placement().layout().restored().orElse(0L) > 0;
+    return wasRestored && it.source().members().featureLevel() >= FeatureLevel.LEVEL_4
         ? RestoredTokens.at(groups.node().wall().now())
         : 0;
   }

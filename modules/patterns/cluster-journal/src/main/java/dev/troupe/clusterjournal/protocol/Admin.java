@@ -98,7 +98,11 @@ public final class Admin {
       List<LostDisk> lost, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long tokenFloor)
       implements Operation {}
 
-  /** Lifts lower fencing tokens to the floor. The claims stay. Needs feature level 4. */
+  /**
+   * Lifts the fencing tokens. The claims stay. Needs feature level 4.
+   *
+   * @param floor the leader's clock as a token, from which the group computes its own floor
+   */
   public record LiftTokens(long floor) implements Operation {}
 
   /**

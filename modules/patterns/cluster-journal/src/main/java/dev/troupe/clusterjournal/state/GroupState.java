@@ -178,8 +178,8 @@ final class GroupState {
         writers.voidClaims(tokenFloor);
         yield new Done();
       }
-      case Admin.LiftTokens(long floor) -> {
-        writers.lift(floor);
+      case Admin.LiftTokens(long clock) -> {
+        writers.lift(clock);
         yield new Done();
       }
       case Admin.Amend it -> {

@@ -133,8 +133,8 @@ public final class JournalMachine implements StateMachine {
 
   /** The files and the backups follow the commands, so every change must be one. */
   @Override
-  public Optional<byte[]> commandThatLiftsTokens(long floor) {
-    byte[] lift = Journal.CODEC.bytes(new Admin.LiftTokens(floor));
+  public Optional<byte[]> commandThatLiftsTokens(long clock) {
+    byte[] lift = Journal.CODEC.bytes(new Admin.LiftTokens(clock));
     return Optional.of(Journal.CODEC.bytes(new Changes(List.of(lift))));
   }
 

@@ -4,6 +4,7 @@ import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Claim;
 import dev.troupe.clusterjournal.state.EntityKeys.Head;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.consensus.replicatedlog.raft.TokenFloor;
 import dev.troupe.log.lsm.LsmTree;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -96,7 +97,8 @@ final class Writers {
   }
 
   /** The claims stay, because their holders may still run. */
-  void lift(long floor) {
+  void lift(long clock) {
+    long floor = TokenFloor.lifted(tokens.lowest(), clock);
     if (floor > tokens.last()) {
       store(new Tokens(floor, tokens.lowest()));
     }

@@ -109,11 +109,11 @@ public interface StateMachine {
   }
 
   /**
-   * Returns a command of its own that lifts lower fencing tokens to this floor. Without one, {@link
-   * #skipTokens} does that.
+   * Returns a command of its own that lifts its fencing tokens, as {@code TokenFloor} describes.
+   * Without one, {@link #skipTokens} does that.
    */
   @API(status = API.Status.INTERNAL)
-  default Optional<byte[]> commandThatLiftsTokens(long floor) {
+  default Optional<byte[]> commandThatLiftsTokens(long clock) {
     return Optional.empty();
   }
 

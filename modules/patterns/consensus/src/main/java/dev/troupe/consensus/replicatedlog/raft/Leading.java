@@ -85,7 +85,11 @@ final class Leading implements Role {
   private Entry appendFirst(long now) {
     Members members = server.members();
     if (members.rules().isPresent()) {
-      return appendLift(now).orElseGet(() -> server.append(new Blank(), now));
+      return server
+          .tokenFloor
+          .ofNewLeader()
+          .map(lift -> proposals.append(lift, now))
+          .orElseGet(() -> server.append(new Blank(), now));
     }
     Entry founding =
         server.append(
@@ -94,17 +98,8 @@ final class Leading implements Role {
                     .ruledBy(Rules.of(server.settings))
                     .raisedTo(server.bootstrap().firstLevel(), server.settings)),
             now);
-    if (server.machine.user instanceof LeaderToken.Receiver) {
-      appendLift(now);
-    }
+    server.tokenFloor.ofFirstLeader().ifPresent(lift -> proposals.append(lift, now));
     return founding;
-  }
-
-  private Optional<Entry> appendLift(long now) {
-    return server
-        .tokenFloor
-        .lift(server.members(), server.machine.user)
-        .map(lift -> proposals.append(lift, now));
   }
 
   @Override

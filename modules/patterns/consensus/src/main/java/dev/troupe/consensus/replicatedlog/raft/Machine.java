@@ -149,11 +149,13 @@ public final class Machine {
             it.bytes().length() == Long.BYTES ? ByteBuffer.wrap(it.bytes().array()).getLong() : 0;
         LongUnaryOperator skip = last -> last < floor ? floor : last + MAX_LOST_TOKENS;
         user.skipTokens(skip);
-        leader = leader.skipped(skip);
+        if (leader.isLifted() || floor > leader.value()) { // otherwise the term's skip suffices
+          leader = leader.rebased(skip.applyAsLong(leader.value()));
+        }
         yield new Done(entry.index(), Bytes.NONE);
       }
       case Command it when liftsTokens(it) -> {
-        long floor = ByteBuffer.wrap(it.bytes().array()).getLong();
+        long floor = leader.floorAt(ByteBuffer.wrap(it.bytes().array()).getLong());
         user.skipTokens(last -> Math.max(last, floor));
         leader = leader.atLeast(floor);
         yield new Done(entry.index(), Bytes.NONE);
@@ -183,9 +185,9 @@ public final class Machine {
             : new Bytes(ByteBuffer.allocate(Long.BYTES).putLong(floor).array()));
   }
 
-  /** Returns the command that lifts lower tokens to the floor, from feature level 4. */
-  static Command liftingTokens(long floor) {
-    return new Command(Seed.SESSION, LIFT, skippingTokens(floor).bytes());
+  /** Returns the command that lifts the tokens, from feature level 4. See {@link TokenFloor}. */
+  static Command liftingTokens(long clock) {
+    return new Command(Seed.SESSION, LIFT, skippingTokens(clock).bytes());
   }
 
   private static boolean liftsTokens(Command it) {
@@ -220,7 +222,7 @@ public final class Machine {
     // A wrong clock may have lifted the tokens of this group alone.
     long lifted = former.leader.value();
     long first = lifted < firstToken ? firstToken : lifted + MAX_LOST_TOKENS;
-    leader = leader.atLeast(first);
+    leader = leader.rebased(first);
     user.continueAfterRestore(first);
     millis = Math.max(millis, former.millis);
     user.timeIs(millis);
@@ -299,7 +301,7 @@ public final class Machine {
    * Captures the sessions and the state machine. The supplier serializes them, and reads them back.
    * Format 2 has the version, the bytes applied, the sessions and the user's snapshot. Formats 3 to
    * 6 have the group time after the bytes applied. In format 6, a flag for the seed and the
-   * leader's token follow it. Format 1 had neither number, and no fingerprints.
+   * leader's token and base follow it. Format 1 had neither number, and no fingerprints.
    */
   Supplier<Bytes> image() {
     var head = new ByteArrayOutputStream();
@@ -313,6 +315,7 @@ public final class Machine {
       if (version == LIFTED) {
         out.writeBoolean(isSeeded);
         out.writeLong(leader.value());
+        out.writeLong(leader.base());
       }
       sessions.write(out);
     } catch (IOException e) {
@@ -357,7 +360,7 @@ public final class Machine {
   }
 
   /** The fields at the start of an image. */
-  private record Head(int version, long bytes, long millis, boolean isSeeded, long token) {
+  private record Head(int version, long bytes, long millis, boolean isSeeded, LeaderToken leader) {
 
     static Head read(DataInputStream in, Snapshot of) throws IOException {
       int version = in.readByte();
@@ -371,7 +374,9 @@ public final class Machine {
           version > 1 ? in.readLong() : 0,
           version >= TIMED ? in.readLong() : 0,
           version == LIFTED ? in.readBoolean() : version == SEEDED,
-          version == LIFTED ? in.readLong() : of.term());
+          version == LIFTED
+              ? new LeaderToken(of.term(), in.readLong(), in.readLong())
+              : LeaderToken.NONE.in(of.term()));
     }
   }
 
@@ -392,7 +397,7 @@ public final class Machine {
       bytes = head.bytes();
       millis = head.millis();
       isSeeded = head.isSeeded();
-      leader = new LeaderToken(snapshot.term(), head.token());
+      leader = head.leader();
       seed.clear();
       follow(snapshot.members());
       sessions.read(in, head.version() > 1);

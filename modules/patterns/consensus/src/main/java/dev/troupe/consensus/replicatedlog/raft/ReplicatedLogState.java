@@ -139,17 +139,13 @@ public final class ReplicatedLogState {
       force(force, force.gone(), now);
     } else if (request instanceof ForceNewCluster force) {
       force(force, force.gone(), now);
-    } else if (awaitsSeed()
+    } else if (server.awaitsSeed()
         && (request instanceof ReplicatedLog.Read
             || request instanceof Propose it && it.session() != Seed.SESSION)) {
       server.refuse(request, "the group's state is being restored");
     } else {
       become(role.request(request, now), now);
     }
-  }
-
-  private boolean awaitsSeed() {
-    return server.term() >= Seed.FIRST_TERM && !server.machine.isSeeded();
   }
 
   /** Pauses or resumes the commits of a leader. */
@@ -186,15 +182,16 @@ public final class ReplicatedLogState {
     }
     boolean skipsTokens = first.isEmpty() && survivors.featureLevel() >= FeatureLevel.LEVEL_3;
     server.startTerm(server.term() + (skipsTokens ? MAX_LOST_TERMS : 1));
+    server.tokenFloor.lift().ifPresent(this::appendForced); // as lost entries may have done
     if (skipsTokens) {
       appendForced(
           Machine.skippingTokens(request instanceof ForceNewCluster it ? it.tokenFloor() : 0));
     }
     // In this order, every log that has the configuration also has the command.
     first.ifPresent(this::appendForced);
+    server.tokenFloor.lift().ifPresent(this::appendForced); // above the lost voters, if they return
     appendForced(new Entry.NewMembers(survivors));
     server.submitEntries();
-    server.tokenFloor.doubt(); // the lost entries may have lifted the tokens
     server.carried.keepForcedChange(request);
     server.report("founded-anew", "members", survivors.toString(), "generation", server.term());
     become(Candidacy.campaign(server, now, false), now);

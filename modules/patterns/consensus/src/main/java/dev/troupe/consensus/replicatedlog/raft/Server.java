@@ -52,7 +52,7 @@ public final class Server {
   final GroupTime time;
   public final JournalIdentity journal;
   public final Provenance provenance;
-  public final TokenFloor tokenFloor = new TokenFloor();
+  public final TokenFloor tokenFloor = new TokenFloor(this);
   final CarriedRequests carried = new CarriedRequests();
   final Snapshots snapshots;
   private final Bootstrap bootstrap;
@@ -142,6 +142,11 @@ public final class Server {
   /** Whether this member has no entry and no snapshot. */
   boolean isBlank() {
     return log.lastIndex() == 0;
+  }
+
+  /** See {@link Seed}. */
+  boolean awaitsSeed() {
+    return term >= Seed.FIRST_TERM && !machine.isSeeded();
   }
 
   public long term() {

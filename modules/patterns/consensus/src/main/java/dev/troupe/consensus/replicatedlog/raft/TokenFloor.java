@@ -2,9 +2,7 @@ package dev.troupe.consensus.replicatedlog.raft;
 
 import dev.troupe.consensus.replicatedlog.Entry;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
-import dev.troupe.consensus.replicatedlog.Members;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
-import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.core.Bytes;
 import java.time.Instant;
 import java.util.Optional;
@@ -16,8 +14,12 @@ import org.apiguardian.api.API;
  *
  * <p>Members that all start from older copies of their disks cannot tell that from an ordinary
  * restart. So a member doubts its log until it has seen a running leader commit an entry. If it is
- * elected before that, its first entry lifts the tokens to the clock, at one per microsecond. Later
- * leaders have that entry, or doubt their logs too.
+ * elected before that, its first entry lifts the tokens by the clock. Later leaders have that
+ * entry, or doubt their logs too.
+ *
+ * <p>A group that was replaced looks the same when it returns, and must stay fenced. So a lift
+ * covers only a sixteenth of the way from the group's base to the clock, and a replacement moves
+ * the base: a restore to the clock, and a forced new cluster by one such lift.
  */
 @API(status = API.Status.INTERNAL)
 public final class TokenFloor {
@@ -27,16 +29,31 @@ public final class TokenFloor {
   /** Tokens stay exact in JSON, until the year 2219. */
   public static final long MAX = 1L << 53;
 
+  /** Allows for an average of 62,500 tokens per second. */
+  private static final int SLOWDOWN = 16;
+
+  private final Server server;
   private Optional<Supplier<Instant>> clock = Optional.empty();
   private boolean isInDoubt = true;
 
-  TokenFloor() {}
+  TokenFloor(Server server) {
+    this.server = server;
+  }
 
-  /**
-   * Returns the token with which a group continues after a cold start or a restore at this time.
-   */
+  /** Returns the clock as a token: the one with which a restore begins at this time. */
   public static long at(Instant time) {
     return Seed.FIRST_TERM + Math.max(0, time.toEpochMilli()) * 1000;
+  }
+
+  /**
+   * Returns the token after which a group continues after a lift.
+   *
+   * @param base where its last restore or forced new cluster has left the tokens; 0 if it had none
+   * @param clock see {@link #at}
+   */
+  public static long lifted(long base, long clock) {
+    long from = Math.max(base, Seed.FIRST_TERM);
+    return from + Math.max(0, clock - from) / SLOWDOWN;
   }
 
   /** Without this call, the member lifts no tokens. */
@@ -44,25 +61,40 @@ public final class TokenFloor {
     clock = Optional.of(wallClock);
   }
 
-  void doubt() {
-    isInDoubt = true;
-  }
-
   void trust() {
     isInDoubt = false;
   }
 
   /** Returns the command that a new leader must commit before it issues any token. */
-  Optional<Entry.Payload> lift(Members members, StateMachine user) {
-    if (!isInDoubt || members.featureLevel() < FeatureLevel.LEVEL_4) {
-      return Optional.empty();
-    }
-    return clock.map(it -> at(it.get())).filter(it -> it < MAX).map(it -> command(it, user));
+  Optional<Entry.Command> ofNewLeader() {
+    return isInDoubt || server.awaitsSeed() ? lift() : Optional.empty();
   }
 
-  private static Entry.Command command(long floor, StateMachine user) {
-    return user.commandThatLiftsTokens(floor)
+  /** The same for a new group. One that reuses a name must outrank the deleted group. */
+  Optional<Entry.Command> ofFirstLeader() {
+    if (!(server.machine.user instanceof LeaderToken.Receiver)) {
+      return Optional.empty();
+    }
+    return server.incarnation().number() > 0 ? now().map(Machine::skippingTokens) : lift();
+  }
+
+  Optional<Entry.Command> lift() {
+    return now().map(this::command);
+  }
+
+  private Optional<Long> now() {
+    return clock
+        .filter(any -> server.members().featureLevel() >= FeatureLevel.LEVEL_4)
+        .map(it -> at(it.get()))
+        .filter(it -> it < MAX);
+  }
+
+  private Entry.Command command(long now) {
+    return server
+        .machine
+        .user
+        .commandThatLiftsTokens(now)
         .map(own -> new Entry.Command(Propose.NO_SESSION, 0, new Bytes(own)))
-        .orElseGet(() -> Machine.liftingTokens(floor));
+        .orElseGet(() -> Machine.liftingTokens(now));
   }
 }

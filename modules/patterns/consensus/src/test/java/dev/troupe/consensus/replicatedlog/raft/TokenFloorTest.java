@@ -11,15 +11,16 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.FoundAnew;
 import dev.troupe.consensus.replicatedlog.Rules;
 import dev.troupe.consensus.replicatedlog.Settings;
 import dev.troupe.core.node.NodeId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Which leaders lift the tokens to the clock. */
+/** Which leaders lift the tokens by the clock. */
 class TokenFloorTest {
   private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
-  private static final long FLOOR = TokenFloor.at(NOW);
+  private static final long FLOOR = TokenFloor.lifted(0, TokenFloor.at(NOW));
 
   /** A member that has started from a disk with one entry, of term 1. */
   private static MemberFixture started(int featureLevel, Instant clock) {
@@ -59,11 +60,14 @@ class TokenFloorTest {
   }
 
   @Test
-  void survivorOfAForcedNewClusterDoesBecauseItMayHaveMissedALift() {
+  void forcedNewClusterStaysAboveLostVotersThatReturnAndBelowARestore() {
     var member = started(FeatureLevel.LEVEL_4, NOW).hear("n2", 2, append(1, 1, 2, entry(2, 2)));
     member.store().now = member.protocol.wakeAt();
     member.wakeup().request(new FoundAnew(1, List.of(new NodeId("n2"), new NodeId("n3")), null));
-    assertThat(commitAll(member.store())).isEqualTo(FLOOR);
+    var returned = started(FeatureLevel.LEVEL_4, NOW.plus(Duration.ofDays(3650))).lead();
+    assertThat(commitAll(member.store()))
+        .isGreaterThan(commitAll(returned))
+        .isLessThan(TokenFloor.at(NOW));
   }
 
   @Test
