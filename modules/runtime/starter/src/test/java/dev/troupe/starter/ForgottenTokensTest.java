@@ -199,5 +199,9 @@ class ForgottenTokensTest {
     node().configure(backupsTo(second));
     restart();
     restore(second);
+
+    old = node().disk().backup();
+    restart();
+    restartFrom(old);
   }
 }

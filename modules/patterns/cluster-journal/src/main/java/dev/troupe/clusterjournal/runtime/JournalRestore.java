@@ -16,6 +16,7 @@ import dev.troupe.clusterjournal.backup.Tally;
 import dev.troupe.clusterjournal.protocol.Admin.Amend;
 import dev.troupe.clusterjournal.protocol.Admin.Gap;
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
+import dev.troupe.clusterjournal.protocol.Admin.LiftTokens;
 import dev.troupe.clusterjournal.protocol.Admin.RestoreGaps;
 import dev.troupe.clusterjournal.protocol.Admin.RestoredPoint;
 import dev.troupe.clusterjournal.protocol.Archive.Point;
@@ -36,6 +37,7 @@ import dev.troupe.clusterjournal.protocol.RowRequests;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.replica.GroupFolders;
+import dev.troupe.consensus.replicatedlog.raft.TokenFloor;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.log.storage.Storage;
 import dev.troupe.log.storage.StorageFiles;
@@ -189,6 +191,7 @@ public record JournalRestore(
                                 .mapAsync(MAX_IN_FLIGHT, record -> write(backup, record))
                                 .run(system))
                     .thenCompose(any -> restoreGaps(summary, token))
+                    .thenCompose(any -> liftTokens())
                     .thenCompose(any -> each(new EndRestore(backup, summary.position()))))
         .thenApply(any -> tally.content());
   }
@@ -260,6 +263,13 @@ public record JournalRestore(
                   return each(new RestoreGaps(summary.backup(), gaps, token));
                 });
     return Failures.orIfOlder(restored, null);
+  }
+
+  /** Tells the groups the time, because their first token may be ahead of the clock. */
+  private CompletionStage<Void> liftTokens() {
+    return system.settings().config().getBoolean(TokenFloor.SETTING)
+        ? Failures.orIfOlder(each(new LiftTokens(TokenFloor.at(groups.node().wall().now()))), null)
+        : completedStage(null);
   }
 
   /** Splits an entity that is too large for one command into its state and its single events. */

@@ -159,6 +159,7 @@ final class Restoring {
             || change instanceof Register
             || change instanceof Admin.Amend
             || change instanceof Admin.Forced
+            || change instanceof Admin.LiftTokens
             || change instanceof Admin.Down
             || change instanceof SetConsumer
             || change instanceof SavePart part && part.writer() == Journal.NO_WRITER

@@ -4,7 +4,7 @@ import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Claim;
 import dev.troupe.clusterjournal.state.EntityKeys.Head;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
-import dev.troupe.consensus.replicatedlog.raft.TokenFloor;
+import dev.troupe.consensus.replicatedlog.raft.TokenBase;
 import dev.troupe.log.lsm.LsmTree;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,7 +14,8 @@ import java.nio.ByteBuffer;
  * token of its group. The token is part of the number that identifies the writer, so only the
  * holder of an id's highest token can write.
  *
- * <p>Stored under the key 0, 0, 'f': the two numbers of {@link Tokens}, 8 bytes each.
+ * <p>Stored under the key 0, 0, 'f': the numbers of {@link Tokens}, 8 bytes each. The third is left
+ * out if it is 0.
  */
 final class Writers {
 
@@ -23,18 +24,24 @@ final class Writers {
   /**
    * @param last the highest token that may have been issued; 0 if none was
    * @param lowest claims with a lower token are void
+   * @param since see {@link TokenBase}, whose token is the lowest
    */
-  private record Tokens(long last, long lowest) {
+  private record Tokens(long last, long lowest, long since) {
 
     private static final Tokens NONE = new Tokens(0, 0);
 
+    Tokens(long last, long lowest) {
+      this(last, lowest, 0);
+    }
+
     static Tokens of(byte[] stored) {
       var from = ByteBuffer.wrap(stored);
-      return new Tokens(from.getLong(), from.getLong());
+      return new Tokens(from.getLong(), from.getLong(), from.hasRemaining() ? from.getLong() : 0);
     }
 
     byte[] stored() {
-      return ByteBuffer.allocate(2 * Long.BYTES).putLong(last).putLong(lowest).array();
+      var to = ByteBuffer.allocate((since == 0 ? 2 : 3) * Long.BYTES).putLong(last).putLong(lowest);
+      return (since == 0 ? to : to.putLong(since)).array();
     }
 
     long plus(long count) {
@@ -76,7 +83,7 @@ final class Writers {
       return head.token();
     }
     long token = tokens.plus(1);
-    store(new Tokens(token, tokens.lowest()));
+    store(new Tokens(token, tokens.lowest(), tokens.since()));
     tree.put(keys.head(), head.claimedBy(claim.writerWith(token), token).bytes());
     return token;
   }
@@ -98,10 +105,8 @@ final class Writers {
 
   /** The claims stay, because their holders may still run. */
   void lift(long clock) {
-    long floor = TokenFloor.lifted(tokens.lowest(), clock);
-    if (floor > tokens.last()) {
-      store(new Tokens(floor, tokens.lowest()));
-    }
+    TokenBase base = new TokenBase(tokens.lowest(), tokens.since()).liftedAt(clock);
+    store(new Tokens(Math.max(tokens.last(), base.floorAt(clock)), base.token(), base.since()));
   }
 
   /** After a restore, voids the claims that are below the tokens of the restored journal. */

@@ -7,12 +7,12 @@ import org.apiguardian.api.API;
  * The fencing token of a term's leader. It equals the term until a {@link TokenFloor} lifts it, and
  * rises with each term.
  *
- * @param base see {@link TokenFloor#lifted}. The term of a restored group counts as one too
+ * @param base of all tokens of the group. The term of a restored group is a lower bound for it
  */
 @API(status = API.Status.INTERNAL)
-public record LeaderToken(long term, long value, long base) {
+public record LeaderToken(long term, long value, TokenBase base) {
 
-  public static final LeaderToken NONE = new LeaderToken(0, 0, 0);
+  public static final LeaderToken NONE = new LeaderToken(0, 0, TokenBase.at(0));
 
   /**
    * The state machine of a group whose leader uses its token. Such a group lifts it from its first
@@ -26,24 +26,36 @@ public record LeaderToken(long term, long value, long base) {
 
   /** Returns the token after an entry of this term. */
   LeaderToken in(long next) {
-    return next == term ? this : new LeaderToken(next, Math.max(value + 1, next), base);
+    if (next == term) {
+      return this;
+    }
+    boolean isRestore = term < Seed.FIRST_TERM && next >= Seed.FIRST_TERM;
+    return new LeaderToken(
+        next, Math.max(value + 1, next), isRestore ? TokenBase.at(base.token()) : base);
   }
 
   /** Returns where a lift takes the tokens of this leader's group. */
   long floorAt(long clock) {
-    return TokenFloor.lifted(Math.max(base, term), clock);
+    return base.atLeast(term).floorAt(clock);
   }
 
-  LeaderToken atLeast(long floor) {
-    return new LeaderToken(term, Math.max(value, floor), base);
+  LeaderToken liftedAt(long clock) {
+    return new LeaderToken(
+        term, Math.max(value, floorAt(clock)), base.atLeast(term).liftedAt(clock));
   }
 
-  /** Returns the token of a group that replaces another, and continues from this one. */
-  LeaderToken rebased(long first) {
-    return new LeaderToken(term, Math.max(value, first), Math.max(base, first));
+  /** Returns the token after a forced new cluster has skipped to this one. */
+  LeaderToken skippedTo(long first) {
+    return new LeaderToken(term, first, TokenBase.at(first));
   }
 
+  /** The leader that applies a seed has lifted the tokens, so the base keeps its time. */
+  LeaderToken seeded(long first) {
+    return first > term ? new LeaderToken(term, Math.max(value, first), base.atLeast(first)) : this;
+  }
+
+  /** Whether it has more state than its term. */
   boolean isLifted() {
-    return value > term;
+    return value > term || base.since() != 0;
   }
 }

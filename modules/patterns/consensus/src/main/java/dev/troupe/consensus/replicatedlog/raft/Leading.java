@@ -98,7 +98,7 @@ final class Leading implements Role {
                     .ruledBy(Rules.of(server.settings))
                     .raisedTo(server.bootstrap().firstLevel(), server.settings)),
             now);
-    server.tokenFloor.ofFirstLeader().ifPresent(lift -> proposals.append(lift, now));
+    server.tokenFloor.ofFirstLeader().forEach(lift -> proposals.append(lift, now));
     return founding;
   }
 

@@ -49,7 +49,7 @@ public final class Machine {
   /** Laid out as {@link #TIMED}, and says that the group has applied its {@link Seed}. */
   private static final int SEEDED = 5;
 
-  /** From feature level 4, if the leader's token is not the term. */
+  /** From feature level 4, once the tokens were lifted. */
   private static final int LIFTED = 6;
 
   private static final long MAX_LOST_TOKENS = 1L << 32;
@@ -150,14 +150,15 @@ public final class Machine {
         LongUnaryOperator skip = last -> last < floor ? floor : last + MAX_LOST_TOKENS;
         user.skipTokens(skip);
         if (leader.isLifted() || floor > leader.value()) { // otherwise the term's skip suffices
-          leader = leader.rebased(skip.applyAsLong(leader.value()));
+          leader = leader.skippedTo(skip.applyAsLong(leader.value()));
         }
         yield new Done(entry.index(), Bytes.NONE);
       }
       case Command it when liftsTokens(it) -> {
-        long floor = leader.floorAt(ByteBuffer.wrap(it.bytes().array()).getLong());
+        long clock = ByteBuffer.wrap(it.bytes().array()).getLong();
+        long floor = leader.floorAt(clock);
         user.skipTokens(last -> Math.max(last, floor));
-        leader = leader.atLeast(floor);
+        leader = leader.liftedAt(clock);
         yield new Done(entry.index(), Bytes.NONE);
       }
       case Command part when part.session() == Seed.SESSION && entry.term() >= Seed.FIRST_TERM -> {
@@ -222,7 +223,7 @@ public final class Machine {
     // A wrong clock may have lifted the tokens of this group alone.
     long lifted = former.leader.value();
     long first = lifted < firstToken ? firstToken : lifted + MAX_LOST_TOKENS;
-    leader = leader.rebased(first);
+    leader = leader.seeded(first);
     user.continueAfterRestore(first);
     millis = Math.max(millis, former.millis);
     user.timeIs(millis);
@@ -315,7 +316,8 @@ public final class Machine {
       if (version == LIFTED) {
         out.writeBoolean(isSeeded);
         out.writeLong(leader.value());
-        out.writeLong(leader.base());
+        out.writeLong(leader.base().token());
+        out.writeLong(leader.base().since());
       }
       sessions.write(out);
     } catch (IOException e) {
@@ -375,7 +377,8 @@ public final class Machine {
           version >= TIMED ? in.readLong() : 0,
           version == LIFTED ? in.readBoolean() : version == SEEDED,
           version == LIFTED
-              ? new LeaderToken(of.term(), in.readLong(), in.readLong())
+              ? new LeaderToken(
+                  of.term(), in.readLong(), new TokenBase(in.readLong(), in.readLong()))
               : LeaderToken.NONE.in(of.term()));
     }
   }

@@ -5,6 +5,8 @@ import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.core.Bytes;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
@@ -18,8 +20,10 @@ import org.apiguardian.api.API;
  * entry, or doubt their logs too.
  *
  * <p>A group that was replaced looks the same when it returns, and must stay fenced. So a lift
- * covers only a sixteenth of the way from the group's base to the clock, and a replacement moves
- * the base: a restore to the clock, and a forced new cluster by one such lift.
+ * covers only a sixteenth of the way from the group's {@link TokenBase} to the clock, and a
+ * replacement moves the base: a restore to the clock, and a forced new cluster by one such lift.
+ * Two restores are ordered only by the clock, so the first one's lifts reach the second after
+ * sixteen times the time between them.
  */
 @API(status = API.Status.INTERNAL)
 public final class TokenFloor {
@@ -28,9 +32,6 @@ public final class TokenFloor {
 
   /** Tokens stay exact in JSON, until the year 2219. */
   public static final long MAX = 1L << 53;
-
-  /** Allows for an average of 62,500 tokens per second. */
-  private static final int SLOWDOWN = 16;
 
   private final Server server;
   private Optional<Supplier<Instant>> clock = Optional.empty();
@@ -43,17 +44,6 @@ public final class TokenFloor {
   /** Returns the clock as a token: the one with which a restore begins at this time. */
   public static long at(Instant time) {
     return Seed.FIRST_TERM + Math.max(0, time.toEpochMilli()) * 1000;
-  }
-
-  /**
-   * Returns the token after which a group continues after a lift.
-   *
-   * @param base where its last restore or forced new cluster has left the tokens; 0 if it had none
-   * @param clock see {@link #at}
-   */
-  public static long lifted(long base, long clock) {
-    long from = Math.max(base, Seed.FIRST_TERM);
-    return from + Math.max(0, clock - from) / SLOWDOWN;
   }
 
   /** Without this call, the member lifts no tokens. */
@@ -71,11 +61,16 @@ public final class TokenFloor {
   }
 
   /** The same for a new group. One that reuses a name must outrank the deleted group. */
-  Optional<Entry.Command> ofFirstLeader() {
-    if (!(server.machine.user instanceof LeaderToken.Receiver)) {
-      return Optional.empty();
+  List<Entry.Command> ofFirstLeader() {
+    boolean usesToken = server.machine.user instanceof LeaderToken.Receiver;
+    var commands = new ArrayList<Entry.Command>();
+    if (usesToken && server.incarnation().number() > 0) {
+      now().map(Machine::skippingTokens).ifPresent(commands::add);
     }
-    return server.incarnation().number() > 0 ? now().map(Machine::skippingTokens) : lift();
+    if (usesToken || server.awaitsSeed()) {
+      lift().ifPresent(commands::add);
+    }
+    return commands;
   }
 
   Optional<Entry.Command> lift() {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Which leaders lift the tokens by the clock. */
 class TokenFloorTest {
   private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
-  private static final long FLOOR = TokenFloor.lifted(0, TokenFloor.at(NOW));
+  private static final long FLOOR = TokenBase.at(0).floorAt(TokenFloor.at(NOW));
 
   /** A member that has started from a disk with one entry, of term 1. */
   private static MemberFixture started(int featureLevel, Instant clock) {
