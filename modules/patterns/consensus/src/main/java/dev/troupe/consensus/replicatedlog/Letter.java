@@ -1,6 +1,7 @@
 package dev.troupe.consensus.replicatedlog;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.troupe.core.Bytes;
@@ -125,7 +126,16 @@ public record Letter(
    */
   public record RequestVote(long lastIndex, long lastTerm, boolean transfer) implements Message {}
 
-  public record Vote(boolean granted) implements Message {}
+  /**
+   * @param clock the voter's, for {@code TokenFloor}; 0 if it lifts no tokens
+   */
+  public record Vote(boolean granted, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long clock)
+      implements Message {
+
+    public Vote(boolean granted) {
+      this(granted, 0);
+    }
+  }
 
   /**
    * AppendEntries. Without entries it is a heartbeat.

@@ -99,6 +99,7 @@ final class Candidacy implements Role {
 
   @Override
   public Role receive(Letter letter, long now) {
+    server.tokenFloor.hear(letter);
     return switch (letter.message()) {
       case PreVoteAnswer answer
           when isPreVote && answer.granted() && answer.next() == server.term() + 1 ->

@@ -371,7 +371,8 @@ public final class ReplicatedLogState {
     } else if (upToDate && server.votedFor().isEmpty()) {
       vote(term, from, now);
     }
-    server.sendWhenStored(from, new Vote(server.votedFor().equals(Optional.of(from))));
+    server.sendWhenStored(
+        from, server.tokenFloor.vote(server.votedFor().equals(Optional.of(from))));
   }
 
   /**

@@ -2,13 +2,19 @@ package dev.troupe.consensus.replicatedlog.raft;
 
 import dev.troupe.consensus.replicatedlog.Entry;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.consensus.replicatedlog.Letter;
+import dev.troupe.consensus.replicatedlog.Letter.Vote;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.core.Bytes;
+import dev.troupe.core.node.NodeId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -34,6 +40,10 @@ public final class TokenFloor {
   public static final long MAX = 1L << 53;
 
   private final Server server;
+
+  /** The clocks in the votes for this member. */
+  private final Map<NodeId, Long> voters = new TreeMap<>();
+
   private Optional<Supplier<Instant>> clock = Optional.empty();
   private boolean isInDoubt = true;
 
@@ -53,6 +63,17 @@ public final class TokenFloor {
 
   void trust() {
     isInDoubt = false;
+    voters.clear();
+  }
+
+  Vote vote(boolean granted) {
+    return new Vote(granted, clock.map(it -> at(it.get())).orElse(0L));
+  }
+
+  void hear(Letter letter) {
+    if (letter.message() instanceof Vote vote && vote.clock() > 0) {
+      voters.put(letter.from(), vote.clock());
+    }
   }
 
   /** Returns the command that a new leader must commit before it issues any token. */
@@ -80,8 +101,14 @@ public final class TokenFloor {
   private Optional<Long> now() {
     return clock
         .filter(any -> server.members().featureLevel() >= FeatureLevel.LEVEL_4)
-        .map(it -> at(it.get()))
+        .map(it -> agreedWith(at(it.get())))
         .filter(it -> it < MAX);
+  }
+
+  /** The lower median, because a lift by a clock that is ahead cannot be taken back. */
+  private long agreedWith(long own) {
+    List<Long> all = Stream.concat(Stream.of(own), voters.values().stream()).sorted().toList();
+    return all.get((all.size() - 1) / 2);
   }
 
   private Entry.Command command(long now) {

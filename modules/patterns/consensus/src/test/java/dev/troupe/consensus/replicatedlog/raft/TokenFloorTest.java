@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.replicatedlog.Entry;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.consensus.replicatedlog.Letter.PreVoteAnswer;
+import dev.troupe.consensus.replicatedlog.Letter.RequestVote;
+import dev.troupe.consensus.replicatedlog.Letter.Vote;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.FoundAnew;
 import dev.troupe.consensus.replicatedlog.Rules;
 import dev.troupe.consensus.replicatedlog.Settings;
@@ -79,6 +82,21 @@ class TokenFloorTest {
   void clockThatWouldMakeTokensInexactIsIgnored() {
     var member = started(FeatureLevel.LEVEL_4, Instant.parse("2300-01-01T00:00:00Z"));
     assertThat(commitAll(member.lead())).isEqualTo(2);
+  }
+
+  @Test
+  void oneClockThatIsAheadLiftsNothingFurther() {
+    Instant wrong = NOW.plus(Duration.ofDays(365));
+    assertThat(commitAll(elected(NOW, wrong))).as("the voter's").isEqualTo(FLOOR);
+    assertThat(commitAll(elected(wrong, NOW))).as("the candidate's").isEqualTo(FLOOR);
+  }
+
+  private static MemberFixture elected(Instant ofCandidate, Instant ofVoter) {
+    var voter = started(FeatureLevel.LEVEL_4, ofVoter).at(60_000);
+    voter.hear("n3", 2, new RequestVote(1, 1, false)).store();
+    var candidate = started(FeatureLevel.LEVEL_4, ofCandidate).at(60_000).wakeup();
+    candidate.hear("n2", 1, new PreVoteAnswer(2, true)).store();
+    return candidate.hear("n2", 2, voter.sentTo("n3", Vote.class).getFirst());
   }
 
   @Test
