@@ -32,7 +32,10 @@ final class Nodes implements AutoCloseable {
     return Path.of("data-" + node);
   }
 
-  /** With the default retention of 48 hours, the disks would level off only after two days. */
+  /**
+   * Three cycles are shortened, so that each third of an hour has several. By default, keys are
+   * kept for two days, and a Raft log grows for over an hour at this rate, in steps of 64 MiB.
+   */
   void start(int node, int release) throws IOException {
     String settings =
         """
@@ -41,6 +44,8 @@ final class Nodes implements AutoCloseable {
         troupe.voters = ["127.0.0.1", "127.0.0.2", "127.0.0.3"]
         troupe.data-directory = %s
         troupe.idempotency-ttl = 10m
+        troupe.replicated-log.snapshot-every-entries = 10000
+        troupe.journal.segment-size = 8MiB
         pekko.remote.artery.canonical.port = %d
         """
             .formatted(node, dataOf(node), port + 1);
