@@ -84,7 +84,7 @@ class ForgottenTokensTest {
 
   private Behavior<String> application(ActorContext<String> context) {
     ActorSystem<?> system = context.getSystem();
-    leaders.forEach(name -> Consensus.get(system).runOnLeader(name, it -> see(name, it.token())));
+    leaders.forEach(name -> runOnLeader(system, name));
     var coordination = CoordinationService.get(system);
     coordination.runWhileLocked("lock", it -> see("lock", it.token()));
     var jobs = coordination.jobQueue("jobs", String.class);
@@ -138,6 +138,19 @@ class ForgottenTokensTest {
     node().restart();
     awaitNewTokens();
     node().configure("troupe.cluster-journal.restore-from = \"\"");
+  }
+
+  /** That lifts the token of its group alone. */
+  private void startJobWhileTheClockIsTenYearsAhead() {
+    node().clocks().jump(ofDays(3650));
+    node().call("start", system -> runOnLeader(system, "late"));
+    sim.runFor(ofSeconds(5));
+    node().clocks().jump(ofDays(-3650));
+    leaders.add("late");
+  }
+
+  private void runOnLeader(ActorSystem<?> system, String name) {
+    Consensus.get(system).runOnLeader(name, it -> see(name, it.token()));
   }
 
   private void awaitNewTokens() {
@@ -198,6 +211,7 @@ class ForgottenTokensTest {
     node().clocks().jump(ofDays(-365));
     node().configure(backupsTo(second));
     restart();
+    startJobWhileTheClockIsTenYearsAhead();
     restore(second);
 
     old = node().disk().backup();

@@ -327,7 +327,9 @@ final class Leading implements Role {
       change.resume();
       server.machine.user.leads(true);
     }
-    if (server.machine.user instanceof LeaderToken.Receiver election && agreed >= tokenKnownAt) {
+    if (server.machine.user instanceof LeaderToken.Receiver election
+        && agreed >= tokenKnownAt
+        && !server.awaitsSeed()) {
       election.leadsWith(server.machine.leader());
     }
   }
