@@ -78,7 +78,7 @@ class MarketRegressionTest {
     run.jobs.discardAll("exports");
   }
 
-  @SimulationTest(seeds = 1)
+  @SimulationTest(seeds = 1, also = 6)
   void jobsRunOnceOnANodeWhoseFirstLeasesAreGrantedLate(long seed) {
     Run.check(
         Choices.of(seed, List.of(Feature.DEPLOYS, Area.ONLY_COORDINATION)),
