@@ -20,7 +20,7 @@ public record LeaderToken(long term, long value, TokenBase base) {
    */
   public interface Receiver extends StateMachine {
 
-    /** Called on the leader, after each commit. */
+    /** Called on the leader after each commit, once its token is final. */
     void leadsWith(LeaderToken token);
   }
 
@@ -54,7 +54,7 @@ public record LeaderToken(long term, long value, TokenBase base) {
     return first > term ? new LeaderToken(term, Math.max(value, first), base.atLeast(first)) : this;
   }
 
-  /** Whether it has more state than its term. */
+  /** Whether the term alone does not determine it, so that a snapshot must store it. */
   boolean isLifted() {
     return value > term || base.since() != 0;
   }

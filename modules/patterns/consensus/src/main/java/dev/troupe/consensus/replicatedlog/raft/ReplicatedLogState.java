@@ -42,7 +42,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class ReplicatedLogState {
 
-  /** A leader's fencing token is its term, so a forced new cluster skips this many. */
+  /** A term can serve as a fencing token, so a forced new cluster skips this many. */
   private static final long MAX_LOST_TERMS = 1 << 20;
 
   private final Server server;

@@ -61,11 +61,13 @@ public final class TokenFloor {
     clock = Optional.of(wallClock);
   }
 
+  /** Records that the leader of the current term has committed an entry. */
   void trust() {
     isInDoubt = false;
     voters.clear();
   }
 
+  /** Returns a vote that carries this member's clock. */
   Vote vote(boolean granted) {
     return new Vote(granted, clock.map(it -> at(it.get())).orElse(0L));
   }
@@ -94,6 +96,7 @@ public final class TokenFloor {
     return commands;
   }
 
+  /** Returns the command that raises the tokens by the clock, if the setting and level allow it. */
   Optional<Entry.Command> lift() {
     return now().map(this::command);
   }
