@@ -144,6 +144,13 @@ class GenerationsTest {
         .hasMessage("the view sales is being built, 2 events so far: ask again later");
   }
 
+  @Test
+  void queryOnADatabaseThatNoWriterUsesNamesTheRemedies() {
+    assertThatThrownBy(() -> generations.read((connection, it) -> cents(connection)))
+        .isInstanceOf(NotBuiltException.class)
+        .hasMessageContainingAll("give all nodes the same one", "startOnThisNode");
+  }
+
   /** The dump was written by the first release. */
   @Test
   void databaseOfTheFirstReleaseOpens() throws Exception {
