@@ -309,10 +309,21 @@ public record Codec<T>(
   }
 
   IncompatibleException incompatible(Throwable cause) {
+    String remedy =
+        isOfTheJdk(type)
+            ? "declare the type that was written"
+            : "register a JacksonMigration for that class in " + Migrations.SETTING;
     return new IncompatibleException(
-        "Cannot read a %s from JSON: %s. Run a build that can, or register a JacksonMigration for that class in %s"
-            .formatted(type.toCanonical(), reason(cause), Migrations.SETTING),
+        "Cannot read a %s from JSON: %s. Run a build that can, or %s"
+            .formatted(type.toCanonical(), reason(cause), remedy),
         cause);
+  }
+
+  private static boolean isOfTheJdk(JavaType type) {
+    return type.isArrayType()
+        ? isOfTheJdk(type.getContentType())
+        : type.getRawClass().getPackageName().startsWith("java.")
+            && type.getBindings().getTypeParameters().stream().allMatch(Codec::isOfTheJdk);
   }
 
   private static String reason(Throwable failure) {

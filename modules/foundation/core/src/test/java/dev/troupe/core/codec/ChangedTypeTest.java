@@ -63,6 +63,14 @@ class ChangedTypeTest {
     return codec(type).decode(codec(written.getClass()).encode(written).json()).value();
   }
 
+  @Test
+  void migrationIsSuggestedOnlyForTheApplicationsClasses() {
+    assertThatThrownBy(() -> read(new AsText("x"), AsLong.class))
+        .hasMessageContaining("register a JacksonMigration");
+    assertThatThrownBy(() -> read(new AsText("x"), Long.class))
+        .hasMessageEndingWith("or declare the type that was written");
+  }
+
   static Stream<Arguments> conversions() {
     return Stream.of(
         Arguments.of(new AsLong(1_798_675_200_000L), AsInstant.class),
