@@ -23,6 +23,7 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.core.trace.Trace;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.pcollections.PSortedMap;
@@ -97,5 +98,32 @@ class FeatureLevelFormatTest {
     assertThat(reader.peek(put)).isEqualTo(new Sessions.Done(3, bytes(new Stock.Amount(5))));
     assertThat(reader.query(bytes(new Stock.Get("app/settings"))))
         .isEqualTo(bytes(new Stock.Amount(5)));
+  }
+
+  /** A group is forced, and then lifted at two clocks that are 16,160 tokens apart. */
+  @Test
+  void liftedTokensAreReadUnchangedFromTheLogAndFromASnapshot() {
+    long forced = (1L << 50) + 1_000;
+    var rules = new Rules(Optional.empty(), 8, 8, TreePMap.empty(), FeatureLevel.LEVEL_4);
+    var members = Members.of(List.of(new NodeId("node-1"))).ruledBy(rules);
+    var entries =
+        List.of(
+            new Entry(1, 1, new Entry.NewMembers(members)),
+            new Entry(2, 1, Machine.skippingTokens(forced)),
+            new Entry(3, 2, Machine.liftingTokens(forced - 160)),
+            new Entry(4, 3, Machine.liftingTokens(forced + 16_000)));
+    var writer = machine();
+    entries.forEach(writer::apply);
+    var installed = new Event.Installed(new Snapshot(4, 3, members, writer.image().get()));
+
+    var stored =
+        StoredForms.read(
+            getClass(), "level-4.txt", List.of(new Event.Appended(entries), installed));
+    var fromLog = machine();
+    ((Event.Appended) stored.getFirst()).entries().forEach(fromLog::apply);
+    var fromSnapshot = machine();
+    fromSnapshot.restore(((Event.Installed) stored.getLast()).snapshot());
+    assertThat(List.of(fromLog.leader(), fromSnapshot.leader()))
+        .containsOnly(new LeaderToken(3, forced + 1_010, new TokenBase(forced, forced - 160)));
   }
 }
