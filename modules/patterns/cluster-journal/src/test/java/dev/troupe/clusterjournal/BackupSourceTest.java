@@ -121,11 +121,14 @@ class BackupSourceTest {
   @Tag("slow")
   @Test
   void backupHasAConsistentStateOfEachActor() throws Exception {
-    for (int seed = 1; seed <= 40; seed++) {
+    for (int seed = 1; seed <= 44; seed++) {
       var random = new Random(seed);
       var groups = new Splitting(folder.resolve("from-" + seed), random);
       var actors = new Actors(groups, random);
       actors.write(30);
+      if (seed > 40) { // the random steps below are too few to finish a split
+        groups.lead(2);
+      }
 
       for (int round = random.nextInt(12); round > 0; round--) {
         IntStream.range(0, random.nextInt(300)).forEach(i -> groups.step());

@@ -15,7 +15,11 @@ class LaggingMemberTest {
   @Tag("slow")
   @Test
   void nodeThatWasDownForLongCatchesUpAndFormsAMajority() {
-    var world = carts.world(1, 3).onExit((node, why) -> node.restart());
+    var world =
+        carts
+            .world(1, 3)
+            .config("troupe.cluster-journal.max-catch-up-log = 0")
+            .onExit((node, why) -> node.restart());
     try (var sim = world.start()) {
       sim.runFor(Duration.ofSeconds(30));
       sim.node("n3").kill();
