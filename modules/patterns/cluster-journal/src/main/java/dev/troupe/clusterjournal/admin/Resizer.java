@@ -109,8 +109,8 @@ public final class Resizer {
   }
 
   private CompletionStage<Optional<Plan>> recorded() {
-    return Failures.orIfOlder(
-            groups.read(0, GroupRequests.LINEARIZABLE, new ReadCatalog()), Catalog.NONE)
+    return groups
+        .read(0, GroupRequests.LINEARIZABLE, new ReadCatalog())
         .thenApply(catalog -> ((Catalog) catalog).layout().plan());
   }
 

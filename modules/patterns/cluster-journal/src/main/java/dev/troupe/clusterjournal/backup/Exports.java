@@ -59,7 +59,7 @@ public record Exports(
     return ClusterCalendar.correctedWallTime(system, node);
   }
 
-  /** Returns the members that can export, the leader first. Those of older builds cannot. */
+  /** Returns the members whose exporter is known, the leader first. */
   private List<NodeId> sources(GroupSurvey group) {
     return Stream.concat(group.leader().stream(), group.replies().values().stream())
         .map(it -> it.node())

@@ -50,7 +50,7 @@ public final class NodeAgent {
   public record Local(int group, Layout layout) implements Message {}
 
   /**
-   * @param full whether its disk is nearly full; false from an older build
+   * @param full whether its disk is nearly full
    * @param dormant the extensions' groups of which it runs a member only because they exist
    */
   public record Report(
@@ -63,7 +63,7 @@ public final class NodeAgent {
       List<String> dormant)
       implements Message, Wire {
     public Report {
-      dormant = dormant == null ? List.of() : dormant; // absent from an older build
+      dormant = dormant == null ? List.of() : dormant; // absent from version 0.4
     }
   }
 

@@ -17,7 +17,7 @@ import org.apiguardian.api.API;
  * @param usedBytes the size of its table files and Raft logs
  * @param freeBytes the least free space of their folders
  * @param listed its setting {@code nodes}
- * @param replicationFactor its setting; 0 from an older build
+ * @param replicationFactor its setting
  * @param problems what is degraded on it, each with its remedy
  * @param failure why one of its members has stopped
  * @param backups empty unless it takes scheduled backups
@@ -48,12 +48,8 @@ public record NodeInfo(
     implements Wire {
 
   public NodeInfo {
-    extensions = extensions == null ? List.of() : extensions; // absent from an older build
-    clients = clients == null ? List.of() : clients;
-    problems = problems == null ? List.of() : problems;
-    idleConsumers = idleConsumers == null ? List.of() : idleConsumers;
+    idleConsumers = idleConsumers == null ? List.of() : idleConsumers; // absent from version 0.4
     dormant = dormant == null ? List.of() : dormant;
-    erased = erased == null ? List.of() : erased;
   }
 
   /**

@@ -6,7 +6,6 @@ import dev.troupe.clusterjournal.protocol.Admin.Amend;
 import dev.troupe.clusterjournal.protocol.Admin.Catalog;
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
-import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.GroupRequests;
 import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
 import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
@@ -65,8 +64,8 @@ public record Splitter(GroupRequests groups, int group, int wanted, int parcelBy
    * tokens of the moved ids would otherwise decrease.
    */
   private CompletionStage<Object> requireTokensIn(int taker) {
-    return Failures.orIfOlder(
-            groups.read(group, GroupRequests.STALE, new ReadCatalog()), Catalog.NONE)
+    return groups
+        .read(group, GroupRequests.STALE, new ReadCatalog())
         .thenCompose(
             catalog ->
                 ((Catalog) catalog).lastToken() == 0

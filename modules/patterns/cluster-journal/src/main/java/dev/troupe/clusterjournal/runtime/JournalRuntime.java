@@ -240,16 +240,14 @@ public final class JournalRuntime {
     return placement;
   }
 
-  /** Returns group 0's catalog. It is empty while that group's leader runs an older build. */
+  /** Returns group 0's catalog. */
   public CompletionStage<Catalog> catalog() {
-    return Failures.orIfOlder(
-        read(0, new ReadCatalog()).thenApply(Catalog.class::cast), Catalog.NONE);
+    return read(0, new ReadCatalog()).thenApply(Catalog.class::cast);
   }
 
-  /** Returns the state of a group's splits. An older build has none. */
+  /** Returns the state of a group's splits. */
   public CompletionStage<Standing> standing(int group) {
-    return Failures.orIfOlder(
-        read(group, new ReadStanding()).thenApply(Standing.class::cast), Standing.NONE);
+    return read(group, new ReadStanding()).thenApply(Standing.class::cast);
   }
 
   /** Returns the journal's identity, and records one if it has none. Needs feature level 2. */
@@ -417,7 +415,7 @@ public final class JournalRuntime {
           .thenCompose(any -> Stages.inTurn(count, group -> change(group, start)));
     }
 
-    /** Uses a claim, which older builds understand too, of an id that no actor has. */
+    /** Uses a claim, which every feature level has, of an id that no actor has. */
     @Override
     public CompletionStage<Object> begin(int group, int count) {
       var claim = new Claim("", 0, count);

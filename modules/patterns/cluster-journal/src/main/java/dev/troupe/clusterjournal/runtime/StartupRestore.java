@@ -11,7 +11,6 @@ import dev.troupe.clusterjournal.backup.Chain;
 import dev.troupe.clusterjournal.protocol.Admin.Catalog;
 import dev.troupe.clusterjournal.protocol.Admin.ReadUse;
 import dev.troupe.clusterjournal.protocol.Admin.Use;
-import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.replica.LocalNode;
 import dev.troupe.clusterjournal.replica.NodeInfo.Restore;
@@ -247,7 +246,8 @@ public final class StartupRestore implements LocalNode.Restores {
    * there.
    */
   private CompletionStage<Use> use(int group) {
-    return Failures.orIfOlder(groups.read(group, new ReadUse()), new Use(false, true))
+    return groups
+        .read(group, new ReadUse())
         .thenApply(
             reply -> {
               Use use = (Use) reply;

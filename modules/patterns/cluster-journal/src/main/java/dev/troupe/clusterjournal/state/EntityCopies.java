@@ -23,10 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 
-/**
- * Reads and writes whole entities, for a restore. Nodes of older builds also read their backups
- * this way.
- */
+/** Reads and writes whole entities, for a restore. */
 record EntityCopies(
     LsmTree tree,
     PositionIndex order,
