@@ -66,6 +66,9 @@ final class RecordExecutor<S extends Record> {
   private static final int MAX_BATCH_SIZE = 256;
   private static final int PART_OVERHEAD = 100;
 
+  /** Each batch takes time in proportion to the state, so a larger one gets a warning. */
+  private static final int LARGE_STATE_BYTES = 4 << 20;
+
   /** The parsed state takes several times the heap of its JSON, so an idle lane releases it. */
   private static final int MAX_IDLE_TICKS = 30;
 
@@ -226,10 +229,17 @@ final class RecordExecutor<S extends Record> {
       timers.startTimerWithFixedDelay(Signal.TICK, TICK);
       announce();
     }
+    if (isLarge(next) && (before == null || !isLarge(before))) {
+      node.trace().emit("state-large", "group", group, "limit", LARGE_STATE_BYTES >> 20);
+    }
     if (before == null || before.state().revision() != next.state().revision()) {
       upload.clear();
       commands.queue.keySet().removeIf(this::replyIfKnown);
     }
+  }
+
+  private boolean isLarge(View<S> of) {
+    return of.state().document().filter(it -> it.length() > LARGE_STATE_BYTES).isPresent();
   }
 
   private boolean replyIfKnown(RecordRequest command) {

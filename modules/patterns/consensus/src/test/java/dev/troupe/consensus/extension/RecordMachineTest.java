@@ -338,6 +338,18 @@ class RecordMachineTest {
   }
 
   @Test
+  void eachVoterWarnsOnceOfALargeState() {
+    start(release(false, 3));
+    assertThat(await("n1", it -> it.submit(new Join("a", 4_000_000)))).isEqualTo(1);
+    assertThat(sim.events()).noneMatch(it -> it.what().equals("state-large"));
+
+    assertThat(await("n1", it -> it.submit(new Join("b", 200_000)))).isEqualTo(2);
+    assertThat(join("c")).isEqualTo(3);
+    sim.runFor(ofSeconds(1));
+    assertThat(sim.events()).filteredOn(it -> it.what().equals("state-large")).hasSize(3);
+  }
+
+  @Test
   void commandThatHangsIsRejectedAndLaterOnesRun(@TempDir Path folder) {
     code =
         it ->
