@@ -2,6 +2,7 @@ package dev.troupe.membership.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.core.node.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,9 +62,15 @@ class JoinTest {
   @Test
   void membersThatRestartTogetherJoinAfterAllThatStayed() {
     members(MEMBERS);
+    List<NodeId> restarted = new ArrayList<>();
     for (int i = 1; i <= 20; i++) {
       network.start(i + 1, settings, View.EMPTY, 2); // one of two contacts among them
+      restarted.add(Entries.node(i + 1));
     }
+    network.delivered =
+        send -> restarted.contains(send.to()) == restarted.contains(send.message().from());
+    network.run(Duration.ofSeconds(2));
+    network.delivered = send -> true;
     assertThat(secondsUntilAllAgree()).isLessThan(20);
     View view = network.states.get(Entries.node(1)).view();
     List<Long> places = new ArrayList<>();

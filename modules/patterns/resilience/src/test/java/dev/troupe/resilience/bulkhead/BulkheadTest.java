@@ -73,6 +73,9 @@ class BulkheadTest {
     assertThat(patient).isNotDone();
     host.pass(Duration.ofSeconds(1));
     assertThat(patient).isCompletedExceptionally();
+    for (int place = 1; place <= 3; place++) {
+      assertThat(call(LONG, Duration.ZERO)).as("place %d is free again", place).isNotDone();
+    }
     host.pass(Duration.ofSeconds(10));
     assertThat(begun).isEqualTo(2);
   }

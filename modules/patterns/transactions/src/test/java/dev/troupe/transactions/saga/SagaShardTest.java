@@ -164,6 +164,9 @@ class SagaShardTest {
       pivot.replyTo().tell(new Participant.Expired(pivot.key()));
     }
     shardActor.<StartReply>runCommand(to -> start(3, to));
+    Perform first = service.receiveMessage();
+    first.replyTo().tell(new Participant.Overloaded(first.key()));
+    service.receiveMessage(LONG); // Only a saga that is being retried recovers after parked ones.
     assertThat(get(shardActor).status()).isEqualTo(SagaStatus.PARKED);
     TestProbe<Perform> later = fromNowOn();
     shardActor.restart();

@@ -191,6 +191,7 @@ class SagaStateTest {
     assertThat(shard.status(1)).isEqualTo(SagaStatus.PARKED);
     assertThat(shard.resume(1)).isEqualTo(new Saga.Accepted(ShardDriver.id(1)));
     assertThat(shard.request(1, "charge")).as("it was never answered").isEqualTo(first);
+    assertThat(shard.status(1, "charge")).isEqualTo(StepStatus.COMPENSATING);
     shard.refuse(1, "charge");
     assertThat(shard.status(1)).isEqualTo(SagaStatus.PARKED);
     shard.resume(1);
