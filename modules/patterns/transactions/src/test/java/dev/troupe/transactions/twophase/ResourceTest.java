@@ -14,6 +14,7 @@ import dev.troupe.transactions.twophase.TwoPhase.Aborted;
 import dev.troupe.transactions.twophase.TwoPhase.Committed;
 import dev.troupe.transactions.twophase.TwoPhase.End;
 import dev.troupe.transactions.twophase.TwoPhase.Order;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -40,6 +41,7 @@ class ResourceTest {
     UserCode code;
     final CompletableFuture<Boolean> gate = new CompletableFuture<>();
     int rollbacks;
+    boolean isDown;
 
     Database(String rejectedSuffix) {
       this.rejectedSuffix = rejectedSuffix;
@@ -62,6 +64,9 @@ class ResourceTest {
 
     @Override
     public CompletionStage<?> commit(String branch) {
+      if (isDown) {
+        return CompletableFuture.failedStage(new IOException("the connection is lost"));
+      }
       return call(() -> prepared.containsKey(branch) && rows.add(prepared.remove(branch)));
     }
 
@@ -161,6 +166,21 @@ class ResourceTest {
       sim.runFor(Duration.ofSeconds(1));
       assertThat(database.prepared).isEmpty();
       assertThat(database.rollbacks).isOne();
+    }
+  }
+
+  @Test
+  void failedCommitIsRetriedUntilTheDatabaseIsBack() {
+    var world = Simulation.seeded(1).config("troupe.replicated-log.voters = [n1, n2, n3]");
+    Database database = databases.get("n1");
+    database.isDown = true;
+    try (var sim = world.nodes(3, this::node).start().runFor(Duration.ofSeconds(3))) {
+      sim.node("n3").call("run", system -> coordinator.run("tea", List.of(order("n1", "tea"))));
+      sim.runFor(Duration.ofSeconds(1));
+      assertThat(database.prepared).containsValue("tea");
+
+      database.isDown = false;
+      sim.eventually(Duration.ofSeconds(30), "the commit", () -> database.rows.contains("tea"));
     }
   }
 
