@@ -6,19 +6,14 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.text.Texts;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 /** How stored JSON differs from the value that this build has read from it. */
 final class Mismatch {
@@ -37,11 +32,14 @@ final class Mismatch {
   /** The unknown fields of each object that was read. */
   private final Map<Object, ObjectNode> extras = new IdentityHashMap<>();
 
+  /** The collections whose unknown fields may have been assigned to the wrong elements. */
+  private final SortedSet<String> ambiguous = new TreeSet<>();
+
   private final Codec<?> codec;
   private final Conversions conversions;
   private final Fields fields;
   private final ObjectTree read;
-  private boolean hasUnknownFields;
+  private int unknownFields;
 
   /**
    * @param conversions those that the value's writer may rely on
@@ -58,7 +56,7 @@ final class Mismatch {
   }
 
   boolean hasUnknownFields() {
-    return hasUnknownFields;
+    return unknownFields > 0;
   }
 
   private void compare(Place field, JsonNode stored, JsonNode seen) {
@@ -88,6 +86,20 @@ final class Mismatch {
       }
       compare(field, entry.getValue(), seen.path(entry.getKey()));
     }
+    // A constructor may have changed keys, whose values can still have unknown fields.
+    JsonNode before = containersAtOtherKeys(stored, seen);
+    JsonNode after = containersAtOtherKeys(seen, stored);
+    if (before.size() == after.size()) {
+      comparePairs(field, ElementPairs.of(before, after, true));
+    }
+  }
+
+  private static JsonNode containersAtOtherKeys(JsonNode map, JsonNode other) {
+    var values = JsonNodeFactory.instance.arrayNode();
+    map.propertyStream()
+        .filter(it -> it.getValue().isContainerNode() && !other.has(it.getKey()))
+        .forEach(it -> values.add(it.getValue()));
+    return values;
   }
 
   private static IllegalArgumentException hadAnotherType(Place field) {
@@ -112,7 +124,7 @@ final class Mismatch {
             return;
           } else if (!isEmpty(value)) {
             extra.set(name, value);
-            hasUnknownFields = true;
+            unknownFields++;
             if (!known.ignoresUnknown()) {
               unknown.add(label(bean, name));
             }
@@ -151,7 +163,13 @@ final class Mismatch {
                     .named(name)
                     .map(Fields.Field::ignorals)
                     .orElse(JsonIgnoreProperties.Value.empty());
-            compare(new Place(label(bean, name), ignorals), value, seen.path(name));
+            String written = // differs for an alias
+                known
+                    .named(name)
+                    .map(Fields.Field::name)
+                    .filter(it -> !stored.has(it))
+                    .orElse(name);
+            compare(new Place(label(bean, name), ignorals), value, seen.path(written));
           }
         });
   }
@@ -162,37 +180,22 @@ final class Mismatch {
             .formatted(absent, Texts.cut(unknown.fieldNames().next(), 100)));
   }
 
-  /**
-   * A set may have reordered its elements, so they are paired by their text or common fields first.
-   */
   private void compareElements(Place field, JsonNode stored, JsonNode seen) {
     if (seen.size() < stored.size()) {
       loses(field);
       return;
     }
-    var common = namesIn(stored);
-    common.retainAll(namesIn(seen));
-    Function<JsonNode, List<String>> key =
-        it ->
-            it.isTextual()
-                ? List.of(it.asText())
-                : common.stream().map(name -> it.path(name).asText()).toList();
-    var positions = new LinkedHashMap<List<String>, Deque<Integer>>();
-    for (int i = 0; i < seen.size(); i++) {
-      positions.computeIfAbsent(key.apply(seen.get(i)), it -> new ArrayDeque<>()).add(i);
-    }
-    for (int i = 0; i < stored.size(); i++) {
-      var same = positions.get(key.apply(stored.get(i)));
-      compare(field, stored.get(i), seen.get(same == null || same.isEmpty() ? i : same.remove()));
-    }
+    comparePairs(field, ElementPairs.of(stored, seen, read.isSet(seen)));
   }
 
-  /** Returns the fields that all elements have. */
-  private static Set<String> namesIn(JsonNode list) {
-    var names = new TreeSet<String>();
-    list.path(0).fieldNames().forEachRemaining(names::add);
-    list.forEach(element -> names.removeIf(name -> !element.has(name)));
-    return names;
+  private void comparePairs(Place field, List<ElementPairs.Pair> pairs) {
+    for (var pair : pairs) {
+      int before = unknownFields;
+      compare(field, pair.stored(), pair.seen());
+      if (pair.isGuess() && unknownFields > before) {
+        ambiguous.add(field.label());
+      }
+    }
   }
 
   /**
@@ -203,7 +206,11 @@ final class Mismatch {
    *     tells whether they still belong to it
    */
   JsonNode carryInto(Object next) throws IOException {
-
+    if (!ambiguous.isEmpty()) {
+      throw new IllegalArgumentException(
+          "this build cannot tell which element of %s has which of the stored fields that it does not know. To drop them, name them in @JsonIgnoreProperties"
+              .formatted(ambiguous.first()));
+    }
     var written = new ObjectTree(codec, next);
     var kept = Collections.newSetFromMap(new IdentityHashMap<>());
     var created = new LinkedHashSet<Class<?>>();
@@ -240,7 +247,7 @@ final class Mismatch {
         && stored.decimalValue().compareTo(seen.decimalValue()) != 0;
   }
 
-  private static boolean isEmpty(JsonNode value) {
+  static boolean isEmpty(JsonNode value) {
     return value.isNull() || value.isContainerNode() && value.isEmpty();
   }
 
