@@ -2,6 +2,7 @@ package dev.troupe.testkit;
 
 import static java.time.Duration.ofDays;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.coordination.extension.CoordinationService;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -126,7 +129,18 @@ class ChangedReleaseTest {
   record Line(String item, String warehouse) {}
 
   record Cart(
-      long customer, Optional<String> tenant, List<Line> lines, LocalDate from, LocalDate to) {}
+      long customer,
+      Optional<String> tenant,
+      List<Line> lines,
+      LocalDate from,
+      LocalDate to,
+      int guests) {
+    Cart {
+      if (guests > 100 || lines.isEmpty()) {
+        throw new IllegalArgumentException("invalid cart");
+      }
+    }
+  }
 
   record LineWithNote(String note, String item, String warehouse) {}
 
@@ -152,12 +166,79 @@ class ChangedReleaseTest {
     Compatibility.check(troupe.system(), file);
     Compatibility.check(troupe.system(), file);
     String current = Files.readString(file);
-    assertThat(file).content().contains("before, statePer = the key 'Data.item'");
+    String byItem = "statePer = the key 'Data.item'";
+    assertThat(file).content().contains("before, " + byItem);
 
-    Files.writeString(file, current.replaceAll("statePer = .*", "statePer = the key 'Data.item'"));
+    Files.writeString(file, current.replaceAll("statePer = .*", byItem));
     assertThatThrownBy(() -> Compatibility.check(troupe.system(), file))
         .hasMessageContainingAll("field, statePer", "case, statePer", "longer, statePer")
         .hasMessageNotContainingAny("same, statePer", "parsed, statePer");
+  }
+
+  record Booking(long guests, LocalDate checkIn, LocalDate checkOut) {
+    Booking {
+      if (guests > 10 || !checkOut.isAfter(checkIn)) {
+        throw new IllegalArgumentException("invalid booking");
+      }
+    }
+  }
+
+  record Month(YearMonth value) {}
+
+  record Narrow(int id) {}
+
+  record Wide(long id) {}
+
+  /** Returns a file in which the participant "after" has the recorded keys of "before". */
+  private static Path withKeysOfBefore(TroupeTestKit troupe, Path folder) throws IOException {
+    Path file = folder.resolve("types.txt");
+    Compatibility.check(troupe.system(), file);
+    return Files.writeString(
+        file,
+        Files.readString(file)
+            .replaceAll(".* after, statePer.*", "")
+            .replace("before, statePer", "after, statePer"));
+  }
+
+  private static <T> void start(
+      TroupeTestKit troupe, String name, Class<T> data, Function<T, String> key) {
+    Transactions.get(troupe.system()).participant(name, data, Long.class).statePer(key, 0L).start();
+  }
+
+  @Test
+  void checkNamesAChangedKeyOfARecordThatLimitsItsValues(TroupeTestKit troupe, @TempDir Path folder)
+      throws IOException {
+    start(troupe, "before", Booking.class, it -> "" + it.checkIn());
+    start(troupe, "after", Booking.class, it -> "" + it.checkIn().withDayOfMonth(1));
+    Path file = withKeysOfBefore(troupe, folder);
+
+    assertThatThrownBy(() -> Compatibility.check(troupe.system(), file))
+        .hasMessageContaining("after, statePer changed");
+  }
+
+  @Test
+  void checkAcceptsTheKeyOfAWidenedId(TroupeTestKit troupe, @TempDir Path folder)
+      throws IOException {
+    start(troupe, "before", Narrow.class, it -> "" + it.id());
+    start(troupe, "after", Wide.class, it -> "" + it.id());
+    Path file = withKeysOfBefore(troupe, folder);
+
+    assertThatCode(() -> Compatibility.check(troupe.system(), file)).doesNotThrowAnyException();
+  }
+
+  @Test
+  void checkWarnsOfAKeyThatItCannotCompute(TroupeTestKit troupe, @TempDir Path folder) {
+    start(troupe, "parsed", Line.class, it -> UUID.fromString(it.item()).toString());
+    start(troupe, "monthly", Month.class, it -> "month " + it.value());
+
+    LoggingTestKit.warn("Not checked: participant ")
+        .withOccurrences(2)
+        .expect(
+            troupe.system(),
+            () -> {
+              Compatibility.check(troupe.system(), folder.resolve("types.txt"));
+              return null;
+            });
   }
 
   @Test

@@ -34,10 +34,13 @@ public final class RecordedUses {
     Optional<String> changeFrom(String recorded, Predicate<String> hasSection) {
       boolean isRenamed = isOwnType(recorded) && isOwnType(value) && !hasSection.test(recorded);
       boolean isWidened = recorded.equals("java.lang.Integer") && value.equals("java.lang.Long");
-      boolean isUnknown = recorded.equals(UNKNOWN) || value.equals(UNKNOWN);
-      return recorded.equals(value) || isRenamed || isWidened || isUnknown
+      return recorded.equals(value) || isRenamed || isWidened || isUncheckedAgainst(recorded)
           ? Optional.empty()
           : Optional.of("changed from '%s' to '%s': %s".formatted(recorded, value, remedy));
+    }
+
+    boolean isUncheckedAgainst(String recorded) {
+      return recorded.equals(UNKNOWN) || value.equals(UNKNOWN);
     }
 
     private static boolean isOwnType(String value) {
