@@ -12,6 +12,7 @@ import dev.troupe.simulation.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +58,25 @@ class UpgradeTest {
   void renamedPrivateClassIsCompatible() throws IOException {
     buildOld("Account", "Wallet");
     upgrade(1);
+  }
+
+  @Test
+  void replyOfAnOldNodeIsReadWithTheReceiversClasses() throws IOException {
+    buildOld("Account", "Wallet");
+    var client = Release.of("2.0.0", node -> Bank.guardian());
+    var world =
+        Simulation.seeded(1)
+            .nodes(1, Release.load("1.0.0", oldBuild, Bank.class.getName(), "guardian"))
+            .client("shop", client.withSettings("pekko.cluster.roles = []"))
+            .config(Bank.SETTINGS);
+    try (var sim = world.start()) {
+      sim.eventually(ofMinutes(1), "a cluster forms", sim.cluster()::isWhole);
+      sim.runFor(ofSeconds(10));
+      var replies = new ArrayList<Bank.Balance>();
+      sim.node("shop").call("deposit", it -> Bank.deposit(it, "a1").thenAccept(replies::add));
+      sim.runFor(ofSeconds(3));
+      assertThat(replies).containsExactly(new Bank.Balance(1));
+    }
   }
 
   @Test
