@@ -38,6 +38,9 @@ final class CallSites extends Sites {
   private static final String PERSISTENCE = "org/apache/pekko/persistence/Persistence";
   private static final String MERGE = "dev/troupe/simulation/pekko/substitutes/ConfigMerge";
 
+  private static final String CLUSTER_DAEMON = "org/apache/pekko/cluster/ClusterCoreDaemon";
+  private static final String JOIN_KEYS = "dev/troupe/simulation/pekko/substitutes/JoinKeys";
+
   private static final String READ_BACK = "dev/troupe/simulation/pekko/ReadBackCheck";
   private static final Set<String> UPSERTS =
       Set.of(
@@ -180,6 +183,10 @@ final class CallSites extends Sites {
         call(TARGETS, "address", withReceiver(owner, descriptor));
       } else if (startsPlugins && method.equals("com/typesafe/config/Config.withFallback")) {
         call(MERGE, name, withReceiver(owner, descriptor));
+      } else if (type.equals(CLUSTER_DAEMON)
+          && name.equals("removeSensitiveKeys")
+          && descriptor.startsWith("(Lcom/typesafe/config/Config;")) {
+        call(JOIN_KEYS, name, withReceiver(owner, descriptor));
       } else if (opcode == Opcodes.INVOKEINTERFACE
           && UPSERTS.contains(method)
           && !type.equals(READ_BACK)) {

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.URL;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Hides resources that every ActorSystem would read again: jar manifests, for Pekko's version
@@ -11,8 +13,26 @@ import java.util.Enumeration;
  */
 final class QuietClassLoader extends ClassLoader {
 
+  /**
+   * Each ActorSystem looks for the same absent classes, such as the Scala objects of extensions.
+   */
+  private final Set<String> absent = ConcurrentHashMap.newKeySet();
+
   QuietClassLoader(ClassLoader parent) {
     super(parent);
+  }
+
+  @Override
+  protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+    if (absent.contains(name)) {
+      throw new ClassNotFoundException(name);
+    }
+    try {
+      return getParent().loadClass(name);
+    } catch (ClassNotFoundException e) {
+      absent.add(name);
+      throw e;
+    }
   }
 
   @Override

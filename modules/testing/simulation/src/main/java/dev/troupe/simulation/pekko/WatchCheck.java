@@ -36,6 +36,14 @@ final class WatchCheck {
           "scala.",
           "dev.troupe.simulation.pekko.");
 
+  private static final ClassValue<Boolean> IS_PART_OF_SPAWNING =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return BETWEEN_SPAWN_AND_DISPATCHER.stream().anyMatch(type.getName()::startsWith);
+        }
+      };
+
   private static final String PART_OF_THE_SIMULATION =
       "dev.troupe.simulation.SimulatedReceptionist";
 
@@ -52,7 +60,7 @@ final class WatchCheck {
     return site(
         frames ->
             frames
-                .takeWhile(frame -> !frame.getMethodName().equals("systemInvoke"))
+                .takeWhile(frame -> !isSystemInvoke(frame))
                 .dropWhile(WatchCheck::isPartOfSpawning));
   }
 
@@ -83,7 +91,13 @@ final class WatchCheck {
   }
 
   private static boolean isPartOfSpawning(StackFrame frame) {
-    return BETWEEN_SPAWN_AND_DISPATCHER.stream().anyMatch(frame.getClassName()::startsWith);
+    return IS_PART_OF_SPAWNING.get(frame.getDeclaringClass());
+  }
+
+  /** The class comes first, since a frame looks up its method's name in the JVM. */
+  private static boolean isSystemInvoke(StackFrame frame) {
+    return frame.getDeclaringClass() == ActorCell.class
+        && frame.getMethodName().equals("systemInvoke");
   }
 
   private static boolean isTypedSystemActorOf(StackFrame frame) {
