@@ -20,12 +20,16 @@ final class Visited {
   private static final int HEADER = 3;
   private static final int CHUNK_BITS = 16;
   private static final int CHUNK = 1 << CHUNK_BITS;
+
+  /** Most searches are short, and clearing a whole chunk would take longer than they do. */
+  private static final int FIRST_CHUNK = 1 << 9;
+
   private static final int NO_ENTRY = -1;
 
   private final Budget budget;
   private final List<long[]> chunks = new ArrayList<>();
   private final List<Integer> ends = new ArrayList<>(); // the used length of each full chunk
-  private long[] chunk = new long[CHUNK];
+  private long[] chunk = new long[FIRST_CHUNK];
   private int end;
   private long bytes;
   private int[] buckets = emptyBuckets(64);
