@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** No change of settings makes a group start again empty. */
 @Tag("slow")
+@Tag("sweep")
 class PlacementTest {
 
   /** In the last of four groups, which starts on the fourth to sixth listed node. */

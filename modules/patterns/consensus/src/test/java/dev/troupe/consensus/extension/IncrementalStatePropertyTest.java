@@ -48,6 +48,7 @@ import org.pcollections.TreePMap;
  * Runs the same random commands on a state that is converted incrementally and on one that is not.
  */
 @Tag("slow")
+@Tag("sweep")
 class IncrementalStatePropertyTest {
   private static final int STEPS = 40;
   private static final List<String> TEXTS =

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
  * it. So these reads depend on that bound, and the bound is sufficient.
  */
 @Timeout(300)
+@Tag("sweep")
 class DriftSimulationTest {
 
   private static final double ALLOWED = 0.1;

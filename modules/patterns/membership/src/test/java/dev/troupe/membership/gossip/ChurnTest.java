@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fifty member states that join, leave, crash, restart and are partitioned, over lossy links. */
+@Tag("sweep")
 class ChurnTest {
 
   private static final int NODES = 50;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests the gossip actor in the simulation. */
 @Timeout(300)
 @Tag("slow")
+@Tag("sweep")
 class GossipClusterTest {
 
   private static final String CONTACTS =

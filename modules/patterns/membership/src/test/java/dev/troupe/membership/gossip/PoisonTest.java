@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(300)
 @Tag("slow")
+@Tag("sweep")
 class PoisonTest {
 
   private static final int HONEST = 9;

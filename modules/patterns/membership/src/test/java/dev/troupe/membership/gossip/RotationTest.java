@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Rotates keys while nodes restart, join and update their profiles. */
 @Timeout(300)
+@Tag("sweep")
 class RotationTest {
 
   private static final int NODES = 6;

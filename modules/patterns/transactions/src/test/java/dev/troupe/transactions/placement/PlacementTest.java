@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** Members are numbered by age, oldest first. The actor never runs on two of them. */
 @Tag("slow")
+@Tag("sweep")
 class PlacementTest {
 
   private static final Duration MARGIN = ofSeconds(5);

@@ -114,7 +114,7 @@ final class ToyStore {
 
   private void step(Running txn) {
     if (txn.next == 0) {
-      txn.snapshot = copy();
+      txn.snapshot = copyKeysOf(txn);
     }
     String[] words = txn.plan.get(txn.next++).split(" ");
     int key = Integer.parseInt(words[1]);
@@ -193,9 +193,12 @@ final class ToyStore {
     return lists.computeIfAbsent(key, any -> new ArrayList<>());
   }
 
-  private Map<Integer, List<Integer>> copy() {
+  private Map<Integer, List<Integer>> copyKeysOf(Running txn) {
     Map<Integer, List<Integer>> copy = new LinkedHashMap<>();
-    lists.forEach((key, list) -> copy.put(key, List.copyOf(list)));
+    for (String step : txn.plan) {
+      int key = Integer.parseInt(step.split(" ")[1]);
+      copy.put(key, List.copyOf(lists.getOrDefault(key, List.of())));
+    }
     return copy;
   }
 }

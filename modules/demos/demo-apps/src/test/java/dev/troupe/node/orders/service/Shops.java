@@ -15,6 +15,13 @@ import dev.troupe.transactions.saga.Participant.Perform;
 /** Small shops, and what they are asked. */
 final class Shops {
 
+  private static final Catalog CATALOG =
+      Catalog.from(config("shop.items.anvil { pieces = 10, cents = 10 }"));
+  private static final PaymentsSettings PAYMENTS =
+      PaymentsSettings.from(config("payments { daily-limit = 100, declined = [bad] }"));
+  private static final ShippingSettings SHIPPING =
+      ShippingSettings.from(config("shipping { min-duration = 1s, max-duration = 3s }"));
+
   private Shops() {}
 
   static Config config(String overrides) {
@@ -28,19 +35,17 @@ final class Shops {
 
   /** Ten anvils. */
   static Business stock() {
-    return new Stock(Catalog.from(config("shop.items.anvil { pieces = 10, cents = 10 }")));
+    return new Stock(CATALOG);
   }
 
   /** Cards pay a hundred cents a day. */
   static Business payments() {
-    return new Payments(
-        PaymentsSettings.from(config("payments { daily-limit = 100, declined = [bad] }")));
+    return new Payments(PAYMENTS);
   }
 
   /** Parcels take between one second and three. */
   static Business shipping() {
-    return new Shipping(
-        ShippingSettings.from(config("shipping { min-duration = 1s, max-duration = 3s }")));
+    return new Shipping(SHIPPING);
   }
 
   /** Of everything that any of them wants to know. */

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A group of one on a simulated disk: there is no other copy, so whatever the disk loses is seen.
  */
 @Timeout(300)
+@Tag("sweep")
 class DiskSimulationTest {
 
   private static SimulationBuilder one(long seed) {

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(600)
 @Tag("slow")
+@Tag("sweep")
 class GroupSimulationTest {
 
   private static final Duration CHAOS = Duration.ofSeconds(10);
