@@ -105,7 +105,7 @@ public final class Samples {
   }
 
   /**
-   * @param path empty for simple values
+   * @param path empty for simple values, which are equal for all components of a type
    */
   private static Object[] components(Class<?> type, String path, int depth, Variety variety) {
     RecordComponent[] all = type.getRecordComponents();
@@ -113,7 +113,7 @@ public final class Samples {
     var earlier = new ArrayList<Class<?>>();
     for (int i = 0; i < all.length; i++) {
       String inner = path.isEmpty() ? "" : path + "." + all[i].getName();
-      int rank = Collections.frequency(earlier, all[i].getType());
+      int rank = path.isEmpty() ? 0 : Collections.frequency(earlier, all[i].getType());
       values[i] = component(all[i], inner, depth + 1, variety, rank);
       earlier.add(all[i].getType());
     }
