@@ -82,23 +82,32 @@ class ForgottenTokensTest {
     return Behaviors.empty();
   }
 
-  private Behavior<String> application(ActorContext<String> context) {
+  private Behavior<String> application(String node, ActorContext<String> context) {
     ActorSystem<?> system = context.getSystem();
     leaders.forEach(name -> runOnLeader(system, name));
     var coordination = CoordinationService.get(system);
     coordination.runWhileLocked("lock", it -> see("lock", it.token()));
     var jobs = coordination.jobQueue("jobs", String.class);
+    if (!node.equals("n1")) {
+      return Behaviors.empty();
+    }
     Patterns.retry(() -> jobs.enqueue("job"), 10, ofSeconds(1), system)
         .thenAccept(id -> see("job", id));
     return new Entity(context);
   }
 
   private void start(String settings) {
+    start(1, settings);
+  }
+
+  private void start(int nodes, String settings) {
     sim =
         Simulation.seeded(1)
             .config(
                 "include required(classpath(\"troupe.conf\"))\ntroupe.voters = [n1]\n" + settings)
-            .nodes(1, node -> Behaviors.setup(this::application))
+            .nodes(
+                nodes,
+                node -> Behaviors.<String>setup(context -> application(node.id().name(), context)))
             .start();
     awaitNewTokens();
   }
@@ -154,10 +163,15 @@ class ForgottenTokensTest {
   }
 
   private void awaitNewTokens() {
+    awaitNewTokens(() -> {});
+  }
+
+  private void awaitNewTokens(Runnable cause) {
     var kinds = new ArrayList<>(leaders);
     kinds.addAll(List.of("lock", "job", "entity"));
     var counts = new TreeMap<String, Integer>();
     kinds.forEach(it -> counts.put(it, seen.getOrDefault(it, List.of()).size()));
+    cause.run();
     sim.runUntil(
         TIMEOUT,
         () ->
@@ -181,6 +195,25 @@ class ForgottenTokensTest {
     restart();
     restartFrom(old);
     restartFrom(old);
+  }
+
+  @Test
+  void snapshotsFromBeforeTheUpgradeRepeatNoTokenIfOneVoterStartsLater() {
+    start(3, "troupe { voters = [n1, n2, n3], replicated-log.max-feature-level = 3 }");
+    var old = new TreeMap<String, DiskImage>();
+    sim.nodes().forEach(it -> old.put(it.id().name(), it.disk().backup()));
+    sim.nodes().forEach(it -> it.configure("troupe.replicated-log.max-feature-level = 4"));
+    for (int rollback = 0; rollback < 2; rollback++) {
+      sim.nodes().forEach(SimulatedNode::crash);
+      old.forEach((name, image) -> sim.node(name).disk().restore(image));
+      awaitNewTokens(
+          () -> {
+            sim.node("n1").restart();
+            sim.node("n2").restart();
+            sim.runFor(ofSeconds(15));
+            sim.node("n3").restart();
+          });
+    }
   }
 
   @Test

@@ -194,7 +194,8 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
     if (usesOutcomes || level < FeatureLevel.LEVEL_3) {
       return true;
     }
-    return hasSeed
+    return isLeader // only then is the applied state the newest
+        && hasSeed
         && !holdsLevel
         && Callbacks.call(
             () -> states.orElseThrow().encode(appliedState().value()) != null,

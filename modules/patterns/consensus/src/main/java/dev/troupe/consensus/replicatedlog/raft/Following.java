@@ -68,7 +68,7 @@ final class Following implements Role {
       return this;
     }
     lose();
-    if (server.mayCampaign()) {
+    if (server.mayCampaign() && !server.tokenFloor.delaysElection(now)) {
       return Candidacy.stand(server, now);
     }
     if (server.bootstrap().isPending()) {

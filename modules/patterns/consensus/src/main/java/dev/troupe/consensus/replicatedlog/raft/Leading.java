@@ -3,6 +3,7 @@ package dev.troupe.consensus.replicatedlog.raft;
 import dev.troupe.consensus.replicatedlog.Entry;
 import dev.troupe.consensus.replicatedlog.Entry.Blank;
 import dev.troupe.consensus.replicatedlog.Entry.NewMembers;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.Internal;
 import dev.troupe.consensus.replicatedlog.Letter;
 import dev.troupe.consensus.replicatedlog.Letter.Append;
@@ -76,30 +77,33 @@ final class Leading implements Role {
     server.carried.leaderIs(server.self).ifPresent(server::answer);
     this.beatAt = now;
     server.startTime(now);
-    this.first = appendFirst(now).index();
+    this.first = server.log.lastIndex() + 1;
+    appendFirst(now);
     this.tokenKnownAt = server.log.lastIndex();
     server.report("leader-elected", "generation", server.term(), "first", first);
   }
 
-  /** Appends a no-op or a lift of the tokens, or the first configuration if the log has none. */
-  private Entry appendFirst(long now) {
+  /** Appends a no-op or a lift of the tokens, after the configuration that they need. */
+  private void appendFirst(long now) {
     Members members = server.members();
     if (members.rules().isPresent()) {
-      return server
+      if (server.tokenFloor.elected()) {
+        change.raiseFeatureLevel(FeatureLevel.LEVEL_4);
+      }
+      server
           .tokenFloor
           .ofNewLeader()
-          .map(lift -> proposals.append(lift, now))
-          .orElseGet(() -> server.append(new Blank(), now));
+          .ifPresentOrElse(
+              lift -> proposals.append(lift, now), () -> server.append(new Blank(), now));
+      return;
     }
-    Entry founding =
-        server.append(
-            new NewMembers(
-                members
-                    .ruledBy(Rules.of(server.settings))
-                    .raisedTo(server.bootstrap().firstLevel(), server.settings)),
-            now);
+    server.append(
+        new NewMembers(
+            members
+                .ruledBy(Rules.of(server.settings))
+                .raisedTo(server.bootstrap().firstLevel(), server.settings)),
+        now);
     server.tokenFloor.ofFirstLeader().forEach(lift -> proposals.append(lift, now));
-    return founding;
   }
 
   @Override
@@ -165,7 +169,9 @@ final class Leading implements Role {
       beatAt = now + (long) (timing.heartbeat().toNanos() * (1 + early));
       if (mayChangeMembers()) {
         readmission.advance(now);
-        change.raiseFeatureLevel(now);
+        if (!change.isInProgress() && change.raiseFeatureLevel(replication.commonLevel(now))) {
+          server.tokenFloor.pending().ifPresent(lift -> proposals.append(lift, now));
+        }
         limits.advance(now);
       }
       replication.updateNeeded();

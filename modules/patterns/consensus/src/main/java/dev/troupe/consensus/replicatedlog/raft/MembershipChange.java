@@ -126,16 +126,19 @@ final class MembershipChange {
         request.voters(), List.of(), request.learners(), identities, now.rules(), Optional.empty());
   }
 
-  /** Raises the feature level if all members support a higher one. */
-  void raiseFeatureLevel(long now) {
-    int common = replication.commonLevel(now);
-    if (common > server.members().featureLevel()
-        && !isInProgress()
-        && server.machine.user.allowsFeatureLevel(common)) {
-      append(server.members().raisedTo(common, server.settings));
-      server.report("feature-level-raised", "level", common);
-      LimitAdoption.ignored(server).forEach(server::warn);
+  /**
+   * Raises the feature level to one that all members support, and returns whether it did. That
+   * changes no quorum, so it is safe before the leader's first commit.
+   */
+  boolean raiseFeatureLevel(int common) {
+    if (common <= server.members().featureLevel()
+        || !server.machine.user.allowsFeatureLevel(common)) {
+      return false;
     }
+    append(server.members().raisedTo(common, server.settings));
+    server.report("feature-level-raised", "level", common);
+    LimitAdoption.ignored(server).forEach(server::warn);
+    return true;
   }
 
   boolean isInProgress() {

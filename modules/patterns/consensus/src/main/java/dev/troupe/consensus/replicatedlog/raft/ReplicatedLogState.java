@@ -224,6 +224,7 @@ public final class ReplicatedLogState {
     if (!checkProvenance(letter, now)) {
       return;
     }
+    server.tokenFloor.noteLevel(letter);
     checkQuorum(now);
     switch (letter.message()) {
       case AskFounder question -> {

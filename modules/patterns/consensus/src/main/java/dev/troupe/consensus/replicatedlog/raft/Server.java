@@ -211,6 +211,7 @@ public final class Server {
   /** The initial voters that this member is waiting for, and itself while it has lost its vote. */
   List<Missing> missing() {
     var missing = new ArrayList<>(bootstrap.missing());
+    missing.addAll(tokenFloor.missing());
     if (journal.hasLostVote()) {
       missing.add(Missing.otherJournal(self));
     }

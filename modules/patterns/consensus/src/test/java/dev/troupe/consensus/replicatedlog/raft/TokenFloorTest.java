@@ -7,9 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.replicatedlog.Entry;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.consensus.replicatedlog.Letter;
+import dev.troupe.consensus.replicatedlog.Letter.Append;
+import dev.troupe.consensus.replicatedlog.Letter.AppendAnswer;
+import dev.troupe.consensus.replicatedlog.Letter.Message;
 import dev.troupe.consensus.replicatedlog.Letter.PreVoteAnswer;
 import dev.troupe.consensus.replicatedlog.Letter.RequestVote;
 import dev.troupe.consensus.replicatedlog.Letter.Vote;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.FoundAnew;
 import dev.troupe.consensus.replicatedlog.Rules;
 import dev.troupe.consensus.replicatedlog.Settings;
@@ -18,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Which leaders lift the tokens by the clock. */
@@ -75,7 +81,60 @@ class TokenFloorTest {
 
   @Test
   void groupThatTheFormerReleaseCanRejoinKeepsItsTokens() {
-    assertThat(commitAll(started(FeatureLevel.LEVEL_3, NOW).lead())).isEqualTo(2);
+    var member = answers(started(FeatureLevel.LEVEL_3, NOW), "n2", FeatureLevel.LEVEL_3);
+    assertThat(commitAll(member.lead())).isEqualTo(2);
+    assertThat(member.warnings).isEmpty();
+  }
+
+  private static MemberFixture hear(MemberFixture member, String from, int level, Message message) {
+    member.protocol.receive(
+        new Letter("test", new NodeId(from), member.term(), message, 0, level), member.now);
+    return member.flush().store();
+  }
+
+  private static MemberFixture answers(MemberFixture member, String from, int level) {
+    return hear(member, from, level, new Letter.Limits(new TreeMap<>()));
+  }
+
+  private static void electWithUpgradedVoter(MemberFixture member) {
+    hear(member, "n2", FeatureLevel.LEVEL_4, new PreVoteAnswer(member.term() + 1, true));
+    hear(member, "n2", FeatureLevel.LEVEL_4, new Vote(true));
+  }
+
+  @Test
+  void leaderOfUpgradedMembersRaisesTheLevelAndLiftsAtOnce() {
+    var member = started(FeatureLevel.LEVEL_3, NOW);
+    List.of("n2", "n3").forEach(it -> answers(member, it, FeatureLevel.LEVEL_4));
+    electWithUpgradedVoter(member.at(60_000).wakeup());
+    assertThat(commitAll(member)).isEqualTo(FLOOR);
+    assertThat(member.warnings).isEmpty();
+  }
+
+  @Test
+  void quorumWaitsAMinuteForTheLastMemberAndLiftsWhenItReturns() {
+    var member = started(FeatureLevel.LEVEL_3, NOW).at(60_000).wakeup();
+    assertThat(member.sentTo("n3", Letter.AskLimits.class)).hasSize(1);
+    answers(member.at(600_000), "n2", FeatureLevel.LEVEL_4).wakeup();
+    assertThat(member.at(655_000).wakeup().role()).isEqualTo(ReplicatedLog.Role.FOLLOWER);
+    assertThat(member.protocol.server().missing()).singleElement().asString().contains("n3");
+
+    electWithUpgradedVoter(member.at(660_000).wakeup());
+    assertThat(commitAll(member)).isEqualTo(2);
+    assertThat(member.warnings).singleElement().asString().contains("[n3] did not answer");
+
+    var accepted = new AppendAnswer(true, 2, 2, 0, member.now, Append.NEVER);
+    List.of("n2", "n3").forEach(it -> hear(member, it, FeatureLevel.LEVEL_4, accepted));
+    assertThat(commitAll(member.wakeup())).isEqualTo(FLOOR);
+  }
+
+  @Test
+  void successorLiftsIfItsLeaderCommittedOnlyTheLevel() {
+    var member = started(FeatureLevel.LEVEL_3, NOW).at(60_000);
+    Server server = member.protocol.server();
+    var raised = server.members().raisedTo(FeatureLevel.LEVEL_4, server.settings);
+    member.hear("n2", 2, new RequestVote(1, 1, false)).store();
+    member.hear("n2", 2, append(1, 1, 2, new Entry(2, 2, new Entry.NewMembers(raised))));
+    assertThat(commitAll(member.store().lead())).isEqualTo(FLOOR);
   }
 
   @Test
