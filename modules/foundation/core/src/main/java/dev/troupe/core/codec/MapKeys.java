@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.Version;
 import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
@@ -14,7 +15,10 @@ import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import java.io.IOException;
 import java.io.Serial;
@@ -42,10 +46,47 @@ final class MapKeys extends Module {
     this.strict =
         standard
             .copy()
+            .registerModule(
+                new SimpleModule("troupe-whole-keys").setDeserializerModifier(new WholeKeys()))
             .setDefaultPropertyInclusion(JsonInclude.Include.NON_ABSENT)
             .enable(
                 DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
                 DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
+  }
+
+  /** A key has no place to keep an unknown field, so its class must not ignore one. */
+  private static final class WholeKeys extends BeanDeserializerModifier {
+    @Serial private static final long serialVersionUID = 1;
+
+    @Override
+    public BeanDeserializerBuilder updateBuilder(
+        DeserializationConfig config, BeanDescription bean, BeanDeserializerBuilder builder) {
+      builder.setIgnoreUnknownProperties(false);
+      return builder;
+    }
+  }
+
+  /**
+   * Returns whether several stored keys may have become one key of this map. Otherwise the entries
+   * that it lacks were removed by the application's constructor.
+   */
+  static boolean mayBeMerged(ObjectMapper mapper, JsonNode stored, Map<?, ?> map) {
+    if (map.isEmpty() || map.size() >= stored.size()) {
+      return false;
+    }
+    Object any = map.keySet().iterator().next();
+    Class<?> keyType = any instanceof Enum<?> it ? it.getDeclaringClass() : any.getClass();
+    var type =
+        mapper.getTypeFactory().constructMapType(LinkedHashMap.class, keyType, Integer.class);
+    var keys = mapper.createObjectNode();
+    stored.fieldNames().forEachRemaining(it -> keys.put(it, 0));
+    try {
+      Map<?, ?> read = mapper.treeToValue(keys, type);
+      return read.size() < keys.size()
+          || read.keySet().stream().filter(map::containsKey).count() > map.size();
+    } catch (IOException needsItsDeclaredType) {
+      return true;
+    }
   }
 
   @Override

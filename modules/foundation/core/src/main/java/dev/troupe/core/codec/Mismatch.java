@@ -1,9 +1,11 @@
 package dev.troupe.core.codec;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.ClassUtil;
 import dev.troupe.text.Texts;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -85,6 +87,13 @@ final class Mismatch {
         throw hadAnotherType(field);
       }
       compare(field, entry.getValue(), seen.path(entry.getKey()));
+    }
+    if (codec.use() != Codec.Use.PLAIN
+        && read.mapAt(seen)
+            .filter(it -> MapKeys.mayBeMerged(codec.mapper(), stored, it))
+            .isPresent()) {
+      throw new IllegalArgumentException(
+          field.label() + " has stored keys that are equal in this build, and would lose entries");
     }
     // A constructor may have changed keys, whose values can still have unknown fields.
     JsonNode before = containersAtOtherKeys(stored, seen);
@@ -214,6 +223,7 @@ final class Mismatch {
     var written = new ObjectTree(codec, next);
     var kept = Collections.newSetFromMap(new IdentityHashMap<>());
     var created = new LinkedHashSet<Class<?>>();
+    var baseTypes = new IdentityHashMap<Class<?>, Class<?>>();
     var top = read.beanAt(read.root).filter(it -> it.getClass() == next.getClass());
     for (var bean : written.beans) {
       Object origin = bean.value() == next ? top.orElse(next) : bean.value();
@@ -221,7 +231,7 @@ final class Mismatch {
         extras.get(origin).forEachEntry(bean.json()::putIfAbsent);
         kept.add(origin);
       } else {
-        created.add(origin.getClass());
+        created.add(baseTypes.computeIfAbsent(origin.getClass(), this::baseType));
       }
     }
     for (var bean : read.beans) {
@@ -229,7 +239,7 @@ final class Mismatch {
       if (extra != null
           && !extra.isEmpty()
           && !kept.contains(bean.value())
-          && created.contains(bean.value().getClass())) {
+          && created.contains(baseTypes.computeIfAbsent(bean.value().getClass(), this::baseType))) {
         throw new IllegalArgumentException(
             "this build would lose the stored field %s. To drop it, name it in @JsonIgnoreProperties"
                 .formatted(label(bean.value(), extra.fieldNames().next())));
@@ -237,6 +247,23 @@ final class Mismatch {
     }
     emptied.forEachEntry((name, value) -> ((ObjectNode) written.root).putIfAbsent(name, value));
     return written.root;
+  }
+
+  /** Returns the outermost type with stored subtypes. A change may turn one into another. */
+  private Class<?> baseType(Class<?> type) {
+    var config = codec.mapper().getSerializationConfig();
+    Class<?> outermost = type;
+    for (Class<?> parent : ClassUtil.findRawSuperTypes(type, Object.class, false)) {
+      if (parent.isAssignableFrom(outermost)
+          && (parent.isSealed()
+              || config
+                  .introspectClassAnnotations(parent)
+                  .getClassAnnotations()
+                  .has(JsonTypeInfo.class))) {
+        outermost = parent;
+      }
+    }
+    return outermost;
   }
 
   /** A larger difference comes from the application's own constructor. */

@@ -15,17 +15,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The JSON of a value, which knows the record or bean behind each of its objects, and its sets. */
+/**
+ * The JSON of a value, which knows the record, bean or map behind each of its objects, and its
+ * sets.
+ */
 final class ObjectTree {
   record Bean(Object value, ObjectNode json) {}
 
   final JsonNode root;
   final List<Bean> beans = new ArrayList<>();
   private final Map<JsonNode, Object> byNode = new IdentityHashMap<>();
+  private final Map<JsonNode, Map<?, ?>> maps = new IdentityHashMap<>();
   private final Set<JsonNode> sets = Collections.newSetFromMap(new IdentityHashMap<>());
 
   ObjectTree(Codec<?> codec, Object value) throws IOException {
     var found = new LinkedHashMap<JsonPointer, Object>();
+    var foundMaps = new LinkedHashMap<JsonPointer, Map<?, ?>>();
     var foundSets = new ArrayList<JsonPointer>();
     var text = new StringWriter();
     try (var to =
@@ -46,7 +51,9 @@ final class ObjectTree {
           @Override
           public void writeStartObject(Object of) throws IOException {
             super.writeStartObject(of);
-            if (of != null && !(of instanceof Map) && !(of instanceof JsonNode)) {
+            if (of instanceof Map<?, ?> map) {
+              foundMaps.put(getOutputContext().pathAsPointer(), map);
+            } else if (of != null && !(of instanceof JsonNode)) {
               found.put(getOutputContext().pathAsPointer(), of);
             }
           }
@@ -55,12 +62,17 @@ final class ObjectTree {
     }
     root = Mappers.tree(codec.mapper(), text.toString());
     found.forEach((at, bean) -> beans.add(new Bean(bean, (ObjectNode) root.at(at))));
+    foundMaps.forEach((at, map) -> maps.put(root.at(at), map));
     foundSets.forEach(at -> sets.add(root.at(at)));
     beans.forEach(bean -> byNode.put(bean.json, bean.value));
   }
 
   Optional<Object> beanAt(JsonNode node) {
     return Optional.ofNullable(byNode.get(node));
+  }
+
+  Optional<Map<?, ?>> mapAt(JsonNode node) {
+    return Optional.ofNullable(maps.get(node));
   }
 
   /** Whether a field has the value that it gets from data of a build without that field. */
