@@ -12,6 +12,7 @@ import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Signal;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -134,6 +135,8 @@ class ChangedReleaseTest {
       List<Line> lines,
       LocalDate from,
       LocalDate to,
+      YearMonth billed,
+      YearMonth paid,
       int guests) {
     Cart {
       if (guests > 100 || lines.isEmpty()) {
@@ -153,6 +156,7 @@ class ChangedReleaseTest {
             "field", LineWithNote::warehouse,
             "case", it -> it.item().toLowerCase(Locale.ROOT),
             "longer", it -> it.item() + "=" + it.warehouse(),
+            "prefix", it -> "annulled " + it.item(),
             "parsed", it -> UUID.fromString(it.item()).toString());
     var transactions = Transactions.get(troupe.system());
     transactions.participant("before", Line.class, Long.class).statePer(Line::item, 0L).start();
@@ -172,7 +176,8 @@ class ChangedReleaseTest {
     Files.writeString(file, current.replaceAll("statePer = .*", byItem));
     assertThatThrownBy(() -> Compatibility.check(troupe.system(), file))
         .hasMessageContainingAll("field, statePer", "case, statePer", "longer, statePer")
-        .hasMessageNotContainingAny("same, statePer", "parsed, statePer");
+        .hasMessageContainingAll("prefix, statePer", "parsed, statePer")
+        .hasMessageNotContaining("same, statePer");
   }
 
   record Booking(long guests, LocalDate checkIn, LocalDate checkOut) {
@@ -183,7 +188,7 @@ class ChangedReleaseTest {
     }
   }
 
-  record Month(YearMonth value) {}
+  record Site(URI value) {}
 
   record Narrow(int id) {}
 
@@ -229,7 +234,7 @@ class ChangedReleaseTest {
   @Test
   void checkWarnsOfAKeyThatItCannotCompute(TroupeTestKit troupe, @TempDir Path folder) {
     start(troupe, "parsed", Line.class, it -> UUID.fromString(it.item()).toString());
-    start(troupe, "monthly", Month.class, it -> "month " + it.value());
+    start(troupe, "sites", Site.class, it -> "site " + it.value());
 
     LoggingTestKit.warn("Not checked: participant ")
         .withOccurrences(2)
@@ -251,6 +256,8 @@ class ChangedReleaseTest {
             it -> "" + it.customer() % 1000,
             it -> it.tenant().orElse(""),
             it -> it.lines().getFirst().item(),
+            it -> "" + it.billed(),
+            it -> "" + it.paid(),
             it -> it.from().toString(),
             it -> it.to().toString());
     for (int i = 0; i < keys.size(); i++) {

@@ -7,6 +7,10 @@ import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,7 +63,7 @@ public final class Samples {
   private Samples() {}
 
   /**
-   * Returns whether a record's constructor rejects null for a component. If it rejects the simple
+   * Returns whether a record's constructor rejects null for a component. If it rejects all made-up
    * values of the others, nothing is known.
    */
   static boolean rejectsNull(Class<?> type, String component) {
@@ -67,6 +71,11 @@ public final class Samples {
       return false;
     }
     Object[] values = components(type, "", 0, Variety.LOW);
+    for (Variety variety : List.of(Variety.LOW, Variety.MEDIUM)) {
+      if (construct(type, values) == null) {
+        values = components(type, "Data", 0, variety);
+      }
+    }
     boolean isAccepted = construct(type, values) != null;
     for (int i = 0; i < values.length; i++) {
       if (type.getRecordComponents()[i].getName().equals(component)) {
@@ -160,7 +169,7 @@ public final class Samples {
           case LOW -> 1 + rank;
         };
     var time =
-        FIRST_TIME
+        (path.isEmpty() ? Instant.EPOCH.atZone(ZoneOffset.UTC) : FIRST_TIME)
             .plusMonths(variety == Variety.HIGH ? number % MAX_MONTHS : 0)
             .plusDays(variety == Variety.HIGH ? number % MAX_DAYS : rank);
     if (type == int.class || type == long.class || type == double.class) {
@@ -179,6 +188,9 @@ public final class Samples {
             (long) number,
             new UUID(0, number),
             time,
+            Year.from(time),
+            YearMonth.from(time),
+            time.toLocalTime(),
             time.toLocalDate(),
             time.toLocalDateTime(),
             time.toOffsetDateTime(),

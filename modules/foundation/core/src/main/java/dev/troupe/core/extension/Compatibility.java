@@ -30,7 +30,7 @@ public final class Compatibility {
   private static final String HEADER =
       "# The shapes of stored and sent types, from Compatibility.check. Commit this file.";
   private static final String UNCHECKED =
-      "Not checked: {}. Its function or its data's class rejects made-up values, so Compatibility.check cannot see a change. Assert its result for an example in a test of your own";
+      "Not checked: {}. Its function or its data's class rejects made-up values, so Compatibility.check can miss a change. Assert its result for an example in a test of your own";
   private static final Pattern TYPE = Pattern.compile("\\[(.+)] (version \\d{1,9})");
   private static final Pattern FIELD = Pattern.compile("(.+) = ([^=]+)");
   private static final Pattern UNSAFE_IN_A_LINE =
@@ -136,7 +136,7 @@ public final class Compatibility {
               String earlier = before.getOrDefault(escaped(name), use.value());
               use.changeFrom(earlier, recorded::containsKey)
                   .ifPresent(problem -> problems.add(name + " " + problem));
-              if (use.isUncheckedAgainst(earlier)) {
+              if (use.mayHideAChange()) {
                 system.log().warn(UNCHECKED, name);
               }
             });

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
@@ -20,8 +21,11 @@ public final class RecordedUses {
   /** The name of their section in the file. No class has a space in its name. */
   static final String SECTION = "queues and steps";
 
-  /** The value of a use that this build cannot tell. It matches any other. */
+  /** The value of a use that this build cannot tell. */
   public static final String UNKNOWN = "not known";
+
+  /** A key with the text of a field for which no value could be made up. */
+  private static final Pattern INCOMPLETE_KEY = Pattern.compile("the key '.*null[^a-z].*");
 
   record Use(String value, String remedy) {
 
@@ -34,13 +38,13 @@ public final class RecordedUses {
     Optional<String> changeFrom(String recorded, Predicate<String> hasSection) {
       boolean isRenamed = isOwnType(recorded) && isOwnType(value) && !hasSection.test(recorded);
       boolean isWidened = recorded.equals("java.lang.Integer") && value.equals("java.lang.Long");
-      return recorded.equals(value) || isRenamed || isWidened || isUncheckedAgainst(recorded)
+      return recorded.equals(value) || isRenamed || isWidened
           ? Optional.empty()
           : Optional.of("changed from '%s' to '%s': %s".formatted(recorded, value, remedy));
     }
 
-    boolean isUncheckedAgainst(String recorded) {
-      return recorded.equals(UNKNOWN) || value.equals(UNKNOWN);
+    boolean mayHideAChange() {
+      return value.equals(UNKNOWN) || INCOMPLETE_KEY.matcher(value).matches();
     }
 
     private static boolean isOwnType(String value) {

@@ -2,8 +2,11 @@ package dev.troupe.core.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
+import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SamplesTest {
   record Payment(long amount, long refunded, String currency, String note) {
@@ -15,9 +18,28 @@ class SamplesTest {
     }
   }
 
-  @Test
-  void requiredFieldIsFoundInARecordThatLimitsOneNumberByAnother() {
-    assertThat(Samples.rejectsNull(Payment.class, "currency")).isTrue();
-    assertThat(Samples.rejectsNull(Payment.class, "note")).isFalse();
+  record Transfer(String from, String to, List<String> lines, String currency, String note) {
+    Transfer {
+      Objects.requireNonNull(currency);
+      if (from.equals(to) || lines.isEmpty()) {
+        throw new IllegalArgumentException("nothing is transferred");
+      }
+    }
+  }
+
+  record Statement(LocalDate month, String currency, String note) {
+    Statement {
+      Objects.requireNonNull(currency);
+      if (month.getDayOfMonth() != 1) {
+        throw new IllegalArgumentException("not the first of a month");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Payment.class, Transfer.class, Statement.class})
+  void requiredFieldIsFoundInARecordThatValidatesItsOtherFields(Class<?> type) {
+    assertThat(Samples.rejectsNull(type, "currency")).isTrue();
+    assertThat(Samples.rejectsNull(type, "note")).isFalse();
   }
 }

@@ -112,7 +112,6 @@ public final class SagaParticipant<T, S> {
           () ->
               Samples.withDistinctFields(data.type())
                   .map(keyOf)
-                  .filter(it -> !it.contains("null")) // from a field that has no sample
                   .map(it -> "the key '%s'".formatted(URLEncoder.encode(Texts.cut(it, 200), UTF_8)))
                   .orElse(RecordedUses.UNKNOWN),
           rejected -> RecordedUses.UNKNOWN);
@@ -131,7 +130,7 @@ public final class SagaParticipant<T, S> {
           placement.system(),
           "participant %s, statePer".formatted(name),
           this::keyOfSample,
-          "other keys do not find the stored states. Keep the function, or use a new participant. If you have only renamed a field or changed its validation, delete this line");
+          "other keys do not find the stored states. Keep the function, or use a new participant. If you have only renamed a field or changed what the data's class accepts, delete this line");
       int maxResident =
           new Keys(placement.system().settings().config())
               .integer("troupe.saga.max-resident-keys", 2, 100_000_000);
