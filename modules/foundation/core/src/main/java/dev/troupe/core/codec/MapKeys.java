@@ -62,6 +62,9 @@ final class MapKeys extends Module {
     public BeanDeserializerBuilder updateBuilder(
         DeserializationConfig config, BeanDescription bean, BeanDeserializerBuilder builder) {
       builder.setIgnoreUnknownProperties(false);
+      bean.findProperties().stream()
+          .filter(it -> !it.couldDeserialize()) // computed from its other fields
+          .forEach(it -> builder.addIgnorable(it.getName()));
       return builder;
     }
   }
@@ -70,7 +73,7 @@ final class MapKeys extends Module {
    * Returns whether several stored keys may have become one key of this map. Otherwise the entries
    * that it lacks were removed by the application's constructor.
    */
-  static boolean mayBeMerged(ObjectMapper mapper, JsonNode stored, Map<?, ?> map) {
+  static boolean mayBeMerged(ObjectMapper mapper, JsonNode stored, JsonNode seen, Map<?, ?> map) {
     if (map.isEmpty() || map.size() >= stored.size()) {
       return false;
     }
@@ -85,7 +88,7 @@ final class MapKeys extends Module {
       return read.size() < keys.size()
           || read.keySet().stream().filter(map::containsKey).count() > map.size();
     } catch (IOException needsItsDeclaredType) {
-      return true;
+      return seen.propertyStream().anyMatch(it -> !stored.has(it.getKey()));
     }
   }
 

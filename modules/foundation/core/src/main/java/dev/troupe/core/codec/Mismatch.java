@@ -90,7 +90,7 @@ final class Mismatch {
     }
     if (codec.use() != Codec.Use.PLAIN
         && read.mapAt(seen)
-            .filter(it -> MapKeys.mayBeMerged(codec.mapper(), stored, it))
+            .filter(it -> MapKeys.mayBeMerged(codec.mapper(), stored, seen, it))
             .isPresent()) {
       throw new IllegalArgumentException(
           field.label() + " has stored keys that are equal in this build, and would lose entries");

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,9 @@ public final class Samples {
 
   /** Not the start of a month, day or hour, so that a function which truncates it changes it. */
   private static final ZonedDateTime FIRST_TIME = ZonedDateTime.parse("1971-03-09T13:47:23Z");
+
+  /** The names of texts that constructors commonly limit to the codes of currencies. */
+  private static final Pattern CURRENCY = Pattern.compile("[cC]urrency");
 
   private static final List<Object> OTHERS =
       List.of(
@@ -66,9 +70,9 @@ public final class Samples {
    * Returns whether a record's constructor rejects null for a component. If it rejects all made-up
    * values of the others, nothing is known.
    */
-  static boolean rejectsNull(Class<?> type, String component) {
+  static Optional<Boolean> rejectsNull(Class<?> type, String component) {
     if (!type.isRecord()) {
-      return false;
+      return Optional.of(false);
     }
     Object[] values = components(type, "", 0, Variety.LOW);
     for (Variety variety : List.of(Variety.LOW, Variety.MEDIUM)) {
@@ -82,7 +86,7 @@ public final class Samples {
         values[i] = null;
       }
     }
-    return isAccepted && construct(type, values) == null;
+    return isAccepted ? Optional.of(construct(type, values) == null) : Optional.empty();
   }
 
   /**
@@ -144,6 +148,9 @@ public final class Samples {
 
   private static @Nullable Object component(
       RecordComponent it, String path, int depth, Variety variety, int rank) {
+    if (path.isEmpty() && it.getType() == String.class && CURRENCY.matcher(it.getName()).find()) {
+      return "EUR";
+    }
     if (it.getGenericType() instanceof ParameterizedType generic
         && generic.getActualTypeArguments()[0] instanceof Class<?> of) {
       if (it.getType() == Optional.class && variety == Variety.HIGH) {
@@ -188,14 +195,14 @@ public final class Samples {
             (long) number,
             new UUID(0, number),
             time,
-            Year.from(time),
-            YearMonth.from(time),
-            time.toLocalTime(),
             time.toLocalDate(),
             time.toLocalDateTime(),
             time.toOffsetDateTime(),
             time.toInstant());
-    return Stream.concat(scalars, OTHERS.stream())
+    // Often optional and limited, such as a card's expiry, so the last resort is null.
+    Stream<Object> periods =
+        variety == Variety.LOW ? Stream.empty() : Stream.of(Year.from(time), YearMonth.from(time));
+    return Stream.concat(Stream.concat(scalars, periods), OTHERS.stream())
         .filter(type::isInstance)
         .findFirst()
         .orElse(null);

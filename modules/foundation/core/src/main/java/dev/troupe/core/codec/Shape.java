@@ -9,12 +9,13 @@ import java.lang.reflect.Modifier;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -49,7 +50,7 @@ public final class Shape {
   private final Migrations migrations;
   private final SortedMap<String, String> paths = new TreeMap<>();
   private final SortedSet<String> constants = new TreeSet<>();
-  private final Map<String, BooleanSupplier> nullChecks = new TreeMap<>();
+  private final Map<String, Supplier<Optional<Boolean>>> nullChecks = new TreeMap<>();
   private final Set<JavaType> enclosing = new LinkedHashSet<>();
 
   /**
@@ -77,9 +78,9 @@ public final class Shape {
     return Collections.unmodifiableSortedSet(constants);
   }
 
-  /** Returns whether a record's constructor is known to reject null for the field at this path. */
-  public boolean rejectsNull(String path) {
-    return nullChecks.getOrDefault(path, () -> false).getAsBoolean();
+  /** Returns whether a record's constructor rejects null at this path; empty if that is unknown. */
+  public Optional<Boolean> rejectsNull(String path) {
+    return nullChecks.getOrDefault(path, () -> Optional.of(false)).get();
   }
 
   private void describe(String path, JavaType type) throws IOException {

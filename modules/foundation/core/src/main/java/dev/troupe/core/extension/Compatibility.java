@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -31,6 +32,8 @@ public final class Compatibility {
       "# The shapes of stored and sent types, from Compatibility.check. Commit this file.";
   private static final String UNCHECKED =
       "Not checked: {}. Its function or its data's class rejects made-up values, so Compatibility.check can miss a change. Assert its result for an example in a test of your own";
+  private static final String UNCHECKED_FIELD =
+      "Not checked: {}. Its record rejects made-up values. Stored data has no value for this new field, so the constructor must accept null for it";
   private static final Pattern TYPE = Pattern.compile("\\[(.+)] (version \\d{1,9})");
   private static final Pattern FIELD = Pattern.compile("(.+) = ([^=]+)");
   private static final Pattern UNSAFE_IN_A_LINE =
@@ -73,7 +76,12 @@ public final class Compatibility {
         var shape = withStoredHelpers(new Shape(codec).paths(), before);
         hasChanged |= !shape.equals(before);
         if (before != null) {
-          compare(before, shape, codec, listed.contains(type))
+          compare(
+                  before,
+                  shape,
+                  codec,
+                  listed.contains(type),
+                  path -> system.log().warn(UNCHECKED_FIELD, type + path))
               .forEach(problem -> problems.add(type + problem));
         }
         lines.addAll(List.of("", "[%s] %s".formatted(type, shape.get(""))));
@@ -189,7 +197,8 @@ public final class Compatibility {
       SortedMap<String, String> before,
       SortedMap<String, String> now,
       Codec<?> codec,
-      boolean isStoredByPekko) {
+      boolean isStoredByPekko,
+      Consumer<String> unchecked) {
     int version = Integer.parseInt(before.get("").replaceAll("\\D", ""));
     if (version != codec.version()) {
       return version <= codec.maxVersion()
@@ -230,16 +239,35 @@ public final class Compatibility {
           }
           boolean isReadAsNull = isStoredByPekko || !is.matches("list|set|map");
           boolean hasDefault = parent(path).isEmpty() && codec.initial().isPresent();
-          if (!before.containsKey(path)
-              && before.containsKey(parent(path))
-              && !hasDefault
-              && (is.startsWith(Shape.REQUIRED) || (isReadAsNull && shape.rejectsNull(path)))) {
+          if (before.containsKey(path) || !before.containsKey(parent(path)) || hasDefault) {
+            return;
+          }
+          Optional<Boolean> rejectsNull =
+              isReadAsNull ? shape.rejectsNull(path) : Optional.of(false);
+          if (is.startsWith(Shape.REQUIRED) || rejectsNull.orElse(false)) {
             problems.add(
                 path
                     + " is new, and stored data has no value for it: make it an Optional, or migrate the type");
+          } else if (isStoredField(is) && isKeyWithOneField(before, parent(path))) {
+            problems.add(
+                path + " is new in a key that may be stored as plain text: migrate the type");
+          } else if (rejectsNull.isEmpty()) {
+            unchecked.accept(path);
           }
         });
     return problems;
+  }
+
+  private static boolean isKeyWithOneField(SortedMap<String, String> shape, String path) {
+    return path.endsWith("[key]")
+        && shape.subMap(path + ".", path + "/").values().stream()
+                .filter(Compatibility::isStoredField)
+                .count()
+            == 1;
+  }
+
+  private static boolean isStoredField(String kind) {
+    return !List.of(Shape.IGNORED, Shape.ALIAS, Shape.DERIVED).contains(kind);
   }
 
   /** Returns 0 for anything but a subtype. */

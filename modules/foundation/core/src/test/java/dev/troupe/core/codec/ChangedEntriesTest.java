@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +25,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChangedEntriesTest {
   private static final ObjectMapper MAPPER =
       Mappers.lossless(
-          new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
+          new ObjectMapper()
+              .registerModule(new JavaTimeModule())
+              .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
 
   private static <T> Codec<T> codec(Class<T> type) {
     return new Codec<>(
@@ -103,6 +109,35 @@ class ChangedEntriesTest {
   void constructorCanRemoveEntries() {
     assertThat(codec(Pruned.class).decode("{\"cents\":{\"CHF\":0,\"EUR\":7}}\t").value().cents())
         .isEqualTo(Map.of("EUR", 7L));
+  }
+
+  record ByZone(Map<ZoneId, Long> cents) {
+    ByZone {
+      cents = new LinkedHashMap<>(cents);
+      cents.values().removeIf(it -> it == 0);
+    }
+  }
+
+  @Test
+  void constructorCanRemoveEntriesWhoseKeysHaveAnAbstractType() {
+    String json = "{\"cents\":{\"UTC\":0,\"Europe/Rome\":7}}\t";
+    assertThat(codec(ByZone.class).decode(json).value().cents())
+        .isEqualTo(Map.of(ZoneId.of("Europe/Rome"), 7L));
+  }
+
+  record Account(String bank, String number) {
+    @JsonProperty
+    String display() {
+      return bank + "/" + number;
+    }
+  }
+
+  record Accounts(Map<Account, Long> cents) {}
+
+  @Test
+  void keyCanHaveAComputedProperty() {
+    var value = new Accounts(Map.of(new Account("a", "1"), 7L));
+    assertThat(codec(Accounts.class).encode(value).value()).isEqualTo(value);
   }
 
   interface Stored {}

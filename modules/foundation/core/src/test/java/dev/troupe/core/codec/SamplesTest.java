@@ -3,6 +3,8 @@ package dev.troupe.core.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.Currency;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,10 +38,40 @@ class SamplesTest {
     }
   }
 
+  record Card(YearMonth expiry, String currency, String note) {
+    Card {
+      Objects.requireNonNull(currency);
+      if (expiry != null && expiry.getYear() < 2020) {
+        throw new IllegalArgumentException("expired");
+      }
+    }
+  }
+
+  record Money(String currency, String note) {
+    Money {
+      currency = Currency.getInstance(currency).getCurrencyCode();
+    }
+  }
+
+  record Invoice(Money total, String currency, String note) {
+    Invoice {
+      Objects.requireNonNull(total);
+      Objects.requireNonNull(currency);
+    }
+  }
+
   @ParameterizedTest
-  @ValueSource(classes = {Payment.class, Transfer.class, Statement.class})
+  @ValueSource(
+      classes = {
+        Payment.class,
+        Transfer.class,
+        Statement.class,
+        Card.class,
+        Money.class,
+        Invoice.class
+      })
   void requiredFieldIsFoundInARecordThatValidatesItsOtherFields(Class<?> type) {
-    assertThat(Samples.rejectsNull(type, "currency")).isTrue();
-    assertThat(Samples.rejectsNull(type, "note")).isFalse();
+    assertThat(Samples.rejectsNull(type, "currency")).contains(true);
+    assertThat(Samples.rejectsNull(type, "note")).contains(false);
   }
 }
