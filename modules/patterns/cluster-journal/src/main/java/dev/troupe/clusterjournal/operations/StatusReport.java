@@ -247,6 +247,17 @@ public final class StatusReport {
             });
   }
 
+  private static String whyElecting(GroupSurvey group, List<String> up) {
+    return group.replies().values().stream()
+        .filter(it -> it.last() > 0)
+        .flatMap(it -> it.missing().stream())
+        .filter(it -> !group.replies().containsKey(it.node()))
+        .findFirst()
+        .map(it -> "%s has no leader yet: %s %s".formatted(group.name(), it.node(), it.why()))
+        .orElse(
+            group.name() + " is electing a leader. If this lasts, check the network between " + up);
+  }
+
   private Group group(GroupSurvey group) {
     var voting = new TreeSet<NodeId>();
     group.members().map(Members::voters).ifPresent(voting::addAll);
@@ -262,9 +273,7 @@ public final class StatusReport {
       add(
           Kind.QUORUM,
           spare >= 0
-              ? group.name()
-                  + " is electing a leader. If this lasts, check the network between "
-                  + up
+              ? whyElecting(group, up)
               : "%s has no quorum, so its requests fail: of its voters %s, only %s can vote. Start the others on their disks. If those are lost, force a new cluster: troupe force-new-cluster"
                   .formatted(group.name(), voting, up));
     }

@@ -45,6 +45,7 @@ import dev.troupe.clusterjournal.replica.Registrar;
 import dev.troupe.clusterjournal.state.EntityKeys;
 import dev.troupe.clusterjournal.watch.Wakeups;
 import dev.troupe.consensus.extension.MovableGroups;
+import dev.troupe.consensus.replicatedlog.raft.LevelPoll;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.live.LiveNode;
@@ -71,7 +72,8 @@ public final class JournalRuntime {
   /** Reserved for the id and the other fields of a change. */
   private static final int CHANGE_OVERHEAD_BYTES = 4096;
 
-  private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(1);
+  /** A minute for a majority to start, and the time for which it may delay its first election. */
+  private static final Duration STARTUP_TIMEOUT = LevelPoll.MAX_WAIT.plusMinutes(1);
 
   private final ActorSystem<?> system;
   private final ClusterJournalSettings settings;

@@ -10,16 +10,18 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apiguardian.api.API;
 
 /**
  * Finds out before an election whether all members support feature level 4. A group that starts
  * from disks of a lower level must raise it first, or {@link TokenFloor} could not lift the tokens
  * before the leader issues one.
  */
-final class LevelPoll {
+@API(status = API.Status.INTERNAL)
+public final class LevelPoll {
 
   /** How long a quorum waits for the other members. */
-  private static final Duration MAX_WAIT = Duration.ofMinutes(1);
+  public static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
   private final Server server;
   private final SortedMap<NodeId, Integer> levels = new TreeMap<>();

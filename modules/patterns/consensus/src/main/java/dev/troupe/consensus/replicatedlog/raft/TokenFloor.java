@@ -102,7 +102,7 @@ public final class TokenFloor {
     isLiftPending = true;
     if (!poll.awaited().isEmpty()) {
       server.warn(
-          "Group %s stays at feature level %d, because %s did not answer. If the data volumes were rolled back, fencing tokens and job ids can repeat until all members run: start or replace the missing ones"
+          "Group %s stays at feature level %d, because %s did not answer. Start or replace them. If the data volumes were rolled back, fencing tokens and job ids can repeat: then also stop all nodes, and start them together"
               .formatted(server.group, server.members().featureLevel(), poll.awaited()));
     }
     return poll.isUnanimous();

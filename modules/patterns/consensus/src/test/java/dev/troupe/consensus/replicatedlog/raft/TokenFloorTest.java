@@ -111,14 +111,14 @@ class TokenFloorTest {
   }
 
   @Test
-  void quorumWaitsAMinuteForTheLastMemberAndLiftsWhenItReturns() {
+  void quorumWaitsForTheLastMemberAndLiftsWhenItReturns() {
     var member = started(FeatureLevel.LEVEL_3, NOW).at(60_000).wakeup();
     assertThat(member.sentTo("n3", Letter.AskLimits.class)).hasSize(1);
     answers(member.at(600_000), "n2", FeatureLevel.LEVEL_4).wakeup();
-    assertThat(member.at(655_000).wakeup().role()).isEqualTo(ReplicatedLog.Role.FOLLOWER);
+    assertThat(member.at(625_000).wakeup().role()).isEqualTo(ReplicatedLog.Role.FOLLOWER);
     assertThat(member.protocol.server().missing()).singleElement().asString().contains("n3");
 
-    electWithUpgradedVoter(member.at(660_000).wakeup());
+    electWithUpgradedVoter(member.at(630_000).wakeup());
     assertThat(commitAll(member)).isEqualTo(2);
     assertThat(member.warnings).singleElement().asString().contains("[n3] did not answer");
 
