@@ -60,7 +60,9 @@ public final class ClusterDurableStateStore<A> extends AbstractStateStore<A> imp
 
   @Override
   public CompletionStage<GetObjectResult<A>> getObject(String persistenceId) {
-    return read(persistenceId).thenCompose(found -> load(persistenceId, found));
+    return groups
+        .readForRecovery(persistenceId, new ReadState(persistenceId), State.class)
+        .thenCompose(found -> load(persistenceId, found));
   }
 
   /** Starts again if a large state is replaced before its chunks were read. */

@@ -71,7 +71,7 @@ public final class ClusterSnapshotStore extends SnapshotPlugin {
     var range = range(criteria);
     CompletionStage<Found> newest =
         isReadOnly
-            ? groups.read(id, new FindSnapshot(id, range), Found.class)
+            ? groups.readForRecovery(id, new FindSnapshot(id, range), Found.class)
             : groups
                 .claims()
                 .beforeSnapshot(id, sender())

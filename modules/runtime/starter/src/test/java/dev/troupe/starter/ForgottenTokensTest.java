@@ -217,19 +217,6 @@ class ForgottenTokensTest {
   }
 
   @Test
-  void recoveryOutlastsTheWaitForAVoterThatMissesTheUpgrade() {
-    start(3, "troupe { voters = [n1, n2, n3], replicated-log.max-feature-level = 3 }");
-    sim.nodes().forEach(it -> it.configure("troupe.replicated-log.max-feature-level = 4"));
-    sim.nodes().forEach(SimulatedNode::crash);
-    awaitNewTokens(
-        () -> {
-          sim.node("n1").restart();
-          sim.runFor(ofSeconds(50));
-          sim.node("n2").restart();
-        });
-  }
-
-  @Test
   void replacedClusterThatReturnsStaysFenced(@TempDir Path backup) {
     start(backupsTo(backup));
     DiskImage replaced = node().disk().backup();

@@ -283,6 +283,14 @@ public final class JournalRuntime {
                     : failedStage(failure));
   }
 
+  /** Like {@link #read(String, Query, Class)}, but waits for a restore or a slow start. */
+  public <R> CompletionStage<R> readForRecovery(String id, Query query, Class<R> answer) {
+    return restore
+        .allowsRecoveries()
+        .thenCompose(any -> firstContact(STARTUP_TIMEOUT, () -> false))
+        .thenCompose(any -> read(id, query, answer));
+  }
+
   private CompletionStage<ActorClaim.Grant> claim(String id, BooleanSupplier isWithdrawn) {
     long writer = uniqueNumber();
     return firstContact(STARTUP_TIMEOUT, isWithdrawn)

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -183,18 +184,35 @@ public final class StartupRestore implements LocalNode.Restores {
    * @return whether the request will be sent to the plugin again later
    */
   boolean defers(Object request, ActorRef plugin, ActorRef sender) {
+    return defers(() -> plugin.tell(request, sender));
+  }
+
+  /** The same wait, for a plugin that is not an actor. */
+  CompletionStage<Done> allowsRecoveries() {
+    var allowed = new CompletableFuture<Done>();
+    if (!defers(() -> allowed.complete(Done.done()))) {
+      allowed.complete(Done.done());
+    }
+    return allowed;
+  }
+
+  private boolean defers(Runnable recovery) {
     if (!defersRecoveries) {
       return false;
     }
     synchronized (this) {
-      return defersRecoveries && recoveries.add(() -> plugin.tell(request, sender));
+      return defersRecoveries && recoveries.add(recovery);
     }
   }
 
-  private synchronized void releaseRecoveries() {
-    defersRecoveries = false;
-    recoveries.forEach(Runnable::run);
-    recoveries.clear();
+  private void releaseRecoveries() {
+    List<Runnable> released;
+    synchronized (this) {
+      defersRecoveries = false;
+      released = List.copyOf(recoveries);
+      recoveries.clear();
+    }
+    released.forEach(Runnable::run);
   }
 
   /** Returns why requests are held back, if they are. */
