@@ -1,47 +1,45 @@
 package dev.troupe.starter;
 
 import static java.time.Duration.ofSeconds;
+import static java.util.concurrent.CompletableFuture.completedStage;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.simulation.SimulatedNode;
+import dev.troupe.clusterjournal.JournalAdmin;
+import dev.troupe.core.runner.Pause;
 import dev.troupe.simulation.Simulation;
-import java.nio.file.Path;
+import dev.troupe.simulation.junit.SimulationTest;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.typedsaga.SagaFlow;
+import dev.troupe.transactions.typedsaga.Sagas;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Persistent actors without a supervisor survive a cluster that is slow to start. */
+/** A framework, such as Spring, has started the node but not yet the application. */
 @Tag("slow")
 @Tag("sweep")
 class SlowStartTest {
-  private final List<String> handled = new ArrayList<>();
+  private static final String SETTINGS =
+      """
+      include required(classpath("troupe.conf"))
+      troupe.voters = [n1, n2, n3]
+      """;
 
-  private final class Events extends EventSourcedBehavior<String, String, String> {
-    private final String pluginSuffix;
-
-    Events(String pluginSuffix) {
-      super(PersistenceId.ofUniqueId("events"));
-      this.pluginSuffix = pluginSuffix;
-    }
-
-    @Override
-    public String journalPluginId() {
-      return "troupe.cluster-journal" + pluginSuffix;
-    }
-
-    @Override
-    public String snapshotPluginId() {
-      return "troupe.cluster-snapshot-store" + pluginSuffix;
+  private static final class Payment extends EventSourcedBehavior<String, String, String> {
+    Payment(String id) {
+      super(PersistenceId.of("payment", id));
     }
 
     @Override
@@ -51,95 +49,91 @@ class SlowStartTest {
 
     @Override
     public CommandHandler<String, String, String> commandHandler() {
-      return (state, command) -> Effect().none().thenRun(() -> handled.add(command));
+      return (state, paid) -> Effect().persist(paid).thenStop();
     }
 
     @Override
     public EventHandler<String, String> eventHandler() {
-      return (state, event) -> event;
-    }
-  }
-
-  private final class State extends DurableStateBehavior<String, String> {
-    State() {
-      super(PersistenceId.ofUniqueId("state"));
+      return (state, paid) -> paid;
     }
 
     @Override
-    public String emptyState() {
-      return "";
-    }
-
-    @Override
-    public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<String, String>
-        commandHandler() {
-      return (state, command) -> Effect().none().thenRun(() -> handled.add(command));
+    public Set<String> tagsFor(String paid) {
+      return Set.of("paid");
     }
   }
 
-  private Behavior<Void> application(ActorContext<Void> context) {
-    context.spawnAnonymous(new Events("")).tell("events");
-    context.spawnAnonymous(new Events("-read-only")).tell("read-only");
-    context.spawnAnonymous(new State()).tell("state");
-    return Behaviors.empty();
-  }
+  private static final class Application {
+    final Map<String, Sagas<String>> sagas = new TreeMap<>();
+    final List<String> charging = new ArrayList<>();
+    final List<String> mailing = new ArrayList<>();
 
-  @Test
-  void recoveriesOutlastARestore(@TempDir Path backup) {
-    try (var sim =
-        Simulation.seeded(1)
-            .config(
-                """
-                include required(classpath("troupe.conf"))
-                troupe { voters = [n1], cluster-journal.backup.folder = "%s" }
-                """
-                    .formatted(backup))
-            .nodes(1, node -> Behaviors.setup(this::application))
-            .start()) {
-      sim.runFor(ofSeconds(30));
-      SimulatedNode node = sim.node("n1");
-      node.crash();
-      node.disk().replace();
-      node.configure(
-          "troupe.cluster-journal { restore-from = \"%s\", backup.folder = \"\" }"
-              .formatted(backup));
-      handled.clear();
+    Behavior<Void> guardian(String node) {
+      return Behaviors.setup(
+          context -> {
+            Pause.of(context.getSystem()).begin(Pause.Reason.STARTUP);
+            var flow = new SagaFlow<>("order", 1, String.class);
+            flow.step(Step.of("cards", "charge")).asPivot();
+            var transactions = Transactions.get(context.getSystem());
+            if (!node.equals("n3")) {
+              transactions.service(
+                  "cards", String.class, (call, order) -> completedStage(charging.add(node)));
+            }
+            sagas.put(node, transactions.sagas(flow));
+            transactions
+                .outbox("receipts", String.class)
+                .tag("paid")
+                .workers(3)
+                .forEach((message, event) -> completedStage(mailing.add(node)));
+            return Behaviors.empty();
+          });
+    }
 
-      node.restart();
-      sim.runFor(ofSeconds(60));
-      assertThat(handled).containsExactlyInAnyOrder("events", "read-only", "state");
+    void finishStart(Simulation sim, String node) {
+      sim.node(node).call("started", it -> Pause.of(it).end(Pause.Reason.STARTUP));
+      sim.runFor(ofSeconds(5));
+    }
+
+    void runOrders(Simulation sim, String prefix) {
+      for (int i = 0; i < 20; i++) {
+        String key = prefix + i;
+        var saga = Calls.await(sim, "n3", it -> sagas.get("n3").run(key, "", ofSeconds(5)));
+        assertThat(saga.status()).isEqualTo(SagaStatus.COMPLETED);
+        sim.node("n3")
+            .call("pay", it -> it.systemActorOf(new Payment(key), key, Props.empty()).tell(key));
+      }
+      sim.runFor(ofSeconds(5));
     }
   }
 
-  @Test
-  void recoveriesOutlastALateMajorityAndItsWaitForAVoterThatMissesTheUpgrade() {
-    String settings =
-        """
-        include required(classpath("troupe.conf"))
-        troupe { voters = [n1, n2, n3], replicated-log.max-feature-level = 3 }
-        """;
-    try (var sim =
-        Simulation.seeded(1)
-            .config(settings)
-            .nodes(
-                3,
-                node ->
-                    node.id().name().equals("n1")
-                        ? Behaviors.setup(this::application)
-                        : Behaviors.<Void>empty())
-            .start()) {
-      sim.runFor(ofSeconds(15));
-      sim.nodes().forEach(SimulatedNode::crash);
-      sim.nodes().forEach(it -> it.configure("troupe.replicated-log.max-feature-level = 4"));
-      handled.clear();
+  /** The slow node is the oldest, on which single actors would run. */
+  @SimulationTest(seeds = 2)
+  void startingNodeIsNotReadyAndHoldsUpNoWork(long seed) {
+    var app = new Application();
+    var world = Simulation.seeded(seed).config(SETTINGS);
+    try (var sim = world.nodes(3, it -> app.guardian(it.id().name())).start()) {
+      sim.runFor(ofSeconds(12));
+      // As a bean's constructor may do, before any node has finished its start.
+      Calls.await(sim, "n3", it -> app.sagas.get("n3").start("early", ""));
+      app.finishStart(sim, "n2");
+      app.finishStart(sim, "n3");
 
-      sim.node("n1").restart();
-      sim.runFor(ofSeconds(50));
-      sim.node("n2").restart();
-      sim.runFor(ofSeconds(25));
-      assertThat(handled).isEmpty();
-      sim.runFor(ofSeconds(20));
-      assertThat(handled).containsExactlyInAnyOrder("events", "read-only", "state");
+      app.runOrders(sim, "while-starting-");
+      assertThat(app.charging).hasSize(21).doesNotContain("n1");
+      assertThat(app.mailing).hasSize(20).doesNotContain("n1");
+      assertThat(Calls.await(sim, "n1", it -> JournalAdmin.get(it).readiness()).healthy())
+          .isFalse();
+      assertThat(Calls.await(sim, "n2", it -> JournalAdmin.get(it).status()).problems())
+          .singleElement()
+          .asString()
+          .contains("on n1, the application is still starting");
+
+      app.finishStart(sim, "n1");
+      Calls.awaitCleanStatus(sim);
+      sim.runFor(ofSeconds(15)); // The outbox moves to the oldest node.
+      app.runOrders(sim, "started-");
+      assertThat(app.charging).hasSize(41).contains("n1");
+      assertThat(app.mailing).hasSize(40).contains("n1");
     }
   }
 }
