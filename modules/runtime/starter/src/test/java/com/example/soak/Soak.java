@@ -17,6 +17,9 @@ public final class Soak {
   /** Each third has a deploy, and then a kill in each further round. */
   private static final int ROUNDS_PER_THIRD = 5;
 
+  /** Each kill of a third lasts this much longer. The last ends after the node was downed. */
+  private static final Duration OUTAGE_STEP = Duration.ofSeconds(12);
+
   private final Provider provider;
   private final Nodes nodes;
   private final AtomicInteger orders = new AtomicInteger();
@@ -63,7 +66,8 @@ public final class Soak {
     var samples = new ArrayList<Usage>();
     for (int round = 0; round < ROUNDS_PER_THIRD; round++) {
       long end = System.nanoTime() + time.toNanos() / ROUNDS_PER_THIRD;
-      String fault = round == 0 ? deploy() : kill(2 + round % 2);
+      String fault =
+          round == 0 ? deploy() : kill(2 + round % 2, OUTAGE_STEP.multipliedBy(round - 1));
       do {
         Thread.sleep(
             Math.clamp((end - System.nanoTime()) / 1_000_000, 0, SAMPLE_INTERVAL.toMillis()));
@@ -86,11 +90,12 @@ public final class Soak {
     return "deployed release " + release;
   }
 
-  private String kill(int node) throws IOException, InterruptedException {
+  private String kill(int node, Duration outage) throws IOException, InterruptedException {
     nodes.kill(node);
+    Thread.sleep(outage);
     nodes.start(node, release);
     nodes.awaitHealth();
-    return "killed node " + node;
+    return "killed node %d for %d s".formatted(node, outage.toSeconds());
   }
 
   private void placeOrder() {

@@ -30,7 +30,8 @@ public final class ArteryLogger extends Slf4jLogger {
   }
 
   static boolean isRoutine(Logging.LogEvent event) {
-    return event.logClass().getName().startsWith("org.apache.pekko.")
+    return !(event instanceof Logging.Error)
+        && event.logClass().getName().startsWith("org.apache.pekko.")
         && event.message() instanceof String text
         && ROUTINE.matcher(text).matches();
   }

@@ -15,6 +15,14 @@ class ArteryLoggerTest {
   }
 
   @Test
+  void errorIsNeverRoutine() {
+    String fatal = "Outbound message stream to [a] failed. Terminating system. Connection refused";
+
+    assertThat(ArteryLogger.isRoutine(new Logging.Error("source", Materializer.class, fatal)))
+        .isFalse();
+  }
+
+  @Test
   void onlyTheAbsenceOfAPeerIsRoutine() {
     String refused = "java.net.ConnectException: Connection refused";
 
