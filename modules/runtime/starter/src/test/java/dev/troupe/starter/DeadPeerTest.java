@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -25,16 +26,15 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class DeadPeerTest {
   /** By default, Artery terminates the system after five within five seconds. */
-  private static final int RESTARTS = 8;
+  private static final int RESTARTS = 12;
 
   /** The repeated handshakes stand in for the load on an established association. */
   private static final Config SETTINGS =
       ConfigFactory.parseString(
               """
-              pekko { actor.provider = remote, loglevel = DEBUG, stdout-loglevel = OFF }
+              pekko.actor.provider = remote
               pekko.actor.typed.library-extensions = []
               pekko.remote.artery { canonical.port = 0, advanced.handshake-retry-interval = 20ms }
-              pekko { use-slf4j = off, loggers = ["org.apache.pekko.event.slf4j.Slf4jLogger"] }
               """)
           .withFallback(ConfigFactory.load("troupe.conf").withOnlyPath("pekko.remote"));
 
@@ -42,7 +42,7 @@ class DeadPeerTest {
   void nodeSurvivesRepeatedFailuresOfBothConnections() throws IOException, InterruptedException {
     var system = (ExtendedActorSystem) ActorSystem.create("survivor", SETTINGS);
     try (var refusing = new Socket()) {
-      refusing.bind(new InetSocketAddress("127.0.0.1", 0));
+      refusing.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       CountDownLatch restarts = countRestarts(system);
       for (String path : List.of("user/orders", "system/troupe-raft-orders")) {
         String address =
@@ -69,6 +69,7 @@ class DeadPeerTest {
     }
   }
 
+  /** Each run of a stream logs its first failure. */
   private static CountDownLatch countRestarts(ActorSystem system) {
     var restarts = new CountDownLatch(RESTARTS);
     var listener =
@@ -76,7 +77,7 @@ class DeadPeerTest {
             system,
             Behaviors.<Logging.LogEvent>receiveMessage(
                 it -> {
-                  if (String.valueOf(it.message()).contains("failed. Restarting it")) {
+                  if (String.valueOf(it.message()).contains("message stream] Upstream failed")) {
                     restarts.countDown();
                   }
                   return Behaviors.same();
