@@ -26,15 +26,19 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class DeadPeerTest {
   /** By default, Artery terminates the system after five within five seconds. */
-  private static final int RESTARTS = 12;
+  private static final int RESTARTS = 10;
 
-  /** The repeated handshakes stand in for the load on an established association. */
+  /**
+   * The repeated handshakes stand in for the load on an established association. The longer window
+   * makes the result independent of timing.
+   */
   private static final Config SETTINGS =
       ConfigFactory.parseString(
               """
               pekko.actor.provider = remote
               pekko.actor.typed.library-extensions = []
               pekko.remote.artery { canonical.port = 0, advanced.handshake-retry-interval = 20ms }
+              pekko.remote.artery.advanced.outbound-restart-timeout = 1m
               """)
           .withFallback(ConfigFactory.load("troupe.conf").withOnlyPath("pekko.remote"));
 
