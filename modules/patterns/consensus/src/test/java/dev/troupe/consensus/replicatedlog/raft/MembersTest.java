@@ -12,6 +12,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.MembersChanged;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Role;
+import dev.troupe.consensus.replicatedlog.Rules;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
@@ -211,8 +212,11 @@ class MembersTest {
 
   @Test
   void aSuccessorThatHadTheJointConfigurationCommittedBeforeFinishesItToo() {
-    var joint = new Members(ids("n1", "n2"), ids("n1", "n2", "n3"), List.of());
     var member = new MemberFixture("");
+    // Without rules, the leader's first entry would be another joint configuration.
+    var joint =
+        new Members(ids("n1", "n2"), ids("n1", "n2", "n3"), List.of())
+            .ruledBy(Rules.of(member.protocol.server().settings));
     member
         .hear("n2", 1, MemberFixture.append(0, 0, 1, new Entry(1, 1, new NewMembers(joint))))
         .store();
