@@ -89,7 +89,8 @@ class SingletonFailuresTest {
     logged.start();
     root.addAppender(logged);
     root.setLevel(Level.ERROR);
-    try (var sim = twoNodes("node-n1, node-n2, node-n3").start().runFor(ofSeconds(80))) {
+    // The first attempt fails when a recovery has waited 90 s for the journal to start.
+    try (var sim = twoNodes("node-n1, node-n2, node-n3").start().runFor(ofSeconds(110))) {
       var errors = logged.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
       assertThat(call(sim, "n2", it -> outbox(it).status()))
           .isInstanceOf(UnavailableException.class);
