@@ -4,13 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.consensus.extension.Consensus;
+import dev.troupe.core.extension.Troupe;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +43,11 @@ class ExitCodeTest {
               Behaviors.setup(
                   context -> {
                     if (args[0].equals("job-in-guardian")) {
+                      stopAnEssentialActorWith(context.getSelf(), context.getSystem());
                       startJob(context.getSystem());
+                    } else if (args[0].equals("guardian-fails-in-shutdown")) {
+                      startSlowShutdown(context.getSystem());
+                      throw new IllegalStateException("the guardian needed the disk");
                     }
                     return Behaviors.empty();
                   }),
@@ -54,6 +66,26 @@ class ExitCodeTest {
       }
     }
 
+    /** All actors stop after the guardian, in any order. This one is among the first. */
+    private static void stopAnEssentialActorWith(ActorRef<Void> guardian, ActorSystem<?> system) {
+      Behavior<Done> first =
+          Behaviors.setup(
+              context -> {
+                context.watchWith(guardian, Done.done());
+                return Behaviors.receiveMessage(done -> Behaviors.stopped());
+              });
+      Troupe.get(system).spawnEssential(first, "first");
+    }
+
+    private static void startSlowShutdown(ActorSystem<?> system) {
+      CoordinatedShutdown.get(system)
+          .addTask(
+              CoordinatedShutdown.PhaseServiceRequestsDone(),
+              "drain",
+              (Supplier<CompletionStage<Done>>) CompletableFuture::new);
+      Troupe.get(system).shutDown("The disk has failed");
+    }
+
     private static void startJob(ActorSystem<?> system) {
       Consensus.get(system).runOnLeader("job", lease -> Behaviors.ignore());
     }
@@ -66,6 +98,7 @@ class ExitCodeTest {
     "run, troupe.snapshot-store.folder = output, 1, output",
     "run, troupe.cluster-state-store.poll-interval = soon, 1, poll-interval",
     "job-in-guardian, troupe.replicated-log.groups.job.lease = 1h, 255, replicated-log.lease",
+    "guardian-fails-in-shutdown, '', 1, The disk has failed",
     "job-in-main, troupe.replicated-log.groups.job.lease = 1h, 1, replicated-log.lease",
     "run, 'include \"troupe-tls.conf\", troupe.cluster.tls.directory = none', 1, none/tls.crt",
     "terminate, '', 0, The application runs on"

@@ -16,6 +16,7 @@ import dev.troupe.core.trace.Trace;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -190,10 +191,16 @@ public final class Troupe implements Extension {
   @API(status = API.Status.INTERNAL)
   public void shutDown(String error) {
     var shutdown = CoordinatedShutdown.get(system);
-    if (shutdown.getShutdownReason().isEmpty()) {
+    if (shutdown.getShutdownReason().isEmpty() && !hasGuardianStopped()) {
       system.log().error(error);
       shutdown.runAll(Reason.ESSENTIAL_ACTOR_STOPPED);
     }
+  }
+
+  /** After the guardian's failure, Pekko stops all actors without a coordinated shutdown. */
+  @SuppressWarnings("deprecation") // deprecated in favor of death watch, which is too late here
+  private boolean hasGuardianStopped() {
+    return ((ExtendedActorSystem) system.classicSystem()).guardian().isTerminated();
   }
 
   private NodeId name(Keys keys) {

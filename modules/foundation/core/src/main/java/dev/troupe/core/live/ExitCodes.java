@@ -2,6 +2,7 @@ package dev.troupe.core.live;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigUtil;
 import dev.troupe.core.settings.ProductionSettings;
 import dev.troupe.core.settings.SettingsException;
 import java.time.Duration;
@@ -21,7 +22,8 @@ import org.apiguardian.api.API;
  *
  * <p>Pekko reports a failed start as a call of {@code ActorSystem.terminate()}, and exits with 0
  * after both. That file therefore leaves this exit to this extension, which starts before all
- * others. It exits only if the start has failed: the process belongs to the application.
+ * others. It exits after that call only if the start has failed: the process belongs to the
+ * application.
  */
 @API(status = API.Status.INTERNAL)
 public final class ExitCodes implements Extension {
@@ -43,9 +45,6 @@ public final class ExitCodes implements Extension {
 
   private static final String ON_TERMINATE =
       "reason-overrides.\"org.apache.pekko.actor.CoordinatedShutdown$ActorSystemTerminateReason$\"";
-
-  private static final String ON_DOWNING =
-      "reason-overrides.\"org.apache.pekko.actor.CoordinatedShutdown$ClusterDowningReason$\"";
 
   /**
    * How long the exception of a failed start may take to end the thread that created the system.
@@ -110,13 +109,7 @@ public final class ExitCodes implements Extension {
   private void exit(CoordinatedShutdown shutdown) {
     system.getWhenTerminated().toCompletableFuture().join();
     var reason = shutdown.getShutdownReason();
-    if (reason.equals(Optional.of(CoordinatedShutdown.clusterDowningReason()))) {
-      // After a guardian's failure, the system terminates before Pekko is certain to exit.
-      Config own = settings.getConfig(ON_DOWNING).withFallback(settings);
-      if (own.getBoolean("exit-jvm")) {
-        System.exit(own.getInt("exit-code"));
-      }
-    } else if (reason.equals(Optional.of(CoordinatedShutdown.actorSystemTerminateReason()))) {
+    if (reason.equals(Optional.of(CoordinatedShutdown.actorSystemTerminateReason()))) {
       try {
         creator.join(UNWINDING);
       } catch (InterruptedException e) {
@@ -130,6 +123,23 @@ public final class ExitCodes implements Extension {
       if (code != 0) {
         System.exit(code);
       }
+    } else {
+      reason
+          .filter(it -> !it.equals(CoordinatedShutdown.jvmExitReason()))
+          .ifPresent(this::exitAsConfigured);
+    }
+  }
+
+  /**
+   * Pekko exits in the last phase of a shutdown, which it may never reach if the guardian's failure
+   * terminates the system first.
+   */
+  private void exitAsConfigured(CoordinatedShutdown.Reason reason) {
+    String path = ConfigUtil.joinPath("reason-overrides", reason.getClass().getName());
+    Config own =
+        settings.hasPath(path) ? settings.getConfig(path).withFallback(settings) : settings;
+    if (own.getBoolean("exit-jvm")) {
+      System.exit(own.getInt("exit-code"));
     }
   }
 }
