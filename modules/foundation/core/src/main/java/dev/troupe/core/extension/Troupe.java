@@ -16,13 +16,13 @@ import dev.troupe.core.trace.Trace;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.CoordinatedShutdown;
-import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
 
@@ -200,7 +200,8 @@ public final class Troupe implements Extension {
   /** After the guardian's failure, Pekko stops all actors without a coordinated shutdown. */
   @SuppressWarnings("deprecation") // deprecated in favor of death watch, which is too late here
   private boolean hasGuardianStopped() {
-    return ((ExtendedActorSystem) system.classicSystem()).guardian().isTerminated();
+    ActorRef<?> guardian = system;
+    return Adapter.toClassic(guardian).isTerminated();
   }
 
   private NodeId name(Keys keys) {
