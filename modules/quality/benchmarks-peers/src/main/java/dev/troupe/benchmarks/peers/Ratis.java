@@ -23,6 +23,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.TimeDuration;
 
 /** Apache Ratis with its segmented log, which is flushed before an entry is acknowledged. */
 public final class Ratis implements Contestant {
@@ -30,7 +31,7 @@ public final class Ratis implements Contestant {
   static final Factory FACTORY =
       new Factory(
           "Ratis 3.2.2",
-          "gRPC; its segmented log, neither `unsafe-flush` nor `async-flush`; `RaftServer.submitClientRequestAsync` at the leader",
+          "gRPC; its segmented log, neither `unsafe-flush` nor `async-flush`; election timeouts of 1 to 2 s; `RaftServer.submitClientRequestAsync` at the leader",
           Ratis::new);
 
   private final List<RaftServer> servers = new ArrayList<>();
@@ -71,6 +72,9 @@ public final class Ratis implements Contestant {
     var properties = new RaftProperties();
     GrpcConfigKeys.Server.setPort(properties, port);
     RaftServerConfigKeys.setStorageDir(properties, List.of(data.toFile()));
+    // With the default of 150 to 300 ms, a leader on busy cores is deposed during a round.
+    RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.ONE_SECOND);
+    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.ONE_SECOND.multiply(2));
     return properties;
   }
 
