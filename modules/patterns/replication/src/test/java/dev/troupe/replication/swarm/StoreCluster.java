@@ -57,6 +57,7 @@ final class StoreCluster {
   private final Map<NodeId, Consumer<SortedMap<String, String>>> watchers = new TreeMap<>();
   private final Map<NodeId, Part> wanted = new TreeMap<>();
   private final Set<NodeId> retired = new TreeSet<>();
+  private final Set<NodeId> withDamagedHint = new TreeSet<>();
   private final List<Runnable> parked = new ArrayList<>();
   private boolean hasLostNode;
   private boolean faultsAreOver;
@@ -131,9 +132,17 @@ final class StoreCluster {
             });
   }
 
+  /** Tells the operator of a {@link DamagedHint}, which the nemesis does not know of. */
+  void replaceDiskOnExit(NodeId node) {
+    withDamagedHint.add(node);
+  }
+
   /** Restarts a node that exited, on an empty disk if bit rot may be the reason. */
   private void exited(SimulatedNode node, String reason) {
-    if (sim.timesReached("BIT_ROT") > 0 && sim.damagedNodes().contains(node.id())) {
+    if (withDamagedHint.remove(node.id())) {
+      sim.reached("damaged-hint-detected");
+      node.disk().replace();
+    } else if (sim.timesReached("BIT_ROT") > 0 && sim.damagedNodes().contains(node.id())) {
       node.disk().replace();
     }
     later(Duration.ofSeconds(2), node::restart);

@@ -29,11 +29,11 @@ import org.junit.jupiter.api.Tag;
  * Runs the store under a random subset of all faults, ring changes, workload features and limits.
  * Every read is checked against a model. After the faults stop, the ring must settle, replicas must
  * converge, and no hint, mark or tombstone may remain, and disk use must be proportional to the
- * live data.
+ * live data. Then it must recover once more, from a damaged hint.
  *
- * <p>At most one node loses data, which is what quorums of three replicas survive. A node that
- * returns with an older disk cannot know it, so from then on reads may be stale; but no write that
- * a quorum acknowledged may be lost.
+ * <p>At most one node loses data at a time, which is what quorums of three replicas survive. A node
+ * that returns with an older disk cannot know it, so from then on reads may be stale; but no write
+ * that a quorum acknowledged may be lost.
  */
 @Tag("swarm")
 @Tag("slow")
@@ -54,6 +54,7 @@ class StoreSwarmTest {
         "Written",
         "Found",
         "Refused",
+        "damaged-hint-detected",
         "hints-replayed",
         "hints-left-over",
         "homes-settled",
@@ -87,6 +88,10 @@ class StoreSwarmTest {
       awaitHealth(sim, new StoreHealth(cluster, partitions));
       model.keys().forEach(key -> checkFinalValue(cluster, model, key));
       checkDiskUse(sim, cluster, partitions, maxValueBytes);
+
+      DamagedHint.inject(sim, cluster, partitions);
+      awaitHealth(sim, new StoreHealth(cluster, partitions));
+      model.keys().forEach(key -> checkFinalValue(cluster, model, key));
     }
   }
 
