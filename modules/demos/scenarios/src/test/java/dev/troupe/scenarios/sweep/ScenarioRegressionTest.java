@@ -3,6 +3,8 @@ package dev.troupe.scenarios.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.checkers.Verdict;
+import dev.troupe.harness.script.Script;
+import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.ScenarioRunner;
 import dev.troupe.scenarios.Scripts;
 import dev.troupe.scenarios.ScriptsTest;
@@ -11,6 +13,7 @@ import dev.troupe.simulation.junit.SimulationTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -140,12 +143,27 @@ class ScenarioRegressionTest {
         """);
   }
 
+  /**
+   * Adds the seed's random faults, as a sweep does. Timing decides which node the script crashes,
+   * so a second run crashes node-3, whose loss delays the clients of seed 7007 the most.
+   */
+  @SimulationTest(seeds = 1, also = 7007)
+  void shopFailsOverSoonAfterRandomFaults(long seed) throws IOException {
+    String original = Files.readString(ScriptsTest.FOLDER.resolve("lost-home.conf"));
+    for (String text : List.of(original, original.replace("crash = there", "crash = node-3"))) {
+      Files.writeString(folder.resolve("lost-home.conf"), text);
+      check(seed, JobRegistry.swarmed(Scripts.named("lost-home", folder), seed));
+    }
+  }
+
   private static void check(long seed, String scenario, String overrides) throws IOException {
     String file = scenario + ".conf";
     Files.writeString(
         folder.resolve(file), Files.readString(ScriptsTest.FOLDER.resolve(file)) + overrides);
-    var script = Scripts.named(scenario, folder);
+    check(seed, Scripts.named(scenario, folder));
+  }
 
+  private static void check(long seed, Script script) {
     var run = ScenarioRunner.pattern(script, SimulatedStage.fast(), seed);
 
     assertThat(run.result().notInjected()).isEmpty();

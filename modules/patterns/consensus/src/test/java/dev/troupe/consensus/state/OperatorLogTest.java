@@ -111,6 +111,22 @@ class OperatorLogTest {
     }
   }
 
+  @SimulationTest(seeds = 3)
+  void nodeThatFindsTheLeaderLastReportsNoStalledElection(long seed) {
+    try (var sim = group(seed)) {
+      linesOfNext(10, sim);
+      var restarted = followers(sim).getFirst();
+      restarted.kill();
+      sim.network().cut(leader(sim).id(), restarted.id());
+      var joining = sim.network().cut(followers(sim).getLast().id(), restarted.id());
+      sim.after(ofSeconds(7), joining::heal);
+      restarted.restart();
+
+      assertThat(linesOfNext(15, sim)).noneMatch(line -> line.contains("has known no leader"));
+      assertThat(linesOfNext(10, sim)).anyMatch(line -> line.contains("has known no leader"));
+    }
+  }
+
   @Test
   void logOfALostQuorumIsAsTheManualShows() throws IOException {
     try (var sim = group(1)) {
