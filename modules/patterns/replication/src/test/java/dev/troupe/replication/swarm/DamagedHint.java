@@ -33,16 +33,23 @@ final class DamagedHint {
     var replicas = cluster.table(partitions).get(partition).now();
     var coordinator = sim.node(replicas.getFirst().name());
     var absent = sim.node(replicas.getLast().name());
+    // A restarted node's first write waits for the other replicas, so it comes before the kill.
+    write(cluster, coordinator);
+    sim.runFor(Duration.ofSeconds(5));
     absent.kill();
     cluster.replaceDiskOnExit(coordinator.id());
+    write(cluster, coordinator);
+    damageWhenWritten(sim, coordinator);
+    absent.restart();
+  }
+
+  private static void write(StoreCluster cluster, SimulatedNode coordinator) {
     cluster.<Store.Command, Store.PutReply>send(
         coordinator.id(),
         coordinator.id(),
         Store.KEY,
         to -> new Store.Put(KEY, Bytes.of("value"), VersionVector.EMPTY, Level.QUORUM, to),
         reply -> {});
-    damageWhenWritten(sim, coordinator);
-    absent.restart();
   }
 
   /** Reads the disk in the node's own steps, so that only those take the time of the reads. */
