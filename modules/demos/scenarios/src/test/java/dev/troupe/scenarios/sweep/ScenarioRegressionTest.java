@@ -151,16 +151,20 @@ class ScenarioRegressionTest {
   void shopFailsOverSoonAfterRandomFaults(long seed) throws IOException {
     String original = Files.readString(ScriptsTest.FOLDER.resolve("lost-home.conf"));
     for (String text : List.of(original, original.replace("crash = there", "crash = node-3"))) {
-      Files.writeString(folder.resolve("lost-home.conf"), text);
-      check(seed, JobRegistry.swarmed(Scripts.named("lost-home", folder), seed));
+      check(seed, JobRegistry.swarmed(script("lost-home", text), seed));
     }
   }
 
   private static void check(long seed, String scenario, String overrides) throws IOException {
-    String file = scenario + ".conf";
-    Files.writeString(
-        folder.resolve(file), Files.readString(ScriptsTest.FOLDER.resolve(file)) + overrides);
-    check(seed, Scripts.named(scenario, folder));
+    String text = Files.readString(ScriptsTest.FOLDER.resolve(scenario + ".conf"));
+    check(seed, script(scenario, text + overrides));
+  }
+
+  /** Each script gets its own folder, because seeds can run in parallel. */
+  private static Script script(String scenario, String text) throws IOException {
+    Path own = Files.createTempDirectory(folder, scenario);
+    Files.writeString(own.resolve(scenario + ".conf"), text);
+    return Scripts.named(scenario, own);
   }
 
   private static void check(long seed, Script script) {
