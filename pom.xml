@@ -68,6 +68,9 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The time of all entries of the jars, which makes them reproducible. Set it to the date of each release. -->
     <project.build.outputTimestamp>2026-12-26T00:00:00Z</project.build.outputTimestamp>
+    <!-- The profile command-only moves these ahead of the tests. -->
+    <before-jar.phase>prepare-package</before-jar.phase>
+    <jar.phase>package</jar.phase>
     <!-- When the jars of sources and Javadoc are built. A release needs them earlier, to sign them. -->
     <documentation.phase>install</documentation.phase>
     <!-- Only the libraries have Javadoc, and only they are published. -->
@@ -115,19 +118,21 @@
     <nullaway.version>0.14.4</nullaway.version>
     <!-- The src folder of a standalone project, which Error Prone checks along with this module. -->
     <lint.standalone>${project.basedir}/none</lint.standalone>
-    <!-- scripts/test sets these for its tiers. -->
-    <tests.excluded>cluster</tests.excluded>
+    <!-- These select the quick tests. The profile "long" selects all. -->
+    <tests.excluded>slow | sweep | cluster</tests.excluded>
+    <tests.seeds>-Dtroupe.max-seeds=2</tests.seeds>
+    <tests.cluster.skip>true</tests.cluster.skip>
+    <tests.unit.skip>${skipTests}</tests.unit.skip>
     <tests.forks>2</tests.forks>
     <!-- For modules whose tests share the cores with another module in a parallel build, or use both by themselves. -->
     <tests.forks.shared>2</tests.forks.shared>
-    <tests.unit.skip>${skipTests}</tests.unit.skip>
-    <tests.cluster.skip>${skipTests}</tests.cluster.skip>
     <skipTests>false</skipTests>
     <test.jvm.more/>
     <!-- Flags that suit this machine. -->
     <test.jvm.machine/>
     <!-- Error Prone needs a JVM with access to the compiler's internals. scripts/test makes Maven's own such a JVM. -->
     <lint.fork>true</lint.fork>
+    <lint.skip>false</lint.skip>
     <!--
       Several test JVMs share a small machine and live for a minute or two. In that time the optimizing compiler
       costs more than it saves. The sizes of metaspace and code cache avoid full collections while classes load.
@@ -556,7 +561,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.3</version>
           <configuration>
-            <argLine>${test.jvm} ${test.jvm.more}</argLine>
+            <argLine>${test.jvm} ${test.jvm.more} ${tests.seeds}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions>
@@ -593,6 +598,7 @@
           <executions>
             <execution>
               <id>default-jar</id>
+              <phase>${jar.phase}</phase>
               <configuration>
                 <archive>
                   <manifest>
@@ -621,6 +627,20 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
+        </plugin>
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.10.4</version>
+          <configuration>
+            <java>
+              <googleJavaFormat>
+                <version>1.36.1</version>
+              </googleJavaFormat>
+              <removeUnusedImports/>
+              <endWithNewline/>
+            </java>
+          </configuration>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -803,18 +823,63 @@
 
   <profiles>
     <profile>
-      <!--
-        Runs Error Prone and NullAway on every Java file that conf/lint/unchecked-files.txt does not list. It is a
-        compilation of its own, whose classes are discarded, so a module without such files does not pay for it.
-      -->
-      <id>lint</id>
+      <!-- Adds the tagged tests and all seeds. A test that -Dtest names always runs in full. -->
+      <id>long</id>
       <activation>
         <property>
-          <name>!lint.skip</name>
+          <name>test</name>
         </property>
       </activation>
+      <properties>
+        <tests.excluded>cluster</tests.excluded>
+        <tests.seeds/>
+        <tests.cluster.skip>${skipTests}</tests.cluster.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- To divide the tests among several JVMs, Surefire loads them in Maven's own, which an older JDK cannot do. -->
+      <id>maven-on-older-jdk</id>
+      <activation>
+        <jdk>(,21)</jdk>
+      </activation>
+      <properties>
+        <tests.forks>1</tests.forks>
+        <tests.forks.shared>1</tests.forks.shared>
+      </properties>
+    </profile>
+    <profile>
+      <!-- For scripts/troupe: the phase process-classes builds the jars, so that nothing is fetched or compiled for tests. -->
+      <id>command-only</id>
+      <activation>
+        <property>
+          <name>command-only</name>
+        </property>
+      </activation>
+      <properties>
+        <before-jar.phase>compile</before-jar.phase>
+        <jar.phase>process-classes</jar.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!--
+        Checks the formatting, and runs Error Prone and NullAway on every Java file that conf/lint/unchecked-files.txt does
+        not list. That is a compilation of its own, whose classes are discarded. Maven must run on JDK 21 or newer.
+      -->
+      <id>lint</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
@@ -851,6 +916,7 @@
                   <goal>testCompile</goal>
                 </goals>
                 <configuration>
+                  <skip>${lint.skip}</skip>
                   <compileSourceRoots>
                     <root>${project.build.sourceDirectory}</root>
                     <root>${project.build.testSourceDirectory}</root>
@@ -985,39 +1051,6 @@
       <modules>
         <module>modules/quality/benchmarks-peers</module>
       </modules>
-    </profile>
-    <profile>
-      <!-- google-java-format parses our sources inside Maven's own JVM, so it needs that JVM to be new enough. -->
-      <id>format</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.10.4</version>
-            <configuration>
-              <java>
-                <googleJavaFormat>
-                  <version>1.36.1</version>
-                </googleJavaFormat>
-                <removeUnusedImports/>
-                <endWithNewline/>
-              </java>
-            </configuration>
-            <executions>
-              <execution>
-                <phase>process-sources</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

@@ -41,6 +41,7 @@ class LauncherTest {
       #!/bin/sh
       echo "[INFO] Building Troupe :: log 0.1.0 [1/1]"
       echo "[ERROR] no such symbol"
+      echo "mvn $*"
       [ "$MAVEN" = hangs ] || exit $MAVEN
       echo $$ >pid.draft && mv pid.draft pid
       exec sleep 600
@@ -207,6 +208,22 @@ class LauncherTest {
     maven("0");
     assertThat(troupe("list").out()).contains("<prepare>").endsWith("<list>\n");
     assertThat(troupe("list").out()).doesNotContain("<prepare>").endsWith("<list>\n");
+  }
+
+  @Test
+  void testsAndArchivesAreBuiltOnlyForTheCommandsThatNeedThem() throws Exception {
+    Path log = stamp.resolveSibling("build.log");
+    outdated();
+    maven("0");
+    troupe("list");
+    assertThat(log).content().contains("-Dcommand-only");
+
+    troupe("mutants");
+    assertThat(log).content().endsWith(" package\n").doesNotContain("-Dcommand-only");
+
+    for (String command : List.of("list", "mutants", "package")) {
+      assertThat(troupe(command).err()).as(command).doesNotContain("Building");
+    }
   }
 
   @Tag("slow")

@@ -27,24 +27,18 @@ final class ChildJvm implements AutoCloseable {
       BuiltModule module, List<Path> first, List<String> mainAndArguments, Path log) {
     var classPath = new ArrayList<>(first);
     classPath.addAll(module.classPath());
-    var arguments = new ArrayList<>(List.of("-Dtroupe.explain=off")); // a killer is meant to fail
-    arguments.addAll(mainAndArguments);
-    return java(module, classPath, arguments)
-        .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
-  }
-
-  /** Builds the command for a JVM with the module's directory and flags. */
-  static ProcessBuilder java(
-      BuiltModule module, List<Path> classPath, List<String> mainAndArguments) {
     var command = new ArrayList<String>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(module.flags());
     command.add("-XX:+EnableDynamicAgentLoading"); // a simulation attaches its agent
+    command.add("-Dtroupe.explain=off"); // a killer is meant to fail
     command.add("-cp");
     command.add(
         classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
     command.addAll(mainAndArguments);
-    return new ProcessBuilder(command).directory(module.folder().toFile());
+    return new ProcessBuilder(command)
+        .directory(module.folder().toFile())
+        .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
   }
 
   /** Starts the JVM, and kills it if it is still running after the limit. */

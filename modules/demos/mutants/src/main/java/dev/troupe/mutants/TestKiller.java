@@ -53,7 +53,7 @@ final class TestKiller {
    * Returns the locations of {@link KillerMain} and of JUnit's launcher, which a module's test
    * class path lacks.
    */
-  static List<Path> launcher(Path root) {
+  private static List<Path> launcher(Path root) {
     var own = new BuiltModule(root, "mutants");
     var path = new ArrayList<Path>();
     path.add(own.classes());

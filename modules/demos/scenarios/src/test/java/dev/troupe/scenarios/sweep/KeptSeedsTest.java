@@ -12,6 +12,7 @@ import dev.troupe.scenarios.ScriptsTest;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
 import dev.troupe.scenarios.sweep.SeedOneRuns.Side;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -60,23 +61,35 @@ class KeptSeedsTest {
    */
   record Seed(String script, long seed, boolean swarm) {}
 
-  static List<Seed> furtherSeeds() {
-    return scenarios().stream().flatMap(KeptSeedsTest::furtherSeeds).toList();
-  }
-
   /** A sweep with or without random faults may have kept a seed, so it is run both ways. */
-  private static Stream<Seed> furtherSeeds(String name) {
-    var kept =
-        KeptSeeds.read(script(name)).stream()
-            .flatMap(seed -> Stream.of(new Seed(name, seed, true), new Seed(name, seed, false)));
-    var swarmed = isLoadTest(name) ? Stream.<Seed>empty() : Stream.of(new Seed(name, 1, true));
-    var alreadyRun = new Seed(name, 1, false);
-    return Stream.concat(kept, swarmed).distinct().filter(seed -> !seed.equals(alreadyRun));
+  static List<Seed> keptSeeds() {
+    var seeds = new ArrayList<Seed>();
+    for (String name : scenarios()) {
+      for (long seed : KeptSeeds.read(script(name))) {
+        seeds.add(new Seed(name, seed, true));
+        seeds.add(new Seed(name, seed, false));
+      }
+    }
+    return seeds;
   }
 
-  @ParameterizedTest
-  @MethodSource("furtherSeeds")
-  void patternHoldsWithKeptSeedsAndRandomFaults(Seed seed) {
+  @ParameterizedTest(allowZeroInvocations = true) // -Dscenarios may select none
+  @MethodSource("keptSeeds")
+  void patternHoldsWithKeptSeeds(Seed seed) {
+    assertHolds(seed);
+  }
+
+  static Stream<String> scenariosForRandomFaults() {
+    return scenarios().stream().filter(name -> !isLoadTest(name));
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("scenariosForRandomFaults")
+  void patternHoldsWithRandomFaults(String name) {
+    assertHolds(new Seed(name, 1, true));
+  }
+
+  private static void assertHolds(Seed seed) {
     Script written = script(seed.script());
     Script script = seed.swarm() ? JobRegistry.swarmed(written, seed.seed()) : written;
     var pattern = ScenarioRunner.pattern(script, STAGE, seed.seed()).verdicts();
