@@ -14,11 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.pubsub.Topic;
+import org.apache.pekko.cluster.sharding.ClusterSharding;
+import org.apache.pekko.cluster.sharding.ShardCoordinator$Internal$ShardHome;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.apache.pekko.remote.artery.QuarantinedEvent;
@@ -40,9 +43,31 @@ class ClusterTest {
   }
 
   /** A region throws when a shard has moved unexpectedly, and Pekko restarts it. */
-  @Test
-  void aRegionThatPekkoRestartsDoesNotFailTheRun() {
-    Shop.runWithFaults(9, Duration.ofMinutes(1));
+  @SimulationTest(seeds = 1)
+  void aRegionThatPekkoRestartsDoesNotFailTheRun(long seed) {
+    var world =
+        shop.nodes(seed, 1)
+            .config("pekko.cluster.sharding.number-of-shards = 1")
+            .config("pekko.loglevel = ERROR");
+    try (var sim = world.start()) {
+      Shop.awaitWholeCluster(sim);
+      sim.node("n1").tell("first");
+      sim.eventually(Duration.ofSeconds(10), "the region hosts the shard", () -> shop.carts() == 1);
+
+      sim.node("n1").call("move the shard", ClusterTest::reportShardAsMoved);
+      sim.runFor(Duration.ofSeconds(1));
+      assertThat(sim.log()).anyMatch(it -> it.contains("Unexpected change of shard [0]"));
+
+      sim.node("n1").tell("second");
+      sim.eventually(Duration.ofSeconds(10), "the region serves again", () -> shop.carts() == 2);
+    }
+  }
+
+  private static void reportShardAsMoved(ActorSystem<?> system) {
+    var elsewhere = Adapter.toClassic(system).deadLetters();
+    ClusterSharding.get(system)
+        .shardRegion(Shop.CART.name())
+        .tell(new ShardCoordinator$Internal$ShardHome("0", elsewhere), elsewhere);
   }
 
   @Test
