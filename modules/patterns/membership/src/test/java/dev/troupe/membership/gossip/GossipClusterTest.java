@@ -2,6 +2,7 @@ package dev.troupe.membership.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.simulation.Fault;
 import dev.troupe.simulation.Nemesis;
@@ -14,6 +15,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,6 +36,33 @@ class GossipClusterTest {
       "probe-interval = 500ms, probe-timeout = 150ms, suspicion-timeout = 1500ms\n";
 
   private final Cluster cluster = new Cluster(CONTACTS);
+
+  /** Uses Pekko's receptionist, with which the first lookup of a contact finds nothing. */
+  @SimulationTest(seeds = 2)
+  void startingMemberReachesItsContactInTheFirstRound(long seed) {
+    // With a single contact, a member skips some rounds.
+    var members = new Cluster("contacts = [n1, n2], period = 5s, jitter = 0");
+    var world =
+        Simulation.seeded(seed)
+            .config("pekko.actor.provider = cluster")
+            .nodes(3, node -> Behaviors.empty());
+    try (Simulation simulation = world.start()) {
+      simulation.eventually(
+          Duration.ofMinutes(1), "the cluster is whole", simulation.cluster()::isWhole);
+      Consumer<ActorSystem<?>> start =
+          system ->
+              system.systemActorOf(
+                  members.guardian(Troupe.get(system).node()), "member", Props.empty());
+      simulation.node("n1").call("start", start);
+      simulation.node("n2").call("start", start);
+      simulation.runFor(Duration.ofSeconds(10));
+
+      simulation.node("n3").call("start", start);
+      simulation.runFor(members.settings.period());
+      assertThat(members.settings.contacts())
+          .anyMatch(it -> members.sees(it, Entries.node(3)), "knows n3");
+    }
+  }
 
   @SimulationTest(
       seeds = 8,
