@@ -131,7 +131,9 @@ class NemesisTest {
 
   @Test
   void clusterOnlyFaultsDoNotAffectOtherSimulations() {
-    assertThat(crashes(EnumSet.allOf(Fault.class))).isEqualTo(crashes(Nemesis.chaos().kinds()));
+    assertThat(crashes(EnumSet.allOf(Fault.class)))
+        .isNotEmpty()
+        .isEqualTo(crashes(Nemesis.chaos().kinds()));
     try (Simulation sim = five(1)) {
       var rolling = Nemesis.chaos().with(Fault.ROLLING_RESTART);
       assertThatThrownBy(() -> sim.nemesis(rolling))
