@@ -61,6 +61,11 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only) {
     return focused(seed, Feature.DEPLOYS, List.copyOf(variants), Area.values());
   }
 
+  /** Returns the numbers of the releases that {@link Feature#DEPLOYS} deploys, in order. */
+  static List<Integer> releases(Swarm swarm) {
+    return swarm.pick("releases", List.of(2, 1), List.of(2, 3, 2));
+  }
+
   /** Every fourth seed has no fault. Odd seeds run the whole market, with its sagas and jobs. */
   static Choices repairs(long seed) {
     var features = new ArrayList<>(List.of(Feature.PEKKO_OPTIONS, Feature.NO_EXITS));

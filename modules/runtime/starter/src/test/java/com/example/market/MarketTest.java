@@ -17,6 +17,7 @@ import dev.troupe.replication.ReplicatedStore;
 import dev.troupe.replication.Replication;
 import dev.troupe.resilience.Resilience;
 import dev.troupe.simulation.ClusterStage;
+import dev.troupe.simulation.Swarm;
 import dev.troupe.simulation.junit.SimulationTest;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.cqrs.ReadModel;
@@ -97,6 +98,9 @@ class MarketTest {
 
   @SimulationTest(seeds = 1, also = 3)
   void promisesHoldThroughDeploysAndRollbacks(long seed) {
+    if (seed == 3) {
+      assertThat(Choices.releases(Swarm.of(seed))).as("the deployed releases").contains(3);
+    }
     check(
         seed,
         Feature.DEPLOYS,

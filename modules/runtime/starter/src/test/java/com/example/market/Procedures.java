@@ -60,7 +60,7 @@ final class Procedures {
   private void deployAndRollBack() {
     var orchestrator = Orchestrator.of(run.sim);
     int previous = 1;
-    for (int number : run.swarm.pick("releases", List.of(2, 1), List.of(2, 3, 2))) {
+    for (int number : Choices.releases(run.swarm)) {
       deploy(orchestrator, number);
       if (number < previous && run.parts.contains(run.orders) && run.orders.needNewerRelease()) {
         run.sim.reached("sagas wait for a newer release");

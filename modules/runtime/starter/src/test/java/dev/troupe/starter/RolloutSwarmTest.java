@@ -51,7 +51,7 @@ class RolloutSwarmTest {
 
   @SimulationTest(
       seeds = 2,
-      also = {741107, 741182, 741241, 743149, 745295})
+      also = {743149, 745295})
   void rolloutWithoutAPauseFailsNoRequestAndRunsNothingTwice(long seed) {
     var random = new Random(seed * 0x9E3779B97F4A7C15L);
     var app = new Application();

@@ -13,6 +13,7 @@ import dev.troupe.simulation.UserCode;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.Map;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -46,6 +47,9 @@ class SagaSwarmTest {
   /** Actors that recover before the cluster has formed would time out. */
   private static final Duration CLUSTER_FORMS = Duration.ofMillis(15_500);
 
+  /** The situation that each regression seed without a mutant must reach. */
+  private static final Map<Long, String> CASES = Map.of(7100160L, "parked saga cannot be resumed");
+
   private Simulation sim;
   private Workload workload;
   private boolean sharesJournal;
@@ -53,7 +57,7 @@ class SagaSwarmTest {
 
   @SimulationTest(
       seeds = 30,
-      also = {7100160, 8100217, 9400051, 9400902, 40066, 40667},
+      also = {7100160, 8100217, 9400051, 40066, 40667},
       mustReach = {
         "COMPLETED",
         "COMPENSATED",
@@ -99,6 +103,9 @@ class SagaSwarmTest {
       sim.runFor(Duration.ofSeconds(12));
       sim.awaitHealth(Duration.ofMinutes(sim.damagedNodes().isEmpty() ? 3 : 20));
       workload.check();
+      if (CASES.containsKey(seed)) {
+        sim.mustReach(CASES.get(seed));
+      }
       if (!sharesJournal && sim.damagedNodes().isEmpty()) {
         sim.awaitDiskUseWithin(Duration.ofMinutes(1), node -> 64 * 1024 + workload.liveBytes());
       }

@@ -188,7 +188,10 @@ final class SagaWorkload implements Workload {
               .forEach(it -> operate(it.id(), true));
       case Saga.StartExpired it -> sim.reached("start expired");
       // It was parked for another reason before its definition was edited.
-      case Saga.NotRegistered it when deployment.editedInPlace -> operate(it.id(), true);
+      case Saga.NotRegistered it when deployment.editedInPlace -> {
+        sim.reached("parked saga cannot be resumed");
+        operate(it.id(), true);
+      }
       case Saga.OperatorReply it -> {}
       default -> throw new AssertionError("unexpected reply " + reply);
     }

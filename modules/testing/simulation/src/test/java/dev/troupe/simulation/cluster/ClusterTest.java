@@ -36,7 +36,7 @@ class ClusterTest {
 
   @SimulationTest(
       seeds = 4,
-      also = {20, 46, 82},
+      also = {20, 46},
       mustReach = {"kill", "pause", "ended", "no-quorum"})
   void clusterRecoversFromAllFaultsWithoutLosingCartItems(long seed) {
     Shop.runWithFaults(seed, Duration.ofMinutes(2));

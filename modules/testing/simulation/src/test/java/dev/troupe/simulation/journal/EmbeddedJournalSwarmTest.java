@@ -20,6 +20,7 @@ import dev.troupe.simulation.junit.SimulationTest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -47,6 +48,10 @@ class EmbeddedJournalSwarmTest {
   private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(45);
 
   private static final int LARGEST_SEGMENT = 16 << 10;
+
+  /** The situation that each regression seed without a mutant must reach. */
+  private static final Map<Long, String> CASES =
+      Map.of(9200090L, "damaged before opening", 9200225L, "full of corrupt data");
 
   private Simulation sim;
   private SimulatedNode node;
@@ -111,6 +116,9 @@ class EmbeddedJournalSwarmTest {
       sim.runUntilFaultsEnd();
       awaitHealth();
       checkDiskUse();
+      if (CASES.containsKey(seed)) {
+        sim.mustReach(CASES.get(seed));
+      }
     }
   }
 
@@ -132,14 +140,15 @@ class EmbeddedJournalSwarmTest {
 
   private Behavior<?> start() {
     workload.nodeStarts();
-    expectLossIfDamaged();
+    expectLossIfDamaged("damaged before starting");
     hasStreams = false;
     return Behaviors.ignore();
   }
 
   /** Opening the journal reveals the damage done since it was last opened. */
-  private void expectLossIfDamaged() {
+  private void expectLossIfDamaged(String situation) {
     if (sim != null && damage() > damageAtLastStart) {
+      sim.reached(situation);
       damageAtLastStart = damage();
       workload.dataLost();
     }
@@ -153,7 +162,7 @@ class EmbeddedJournalSwarmTest {
         "work",
         system -> {
           if (!hasStreams) {
-            expectLossIfDamaged(); // The journal opens on first use.
+            expectLossIfDamaged("damaged before opening"); // The journal opens on first use.
             // Starting streams blocks, so it must happen before any callback needs them.
             SystemMaterializer.get(system).materializer();
             hasStreams = true;
@@ -217,6 +226,7 @@ class EmbeddedJournalSwarmTest {
       sim.runFor(Duration.ofSeconds(1));
       restartIfExited();
       if (second == HEALTHY_WITHIN.toSeconds() / 2 && isFullOfCorruptData()) {
+        sim.reached("full of corrupt data");
         node.kill();
         node.disk().replace(); // as the error advises
         workload.dataLost();
