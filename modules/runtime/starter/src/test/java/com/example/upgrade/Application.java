@@ -7,6 +7,7 @@ import dev.troupe.consensus.extension.Consensus;
 import dev.troupe.consensus.extension.RecordMachine;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.coordination.jobs.Job;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.transactions.Transactions;
@@ -40,6 +41,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.pattern.Patterns;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
+import org.apache.pekko.stream.javadsl.Sink;
 import org.h2.jdbcx.JdbcConnectionPool;
 
 /**
@@ -49,6 +53,9 @@ public final class Application {
 
   /** Until this file exists, no saga whose id ends in 0 passes its pivot. */
   static final String GATE = "gate";
+
+  /** The size of a job's payload in the queue "backlog". */
+  static final int BACKLOG_JOB_BYTES = 4_000;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final int ENTITIES = 4;
@@ -81,11 +88,21 @@ public final class Application {
     var node = new Application();
     node.startEntities();
     node.startGroups();
+    node.startBacklog();
     node.startSagas();
     node.startApprovals();
     node.startOutboxAndView();
     node.reads.put("problems", () -> await(JournalAdmin.get(node.system).status()).problems());
     node.reads.put("levels", node::levels);
+    node.reads.put(
+        "max-level",
+        () ->
+            List.of(
+                node.system
+                    .settings()
+                    .config()
+                    .getString("troupe.replicated-log.max-feature-level")));
+    node.reads.put("persistence-ids", node::persistenceIds);
     var server = HttpServer.create(new InetSocketAddress(node.host, Integer.parseInt(args[0])), 0);
     server.createContext("/", node::serve);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
@@ -123,6 +140,31 @@ public final class Application {
     jobs.process(attempt -> deliver("jobs", attempt.payload().id()));
     writes.put("jobs", id -> jobs.enqueue(new Item(id)));
     reads.put("jobs", () -> delivered("jobs"));
+  }
+
+  /**
+   * These jobs have idempotency keys, and only a node that starts after the gate has opened runs
+   * them.
+   */
+  private void startBacklog() {
+    var backlog = CoordinationService.get(system).jobQueue("backlog", String.class);
+    if (Files.exists(Path.of(GATE))) {
+      backlog
+          .withConcurrency(8)
+          .process(job -> deliver("backlog", job.payload().strip() + " " + job.jobId()));
+    }
+    writes.put("backlog", id -> backlog.enqueue(id, id + " ".repeat(BACKLOG_JOB_BYTES)));
+    var first = new Job.Browse("backlog", false, 0, 1);
+    reads.put(
+        "next-in-backlog",
+        () ->
+            await(CoordinationService.get(system).ask(first)).jobs().stream()
+                .map(Job.Details::payload)
+                .toList());
+    // An id is listed once for each job that had it.
+    reads.put(
+        "backlog",
+        () -> delivered("backlog").stream().map(it -> it.substring(0, it.indexOf(' '))).toList());
   }
 
   private void startSagas() {
@@ -261,6 +303,14 @@ public final class Application {
       levels.add(String.valueOf(((ReplicatedLog.Status) await(reply)).members().featureLevel()));
     }
     return levels.stream().distinct().toList();
+  }
+
+  private List<String> persistenceIds() {
+    return await(
+        PersistenceQuery.get(system)
+            .getReadJournalFor(CurrentPersistenceIdsQuery.class, "troupe.cluster-read-journal")
+            .currentPersistenceIds()
+            .runWith(Sink.<String>seq(), system));
   }
 
   private void serve(HttpExchange exchange) throws IOException {

@@ -27,6 +27,11 @@ public final class RollingUpgrade {
   private static final List<Integer> NODES = List.of(1, 2, 3);
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final int WRITES_PER_STEP = 12;
+  private static final int FIRST_LEVEL_WITH_ROWS = 4;
+  private static final int POOL_BYTES = 1_000_000;
+
+  /** More than the heap's job pool can hold, so they are only accepted if they move to rows. */
+  private static final int BACKLOG_JOBS = POOL_BYTES / Application.BACKLOG_JOB_BYTES + 1;
 
   /** For each feature that is written to, the lists that must have the same ids as it has. */
   private static final Map<String, List<String>> FEATURES =
@@ -89,6 +94,8 @@ public final class RollingUpgrade {
           "%s: all %d acknowledged writes are on every node"
               .formatted(feature, acknowledged.get(feature).size()));
     }
+    await(this::auditBacklog);
+    report("backlog: all %d jobs have run".formatted(BACKLOG_JOBS));
     for (Process process : processes.values()) {
       process.destroyForcibly().waitFor();
     }
@@ -102,6 +109,9 @@ public final class RollingUpgrade {
             require(
                 acknowledged.get("sagas").stream().anyMatch(it -> it.endsWith("0")),
                 "no saga waits at the gate"));
+    if (Integer.parseInt(before.getFirst()) >= FIRST_LEVEL_WITH_ROWS) {
+      enqueueBacklog();
+    }
     restart(2, newer, "node 2 is upgraded");
     restart(1, newer, "node 1 is upgraded");
     restart(2, older, "node 2 is rolled back");
@@ -116,12 +126,28 @@ public final class RollingUpgrade {
       await(
           () ->
               require(
-                  !get(node, "levels").contains(before.getFirst()),
-                  "a feature level has not risen on node " + node));
+                  get(node, "levels").equals(get(node, "max-level")),
+                  "a feature level is not the newer build's on node " + node));
     }
+    enqueueBacklog();
     Files.createFile(Path.of(Application.GATE));
-    settle("the feature level has risen from %s to %s".formatted(before, get(1, "levels")));
+    settle("the feature level was %s, and is %s".formatted(before, get(1, "levels")));
     restart(1, newer, "node 1 has restarted at that level");
+  }
+
+  /** Fills the backlog. A second call repeats the idempotency keys, and so must add no job. */
+  private void enqueueBacklog() throws InterruptedException {
+    for (int job = 0; job < BACKLOG_JOBS; job++) {
+      int id = job;
+      await(() -> get(nodeOf(id), "backlog/" + id));
+    }
+    await(
+        () ->
+            require(
+                get(1, "persistence-ids").stream()
+                    .anyMatch(it -> it.startsWith("troupe-group|coordination/")),
+                "the coordination group has no rows"));
+    report("the backlog has %d jobs, and uses rows".formatted(BACKLOG_JOBS));
   }
 
   private void start(int node, String classPath) throws IOException {
@@ -137,10 +163,11 @@ public final class RollingUpgrade {
       min-election-timeout = 1s, max-election-timeout = 2s
     }
     troupe.saga.max-resident-sagas = 2
+    troupe.coordination.max-bytes = %d
     pekko.remote.artery.canonical.port = %d
     pekko.cluster { gossip-interval = 300ms, leader-actions-interval = 300ms }
     """
-                .formatted(node, port + 1));
+                .formatted(node, POOL_BYTES, port + 1));
     var builder =
         new ProcessBuilder(
             ProcessHandle.current().info().command().orElseThrow(),
@@ -222,6 +249,12 @@ public final class RollingUpgrade {
           "%s lacks %s of %s, and adds %s"
               .formatted(derived, without(ids, found), feature, without(found, ids)));
     }
+  }
+
+  private void auditBacklog() throws IOException, InterruptedException {
+    require(get(1, "next-in-backlog").isEmpty(), "the backlog still has jobs");
+    int jobs = readEverywhere("backlog").size();
+    require(jobs == BACKLOG_JOBS, "%d of the backlog's %d jobs ran".formatted(jobs, BACKLOG_JOBS));
   }
 
   private Set<String> readEverywhere(String list) throws IOException, InterruptedException {
