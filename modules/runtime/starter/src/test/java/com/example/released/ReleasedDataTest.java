@@ -36,6 +36,7 @@ import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Opens copies of what {@link DataWriter} wrote with version 0.5.0. If a change fails this test, it
  * would lose or repeat the work of that version's users: fix the change, and keep the archives.
  */
+@Tag("slow")
 class ReleasedDataTest {
 
   private static final Path ARCHIVES = Path.of("src/test/released/0.5.0");
