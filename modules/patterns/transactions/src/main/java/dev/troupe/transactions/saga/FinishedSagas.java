@@ -63,16 +63,15 @@ final class FinishedSagas {
   }
 
   static Outcome outcomeOf(Progress saga) {
-    StepProgress last = saga.steps().getLast();
     return new Outcome(
         saga.version(),
         saga.status(),
         saga.note(),
         saga.started().toEpochMilli(),
         saga.since().toEpochMilli(),
-        last.name().equals(LocalStep.RESULT)
-            ? last.results().find(LocalStep.JSON).orElse(null)
-            : null,
+        saga.findStep(LocalStep.RESULT)
+            .flatMap(it -> it.results().find(LocalStep.JSON))
+            .orElse(null),
         DataDigest.of(saga.facts()));
   }
 

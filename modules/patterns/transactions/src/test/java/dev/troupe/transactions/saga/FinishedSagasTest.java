@@ -72,6 +72,31 @@ class FinishedSagasTest {
     return new SagaState(ShardDriver.settings(settings), ORDER, ShardDriver.CLIENT, host);
   }
 
+  @Test
+  void outcomeKeepsTheResultOfASagaWithASignalFromAnEarlierRound() {
+    Instant at = ShardDriver.START;
+    var steps =
+        List.of(
+            StepProgress.done(LocalStep.RESULT, Facts.of(LocalStep.JSON, "42"), at),
+            StepProgress.done("previous:" + LocalStep.SIGNAL + "paid", Facts.NONE, at));
+    var saga =
+        new Progress(
+            RequestKey.of("order:1"),
+            "order",
+            1,
+            Facts.NONE,
+            at,
+            Optional.empty(),
+            false,
+            false,
+            SagaStatus.COMPLETED,
+            "",
+            at,
+            steps);
+
+    assertThat(FinishedSagas.outcomeOf(saga).result()).isEqualTo("42");
+  }
+
   private static Saga.StartReply run(SagaState state, int number, Duration time) {
     var id = RequestKey.of("order:" + new UUID(0, number));
     Instant now = ShardDriver.START.plus(time);
