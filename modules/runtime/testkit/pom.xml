@@ -11,7 +11,7 @@
   </parent>
   <artifactId>troupe-testkit</artifactId>
   <name>Troupe :: test kit</name>
-  <description>Unit tests of sagas, jobs and schedules on the real extensions, with time that can be skipped.</description>
+  <description>Unit tests of sagas, jobs and schedules on the real extensions, with time that can be skipped, and of actor protocols.</description>
 
   <properties>
     <module.name>dev.troupe.testkit</module.name>
@@ -26,6 +26,10 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-persistence-testkit_${scala.binary}</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

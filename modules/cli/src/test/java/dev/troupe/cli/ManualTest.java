@@ -263,6 +263,14 @@ class ManualTest {
   }
 
   @Test
+  void exampleProjectUsesNoInternalType() {
+    texts(
+        HOME.resolve("modules/examples/src"),
+        ".java",
+        (file, source) -> assertThat(internalTypes(source, source)).as("%s", file).isEmpty());
+  }
+
+  @Test
   void internalTypeIsFoundOnlyWhereTheExampleNamesIt() {
     String imports = "import dev.troupe.core.settings.Keys;\nimport dev.troupe.core.Bytes;\n";
     assertThat(internalTypes(imports, "new Keys(config); Bytes.of(text);"))

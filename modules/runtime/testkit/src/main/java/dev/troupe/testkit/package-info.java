@@ -1,4 +1,7 @@
-/** Unit tests on the real extensions: {@link dev.troupe.testkit.TroupeTestKit}. */
+/**
+ * Unit tests on the real extensions: {@link dev.troupe.testkit.TroupeTestKit}. Tests of actor
+ * protocols on manual time: {@link dev.troupe.testkit.ProtocolTestKit}.
+ */
 @NullMarked
 package dev.troupe.testkit;
 

@@ -91,6 +91,8 @@ class SagaShardTest {
     var shardActor = shardActor();
     var result = shardActor.<StartReply>runCommand(to -> start(1, to));
     assertThat(result.reply()).isEqualTo(new Started(ShardDriver.id(1), 1));
+    assertThat(result.events().stream().flatMap(it -> EventBatch.unpack(it).stream()))
+        .hasExactlyElementsOfTypes(Saga.SagaStarted.class, Saga.StepDecided.class);
     Perform first = service.receiveMessage();
     assertThat(first.step()).isEqualTo("reserve");
     assertThat(first.saga()).isEqualTo("web/1");
