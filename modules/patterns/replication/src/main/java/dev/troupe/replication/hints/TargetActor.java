@@ -52,6 +52,9 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
   private boolean away;
   private boolean departed;
 
+  /** Whether a replay has timed out, and the target has given no sign of life since. */
+  private boolean silent;
+
   /** No hint is sent before this time, in monotonic nanoseconds. A timeout moves it. */
   private long notBefore;
 
@@ -114,8 +117,10 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
       case Target.Loaded(var slot, var hints) ->
           reading.orElseThrow().loaded(new Replay(hints, settings, rateLimiter, requests));
       case Target.Erased erased -> reading.orElseThrow().erased();
-      case Target.Acknowledged(var request) ->
-          replay().ifPresent(replay -> replay.acknowledged(request, now()));
+      case Target.Acknowledged(var request) -> {
+        silent = false;
+        replay().ifPresent(replay -> replay.acknowledged(request, now()));
+      }
       case Target.Away gone -> {
         away = true;
         replay().ifPresent(Replay::restart);
@@ -126,11 +131,16 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
       }
       case Target.Back back -> {
         away = false;
+        silent = false;
         notBefore = now();
       }
       case Target.HandOver handOver -> {
         delivery.leave(handOver);
         notBefore = now();
+        if (silent && !delivery.isToOtherNode()) { // A shutdown is short, so try the target last.
+          replay().ifPresent(Replay::restart);
+          delivery.nextRecipient();
+        }
       }
       case Target.GetFigures(var replyTo) -> replyTo.tell(figures(state));
       case Target.GetLeftOver(var replyTo) -> {
@@ -145,7 +155,11 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
           return Effect().persist(new Target.MarksCleared());
         }
       }
-      case Target.Tick tick -> requestRepair(state);
+      case Target.Tick tick -> {
+        long waiting = figures(state).waiting();
+        node.trace().measure("hints-waiting", "target", target.name(), "hints", waiting);
+        requestRepair(state);
+      }
       case Target.Continue next -> {}
     }
     delivery.reportIfDone(
@@ -259,6 +273,7 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
     if (replay.hasTimedOut(now())) {
       replay.restart();
       notBefore = delivery.nextRecipient() ? now() : now() + settings.retry().toNanos();
+      silent = true;
     }
   }
 

@@ -58,7 +58,7 @@
  * target is probed with one hint every {@code retry-interval}.
  *
  * <p><b>Trace.</b> {@code hints-replayed}, {@code hints-left-over}, and the node's {@code
- * hints-handed-over}.
+ * hints-handed-over}. The measurement {@code hints-waiting} reports the backlog.
  *
  * <p><b>Settings.</b> {@code troupe.hints} in {@code reference.conf}.
  *

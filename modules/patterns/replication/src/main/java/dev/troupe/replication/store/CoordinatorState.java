@@ -19,6 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.function.Function;
 
@@ -35,6 +37,7 @@ final class CoordinatorState {
   private final Directory directory;
   private final Zone zone;
   private final SuspectedNodes suspects = new SuspectedNodes();
+  private final RoundTrips roundTrips;
 
   /** Oldest first. All have the same timeout, so the first one expires first. */
   private final SequencedMap<Long, Pending> pending = new LinkedHashMap<>();
@@ -46,8 +49,7 @@ final class CoordinatorState {
    */
   private record Further(PendingRead read, long at) {}
 
-  /** Oldest first. */
-  private final Deque<Further> further = new ArrayDeque<>();
+  private final Queue<Further> further = new PriorityQueue<>(Comparator.comparingLong(Further::at));
 
   /**
    * A session's write, which may have to search for the previous one.
@@ -59,8 +61,9 @@ final class CoordinatorState {
   /** Oldest first. */
   private final Deque<Search> searches = new ArrayDeque<>();
 
-  /** The writes for which {@code hint-after} has not passed yet, oldest first. */
-  private final Deque<PendingWrite> unhinted = new ArrayDeque<>();
+  /** The writes whose replicas are not late yet. */
+  private final Queue<PendingWrite> unhinted =
+      new PriorityQueue<>(Comparator.comparingLong(PendingWrite::hintAt));
 
   /**
    * Completed reads that are still repairing replicas, oldest first. Few are kept, because they
@@ -79,23 +82,29 @@ final class CoordinatorState {
     this.settings = settings;
     this.directory = directory;
     this.zone = settings.zoneOf(self);
+    this.roundTrips = new RoundTrips(settings.timeout().toNanos() / 4);
+  }
+
+  /** Returns where to record each message to a replica, and each reply. */
+  RoundTrips roundTrips() {
+    return roundTrips;
   }
 
   /** Returns when {@link #wakeup} is due. */
   OptionalLong wakeAt() {
-    while (!unhinted.isEmpty() && unhinted.getFirst().isOver()) {
-      unhinted.removeFirst();
+    while (!unhinted.isEmpty() && unhinted.element().isOver()) {
+      unhinted.remove();
     }
-    while (!further.isEmpty() && further.getFirst().read().isAnswered()) {
-      further.removeFirst();
+    while (!further.isEmpty() && further.element().read().isAnswered()) {
+      further.remove();
     }
     while (!searches.isEmpty() && searches.getFirst().write().isBegun()) {
       searches.removeFirst();
     }
     // This runs after every message, so it avoids streams.
     long end = pending.isEmpty() ? Long.MAX_VALUE : pending.firstEntry().getValue().deadline();
-    long hint = unhinted.isEmpty() ? Long.MAX_VALUE : unhinted.getFirst().hintAt();
-    long far = further.isEmpty() ? Long.MAX_VALUE : further.getFirst().at();
+    long hint = unhinted.isEmpty() ? Long.MAX_VALUE : unhinted.element().hintAt();
+    long far = further.isEmpty() ? Long.MAX_VALUE : further.element().at();
     long search = searches.isEmpty() ? Long.MAX_VALUE : searches.getFirst().until();
     long due = Math.min(Math.min(end, search), Math.min(hint, far));
     return due == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(due);
@@ -141,7 +150,7 @@ final class CoordinatorState {
     }
     var replicas = replicas(key);
     NodeId first = suspects.first(replicas.now(), self);
-    long hintAt = now + settings.hintAfter().toNanos();
+    long hintAt = lateAt(now, writeAllowance(first, replicas));
     var update = new Effect.SendUpdate(first, id, key, content, seen, written);
     var standIns = level == Level.SLOPPY ? standIns(replicas) : List.<NodeId>of();
     var write =
@@ -189,7 +198,7 @@ final class CoordinatorState {
     reads++;
     var effects = read.ask(order, all);
     if (effects.size() < tally.replicas().size()) {
-      further.add(new Further(read, now + settings.hintAfter().toNanos()));
+      further.add(new Further(read, lateAt(now, readAllowance(effects))));
     }
     return effects;
   }
@@ -242,6 +251,36 @@ final class CoordinatorState {
       }
       case null, default -> List.of();
     };
+  }
+
+  /** A write goes to its first replica, and then to all others at once. */
+  private long writeAllowance(NodeId first, Homes replicas) {
+    long others = 0;
+    for (NodeId replica : replicas.all()) {
+      if (!replica.equals(first)) {
+        others = Math.max(others, roundTrips.allowance(replica));
+      }
+    }
+    return roundTrips.allowance(first) + others;
+  }
+
+  private long readAllowance(List<Effect> effects) {
+    long longest = 0;
+    for (Effect effect : effects) {
+      if (effect instanceof Effect.SendFetch fetch) {
+        longest = Math.max(longest, roundTrips.allowance(fetch.replica()));
+      }
+    }
+    return longest;
+  }
+
+  /**
+   * Returns when a request's silent replicas are late. Distance gets at most half of the time after
+   * {@code hint-after}, which leaves the rest for storing hints or asking other replicas.
+   */
+  private long lateAt(long now, long allowance) {
+    long earliest = now + settings.hintAfter().toNanos();
+    return earliest + Math.min(allowance, (deadline(now) - earliest) / 2);
   }
 
   private long deadline(long now) {
@@ -316,11 +355,11 @@ final class CoordinatorState {
   /** Stores hints for slow replicas, widens slow reads, and ends requests that have timed out. */
   List<Effect> wakeup(long now) {
     var effects = new ArrayList<Effect>();
-    while (!unhinted.isEmpty() && unhinted.getFirst().hintAt() <= now) {
-      effects.addAll(unhinted.removeFirst().late());
+    while (!unhinted.isEmpty() && unhinted.element().hintAt() <= now) {
+      effects.addAll(unhinted.remove().late());
     }
-    while (!further.isEmpty() && further.getFirst().at() <= now) {
-      effects.addAll(further.removeFirst().read().late(suspects));
+    while (!further.isEmpty() && further.element().at() <= now) {
+      effects.addAll(further.remove().read().late(suspects));
     }
     while (!searches.isEmpty() && searches.getFirst().until() <= now) {
       effects.addAll(searches.removeFirst().write().searchOverdue());

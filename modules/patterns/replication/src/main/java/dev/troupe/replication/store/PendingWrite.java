@@ -83,9 +83,12 @@ final class PendingWrite implements CoordinatorState.Pending {
     return answered && (state == null || kept.containsAll(tally.missing()));
   }
 
-  /** Returns the replicas that were sent the write and have not replied. */
+  /**
+   * Returns the replicas that were sent the write and have not replied in time. A write can be over
+   * sooner, with a hint for a suspected replica, and that is no reason to suspect it again.
+   */
   List<NodeId> silent() {
-    return state == null ? List.of() : tally.missing();
+    return state != null && late ? tally.missing() : List.of();
   }
 
   @Override

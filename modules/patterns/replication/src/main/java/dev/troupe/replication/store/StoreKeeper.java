@@ -165,7 +165,10 @@ public final class StoreKeeper {
           enact(state.read(begin(replyTo), key, level, now()));
       case GetAfter(var key, var seen, var level, var replyTo) ->
           enact(state.read(begin(replyTo), key, seen, level, now()));
-      case Heard(var reply) -> enact(state.heard(reply));
+      case Heard(var reply) -> {
+        state.roundTrips().replied(reply.by(), reply.request(), now());
+        enact(state.heard(reply));
+      }
       case Hinted(var id, var replica) -> enact(state.hinted(id, replica));
       case StandsIn(var id, var keeper) -> enact(state.standsIn(id, keeper));
       case Away(var peer) -> state.unhealthy(peer);
@@ -298,19 +301,22 @@ public final class StoreKeeper {
           var update =
               new Replica.Update(
                   id, partition(key), key, content, seen, answers, written, epoch, true);
-          replicaNodes.tell(replica, update);
+          send(replica, id, update);
         }
         case Effect.SendMerge(var replica, var id, var key, var stored) ->
-            replicaNodes.tell(
+            send(
                 replica,
+                id,
                 new Replica.Merge(id, partition(key), key, stored, answers, state.epoch(id)));
         case Effect.SendFetch(var replica, var id, var key, var brief) ->
-            replicaNodes.tell(
+            send(
                 replica,
+                id,
                 new Replica.Fetch(id, partition(key), key, answers, brief, state.epoch(id)));
         case Effect.Probe(var replica, var id, var key) ->
-            replicaNodes.tell(
+            send(
                 replica,
+                id,
                 new Replica.Fetch(id, partition(key), key, answers, true, Replica.UNCOUNTED));
         case Effect.Again(var id, var refusedBy) ->
             timers.startSingleTimer(id, new Retry(id, refusedBy), RETRY);
@@ -325,6 +331,11 @@ public final class StoreKeeper {
                 keeper, replica, key, stored, () -> self.tell(new StandsIn(id, keeper)));
       }
     }
+  }
+
+  private void send(NodeId replica, long request, Replica.Command message) {
+    state.roundTrips().sent(replica, request, now());
+    replicaNodes.tell(replica, message);
   }
 
   private int partition(String key) {

@@ -18,8 +18,8 @@ import java.util.TreeSet;
  *
  * @param ring the initial placement of keys
  * @param patience the timeout of a request
- * @param hintAfter how long a write waits for a replica before storing a hint; less than the
- *     timeout
+ * @param hintAfter how long a write waits for a replica, beyond twice the round trips, before
+ *     storing a hint; less than the timeout
  * @param maxRequests the maximum number of requests in flight on one node
  * @param maxKeyBytes the maximum size of a key in UTF-8
  * @param maxValueBytes the maximum size of a value

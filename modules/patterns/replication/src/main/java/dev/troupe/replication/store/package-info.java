@@ -22,8 +22,8 @@
  *       one has copied its partitions.
  *   <li>A write is acknowledged only when each replica has it or has a persisted hint ({@code
  *       dev.troupe.replication.hints}). So even at level {@code ONE} it waits for the slowest
- *       replica, for at most {@code hint-after} plus one write to disk. Hints count only towards
- *       {@code SLOPPY}.
+ *       replica, for at most {@code hint-after}, twice the measured round trips and one write to
+ *       disk. Hints count only towards {@code SLOPPY}.
  *   <li>A write that missed its level gets {@code NotEnough} and may still become visible. One
  *       whose outcome is unknown gets {@code Unknown}.
  * </ul>

@@ -116,6 +116,29 @@ class CoordinatorStateTest {
   }
 
   @Test
+  void distanceDelaysAHintButLeavesTimeToStoreIt() {
+    for (NodeId replica : homes) {
+      outside.roundTrips().sent(replica, 0, -Duration.ofMillis(500).toNanos());
+      outside.roundTrips().replied(replica, 0, 0);
+    }
+    write(1, Level.QUORUM);
+    assertThat(outside.wakeAt()).hasValue(Duration.ofMillis(1_050).toNanos());
+  }
+
+  @Test
+  void earlyHintDoesNotMakeARecoveredReplicaSuspectAgain() {
+    outside.unhealthy(homes.get(2));
+    write(1, Level.QUORUM);
+    updated(1, homes.get(0));
+    outside.healthy(homes.get(2));
+    outside.heard(new Merged(1, homes.get(1)));
+    assertThat(answers(outside.hinted(1, homes.get(2)))).hasSize(1);
+
+    write(2, Level.QUORUM);
+    assertThat(hinted(updated(2, homes.get(0)))).isEmpty();
+  }
+
+  @Test
   void aHintDoesNotCountTowardsW() {
     outside.unhealthy(homes.get(1));
     outside.unhealthy(homes.get(2));

@@ -11,6 +11,8 @@ import dev.troupe.simulation.SimulationBuilder;
 import dev.troupe.simulation.Swarm;
 import dev.troupe.simulation.UserCode;
 import dev.troupe.simulation.junit.SimulationTest;
+import dev.troupe.simulation.network.Latency;
+import dev.troupe.simulation.network.LinkSettings;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;
@@ -85,7 +87,7 @@ class SagaSwarmTest {
     try (var started = world(seed, swarm, evicts).start()) {
       sim = started;
       workload.attach(sim);
-      sim.healthCheck("all nodes run", () -> sim.nodes().stream().allMatch(SimulatedNode::isUp));
+      sim.healthCheck("all nodes run", () -> nodesDown() == 0);
       if (sharesJournal) {
         // The cluster journal has its own sweep. Its heartbeats make long faults too expensive.
         sim.runFor(CLUSTER_FORMS.plusSeconds(1));
@@ -96,13 +98,7 @@ class SagaSwarmTest {
       } else {
         swarm.injectFaults(sim, FAULTS, EnumSet.allOf(EnvironmentFault.class));
       }
-      sim.runUntilFaultsEnd();
-      faultsEnded = true;
-      sim.runFor(Duration.ofSeconds(1));
-      workload.faultsEnded();
-      sim.runFor(Duration.ofSeconds(12));
-      sim.awaitHealth(Duration.ofMinutes(sim.damagedNodes().isEmpty() ? 3 : 20));
-      workload.check();
+      checkRecovery();
       if (CASES.containsKey(seed)) {
         sim.mustReach(CASES.get(seed));
       }
@@ -110,6 +106,41 @@ class SagaSwarmTest {
         sim.awaitDiskUseWithin(Duration.ofMinutes(1), node -> 64 * 1024 + workload.liveBytes());
       }
     }
+  }
+
+  @SimulationTest(
+      seeds = 12,
+      mustReach = {"COMPLETED", "COMPENSATED", "several nodes down"})
+  @Tag("slow")
+  void sagasOfDistantNodesSurviveOverlappingFailures(long seed) {
+    var swarm = Swarm.of(seed).without("corruption");
+    workload = new SagaWorkload(swarm, false, false);
+    var latency = Latency.between(Duration.ofMillis(50), Duration.ofMillis(150));
+    var links = LinkSettings.LOCAL_NETWORK.withLatency(latency);
+    try (var started = world(seed, swarm, false).links(links).start()) {
+      sim = started;
+      workload.attach(sim);
+      sim.healthCheck("all nodes run", () -> nodesDown() == 0);
+      sim.nemesis(FAULTS);
+      if (sim.runUntil(FAULTS.until(), () -> nodesDown() >= 2)) {
+        sim.reached("several nodes down");
+      }
+      checkRecovery();
+    }
+  }
+
+  private long nodesDown() {
+    return sim.nodes().stream().filter(node -> !node.isUp()).count();
+  }
+
+  private void checkRecovery() {
+    sim.runUntilFaultsEnd();
+    faultsEnded = true;
+    sim.runFor(Duration.ofSeconds(1));
+    workload.faultsEnded();
+    sim.runFor(Duration.ofSeconds(12));
+    sim.awaitHealth(Duration.ofMinutes(sim.damagedNodes().isEmpty() ? 3 : 20));
+    workload.check();
   }
 
   private SimulationBuilder world(long seed, Swarm swarm, boolean evicts) {
