@@ -1,92 +1,88 @@
 package com.example.protocols;
 
+import static dev.troupe.replication.store.Level.ONE;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.Bytes;
-import dev.troupe.core.node.NodeId;
+import dev.troupe.replication.hints.HintedStore;
 import dev.troupe.replication.hints.Hints;
-import dev.troupe.replication.hints.HintsKeeper;
 import dev.troupe.replication.hints.HintsSettings;
 import dev.troupe.replication.store.Content;
-import dev.troupe.replication.store.Replica;
-import dev.troupe.replication.store.Ring;
+import dev.troupe.replication.store.Store;
+import dev.troupe.replication.store.StoreSettings;
 import dev.troupe.testkit.ProtocolTestKit;
-import dev.troupe.time.version.Siblings;
 import dev.troupe.time.version.VersionVector;
 import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Hinted handoff by example. Node n1 stores a write that n2 has missed, and a probe acts as n2. */
+/** Hinted handoff by example. Two nodes replicate a cart, and n2 misses a write. */
 class HintsProtocolTest {
 
-  private static final NodeId N2 = new NodeId("n2");
-  private static final Ring RING = new Ring(List.of(new NodeId("n1"), N2), 8, 2);
-  private static final Siblings<Content> MILK =
-      Siblings.<Content>none().update(VersionVector.EMPTY, Content.of(Bytes.of("milk")), "n1");
+  private static final Bytes MILK = Bytes.of("milk");
 
-  @AutoClose private final ProtocolTestKit kit = ProtocolTestKit.create();
-  private final TestProbe<Replica.Command> replica = kit.probe("n2", Replica.KEY);
-  private final ActorRef<Hints.Command> hints = startHints();
+  @AutoClose
+  private final ProtocolTestKit kit =
+      ProtocolTestKit.create("troupe.store { nodes = [n1, n2], replication-factor = 2 }");
+
+  private ActorRef<Store.Command> n1 = start("n1");
+  private ActorRef<Store.Command> n2 = start("n2");
+
+  @BeforeEach
+  void writeWhileN2IsDown() {
+    kit.timePasses(ofSeconds(5)); // New replicas first copy from each other.
+    kit.stop(n2);
+
+    TestProbe<Store.PutReply> client = kit.probe();
+    n1.tell(new Store.Put("cart", MILK, VersionVector.EMPTY, ONE, client.ref()));
+    kit.timePasses(ofSeconds(1));
+    client.expectMessageClass(Store.Written.class);
+  }
 
   @Test
-  void missedWriteIsReplayedWhenTheReplicaReturns() {
-    hints.tell(new Hints.Away(N2));
-    hints.tell(new Hints.Keep(N2, "cart", MILK, () -> {}));
+  void hintWaitsUntilItsReplicaReturns() {
     kit.timePasses(ofSeconds(60));
-    replica.expectNoMessage();
+    assertThat(hintsForN2().waiting()).isEqualTo(1);
 
-    hints.tell(new Hints.Back(N2));
-    kit.timePasses(ofSeconds(1));
-    assertThat(replica.expectMessageClass(Replica.Merge.class).state()).isEqualTo(MILK);
+    n2 = start("n2");
+    kit.timePasses(ofSeconds(15)); // n1 tries again about every 12 s
+    assertThat(hintsForN2().waiting()).isZero();
+
+    kit.stop(n1);
+    assertThat(cartOn(n2)).containsExactly(Content.of(MILK));
   }
 
   @Test
-  void hintIsKeptAndSentAgainUntilItIsAcknowledged() {
-    storeAHint();
+  void hintSurvivesARestartOfItsNode() {
+    kit.stop(n1);
+    n2 = start("n2");
+    assertThat(cartOn(n2)).as("stale without the hint").isEmpty();
+
+    n1 = start("n1");
     kit.timePasses(ofSeconds(1));
-    expectReplay();
-
-    kit.timePasses(ofSeconds(12)); // the timeout and the retry interval
-    Replica.Merge merge = expectReplay();
-    assertThat(waitingHints()).isEqualTo(1);
-
-    merge.replyTo().tell(new Replica.Merged(merge.request(), N2));
-    assertThat(waitingHints()).isZero();
+    assertThat(hintsForN2().replayed()).isEqualTo(1);
+    assertThat(cartOn(n2)).containsExactly(Content.of(MILK));
   }
 
-  @Test
-  void hintSurvivesARestart() {
-    hints.tell(new Hints.Away(N2));
-    storeAHint();
-
-    kit.stop(hints);
-    startHints(); // The new actor assumes that the replica is healthy.
-    kit.timePasses(ofSeconds(1));
-    expectReplay();
+  private ActorRef<Store.Command> start(String name) {
+    var store = StoreSettings.from(kit.config());
+    var hints = HintsSettings.from(kit.config());
+    return kit.spawn(HintedStore.create(kit.node(name), store, hints, /* health= */ false));
   }
 
-  private ActorRef<Hints.Command> startHints() {
-    return kit.spawn(HintsKeeper.create(kit.node("n1"), HintsSettings.from(kit.config()), RING));
+  private List<Content> cartOn(ActorRef<Store.Command> node) {
+    TestProbe<Store.GetReply> client = kit.probe();
+    node.tell(new Store.Get("cart", ONE, client.ref()));
+    return client.expectMessageClass(Store.Found.class).siblings().values();
   }
 
-  private void storeAHint() {
-    TestProbe<String> coordinator = kit.probe();
-    hints.tell(new Hints.Keep(N2, "cart", MILK, () -> coordinator.ref().tell("persisted")));
-    coordinator.expectMessage("persisted");
-  }
-
-  private Replica.Merge expectReplay() {
-    Replica.Merge merge = replica.expectMessageClass(Replica.Merge.class);
-    assertThat(merge.key()).isEqualTo("cart");
-    assertThat(merge.state()).isEqualTo(MILK);
-    return merge;
-  }
-
-  private long waitingHints() {
-    return kit.ask(hints, Hints.GetFigures::new).targets().getFirst().waiting();
+  private Hints.TargetFigures hintsForN2() {
+    var node = kit.node("n1");
+    var hints = node.discovery().peers(Hints.KEY).find(node.id()).orElseThrow();
+    return kit.ask(hints, Hints.GetFigures::new).targets().getFirst();
   }
 }

@@ -55,6 +55,6 @@ final class ActorThreads implements Executor {
   }
 
   synchronized void shutdown() {
-    threads.shutdownNow();
+    threads.shutdown();
   }
 }
