@@ -429,6 +429,17 @@ class ArchitectureTest {
         .check(TROUPE);
   }
 
+  /** {@code Findings} asks how many cases were checked, and does not pass without one. */
+  @Test
+  void checksOfScenariosPassOnlyThroughFindings() {
+    noClasses()
+        .that()
+        .resideInAPackage("dev.troupe.scenarios..")
+        .should()
+        .accessTargetWhere(calls("dev.troupe.checkers.CheckResult", "holds", "<init>"))
+        .check(TROUPE);
+  }
+
   static DescribedPredicate<JavaAccess<?>> calls(String owner, String... methods) {
     var names = nameMatching(String.join("|", Arrays.asList(methods)));
     return new DescribedPredicate<>(owner + " " + Arrays.toString(methods)) {

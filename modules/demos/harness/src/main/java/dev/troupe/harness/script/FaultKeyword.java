@@ -97,7 +97,8 @@ public enum FaultKeyword {
     return valueOf(key.toUpperCase(Locale.ROOT).replace('-', '_'));
   }
 
-  String key() {
+  /** Returns the word that scripts use. */
+  public String key() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 

@@ -96,7 +96,7 @@ public final class FaultRecorder {
         down.add(event.node());
         fault(event, "crashed");
       }
-      case "paused", "resumed" -> fault(event, event.what());
+      case "paused", "resumed", "asked-to-leave" -> fault(event, event.what());
       case "link" -> link(event);
       default -> live(event);
     }

@@ -54,6 +54,7 @@ public final class FaultTimeline {
   private final Map<Ends, StateOverTime<Link>> links = new LinkedHashMap<>();
   private final Map<String, List<Long>> starts = new TreeMap<>();
   private final Map<String, List<Long>> deaths = new TreeMap<>();
+  private final Map<String, Long> firstLeaves = new TreeMap<>();
   private final Map<Ends, List<Long>> losses = new LinkedHashMap<>();
   private final NavigableSet<Long> resets = new TreeSet<>();
   private final long begin;
@@ -95,6 +96,7 @@ public final class FaultTimeline {
         deaths.computeIfAbsent(name, any -> new ArrayList<>()).add(at);
       }
       case "started" -> starts.computeIfAbsent(name, any -> new ArrayList<>()).add(at);
+      case "asked-to-leave" -> firstLeaves.putIfAbsent(name, at);
       case "up" -> node.from(at, Condition.UP);
       case "paused" -> node.from(at, down ? Condition.DOWN : Condition.PAUSED);
       case "resumed" -> node.from(at, down ? Condition.DOWN : Condition.UP);
@@ -174,6 +176,11 @@ public final class FaultTimeline {
   /** The times at which a node went down. */
   public List<Long> deaths(String node) {
     return deaths.getOrDefault(node, List.of());
+  }
+
+  /** Returns whether a node had been asked to leave by this time. */
+  public boolean wasAskedToLeave(String node, long time) {
+    return firstLeaves.getOrDefault(node, Long.MAX_VALUE) <= time;
   }
 
   /** The times at which a node was started again. */

@@ -66,7 +66,12 @@ public final class Bank implements Checker {
             "nothing to check: %d reads and %d acknowledged transfers, at least 2 and 1 are needed",
             reads.size(),
             acknowledged)
-        .elseHolds("%d reads with a total of %d, %d transfers", reads.size(), total, acknowledged);
+        .elseHolds(
+            reads.size(),
+            "%d reads with a total of %d, %d transfers",
+            reads.size(),
+            total,
+            acknowledged);
   }
 
   private List<String> faults(Snapshot read, Snapshot first) {

@@ -90,7 +90,7 @@ public final class CounterBounds extends NamedChecker {
       return findings
           .ifBroken("%d of %d reads out of bounds", findings.count(), reads)
           .unknownIf(checked == 0, "nothing to check: no read came after an acknowledged add")
-          .elseHolds("%d reads within bounds, %d exactly known", reads, exact);
+          .elseHolds(checked, "%d reads within bounds, %d exactly known", reads, exact);
     }
 
     private void add(Operation line, Call call) {

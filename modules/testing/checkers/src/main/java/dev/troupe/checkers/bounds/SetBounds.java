@@ -101,7 +101,7 @@ public final class SetBounds extends NamedChecker {
       return findings
           .ifBroken(counted)
           .unknownIf(checked == 0 || neverRead > 0, counted + ": read again at the end")
-          .elseHolds(counted);
+          .elseHolds(checked, counted);
     }
 
     private void checkContent(Elements read, String key, int times) {

@@ -58,7 +58,7 @@ public final class Convergence extends NamedChecker {
             "no settle mark: record 'settle' when nothing is written or in flight any more")
         .unknownIf(keys == 0, "not checked: nothing was written")
         .unknownIf(!open.isEmpty(), "not checked: %s", String.join(", ", open))
-        .elseHolds("%d keys agree in %d final reads", keys, finalReads);
+        .elseHolds(finalReads, "%d keys agree in %d final reads", keys, finalReads);
   }
 
   /**

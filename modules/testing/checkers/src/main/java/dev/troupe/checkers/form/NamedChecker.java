@@ -21,9 +21,9 @@ public abstract class NamedChecker implements Checker {
     return name;
   }
 
-  /** See {@link CheckResult#holds}. */
-  protected final CheckResult holds(String format, Object... values) {
-    return CheckResult.holds(name, Findings.text(format, values));
+  /** See {@link Findings#elseHolds}. */
+  protected final CheckResult holds(long checked, String format, Object... values) {
+    return findings().elseHolds(checked, format, values);
   }
 
   /** See {@link CheckResult#broken}. */

@@ -97,7 +97,7 @@ public final class Once<R, E> {
             "%d acknowledged after the last %s was invoked: read again at the end",
             unseen,
             words.read())
-        .elseHolds("%d acknowledged, each %s once", once, words.done());
+        .elseHolds(once, "%d acknowledged, each %s once", once, words.done());
   }
 
   private void checkEffects(String id, List<E> found) {

@@ -73,6 +73,9 @@ public final class SessionGuarantee implements Checker {
             obligations == 0,
             "nothing to check: no session made a call that depends on an earlier one")
         .elseHolds(
-            "%d calls on %d keys respect what their sessions did before", obligations, keys.size());
+            obligations,
+            "%d calls on %d keys respect what their sessions did before",
+            obligations,
+            keys.size());
   }
 }

@@ -23,7 +23,11 @@ public final class AnswersAfterQuestions extends NamedChecker {
     for (Call said : history.calls("said")) {
       Fields answer = Fields.argument(said);
       Call question = questions.get(answer.text("about"));
-      if (answer.text("part").equals("question") || question == null) {
+      if (answer.text("part").equals("question")) {
+        continue;
+      }
+      if (question == null) {
+        findings.skip(1, "replies whose request was not recorded");
         continue;
       }
       answered++;
@@ -38,6 +42,6 @@ public final class AnswersAfterQuestions extends NamedChecker {
         .ifBroken(
             "%d of %d replies are not timestamped after their request", findings.count(), answered)
         .unknownIf(answered == 0, "no replies were recorded")
-        .elseHolds("%d replies, each timestamped after its request", answered);
+        .elseHolds(answered, "%d replies, each timestamped after its request", answered);
   }
 }

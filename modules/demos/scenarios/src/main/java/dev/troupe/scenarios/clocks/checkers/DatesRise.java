@@ -22,8 +22,9 @@ public final class DatesRise extends NamedChecker {
         return broken(story, new Sketch().context(before).culprit(said));
       }
     }
+    int compared = history.calls("said").size() - last.size();
     return last.isEmpty()
         ? unknown("no messages were recorded")
-        : holds("%d nodes, each with increasing timestamps", last.size());
+        : holds(compared, "%d nodes, each with increasing timestamps", last.size());
   }
 }

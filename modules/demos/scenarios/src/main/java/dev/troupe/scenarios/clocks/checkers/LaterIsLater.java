@@ -24,6 +24,6 @@ public final class LaterIsLater extends NamedChecker {
     }
     return pairs.isEmpty()
         ? unknown("no write began after another had completed")
-        : holds("%d writes, each timestamped after all completed ones", pairs.size());
+        : holds(pairs.size(), "%d writes, each timestamped after all completed ones", pairs.size());
   }
 }

@@ -31,6 +31,6 @@ public final class CountsRise extends NamedChecker {
     }
     return compared == 0
         ? unknown("no increment started after another was acknowledged")
-        : holds("%d increments, each on top of the earlier ones", compared);
+        : holds(compared, "%d increments, each on top of the earlier ones", compared);
   }
 }

@@ -16,6 +16,7 @@ public final class EachJobDone extends NamedChecker {
     var completions =
         Values.grouped(history.calls("complete"), it -> Fields.argument(it).text("payload"));
     var findings = findings();
+    int uncertain = 0;
     var jobs = Values.succeeded(history, "enqueue");
     for (Call enqueue : jobs) {
       String payload = Fields.argument(enqueue).text("payload");
@@ -25,6 +26,8 @@ public final class EachJobDone extends NamedChecker {
         findings.add("job %s was never completed", payload);
       } else if (times > 1) {
         findings.add("job %s was completed %d times", payload, times);
+      } else if (times == 0) {
+        uncertain++;
       }
     }
     if (jobs.isEmpty() || Values.succeeded(history, "drain").isEmpty()) {
@@ -34,6 +37,8 @@ public final class EachJobDone extends NamedChecker {
         .ifBroken(
             "%d of %d jobs were not completed exactly once: %s",
             findings.count(), jobs.size(), findings.first())
-        .elseHolds("%d jobs, each completed once", jobs.size());
+        .skip(uncertain, "jobs whose completion got no response")
+        .elseHolds(
+            jobs.size() - uncertain, "%d jobs, each completed once", jobs.size() - uncertain);
   }
 }

@@ -37,9 +37,10 @@ public final class EveryChangeOnce extends NamedChecker {
           seen++;
         }
       }
-      // It cannot have seen changes after its last poll.
       Call newest = watcher.getValue().getLast();
-      missing.tailSet(Fields.result(newest).number("up_to"), false).clear();
+      var later = missing.tailSet(Fields.result(newest).number("up_to"), false);
+      findings.skip(later.size(), "changes after a watcher's last poll");
+      later.clear();
       if (!missing.isEmpty()) {
         findings.add(
             "%s never saw %d changes, the first of them revision %d",
@@ -49,6 +50,7 @@ public final class EveryChangeOnce extends NamedChecker {
     if (written.isEmpty() || seen == 0) {
       return unknown("%d changes were made, and %d seen", written.size(), seen);
     }
-    return findings.elseHolds("%d watchers saw all of %d changes", watchers.size(), written.size());
+    return findings.elseHolds(
+        seen, "%d watchers saw all of %d changes", watchers.size(), written.size());
   }
 }

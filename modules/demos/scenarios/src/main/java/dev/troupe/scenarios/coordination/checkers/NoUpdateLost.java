@@ -27,6 +27,8 @@ public final class NoUpdateLost extends NamedChecker {
     long value = Fields.result(last).number("value");
     String detail =
         "the final count is %d; it must be between %d and %d".formatted(value, min, max);
-    return value < min || value > max ? broken(detail, new Sketch().culprit(last)) : holds(detail);
+    return value < min || value > max
+        ? broken(detail, new Sketch().culprit(last))
+        : holds(min, detail);
   }
 }

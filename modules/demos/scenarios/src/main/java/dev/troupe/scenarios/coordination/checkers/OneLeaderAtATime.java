@@ -49,6 +49,6 @@ public final class OneLeaderAtATime extends NamedChecker {
     }
     return signed.isEmpty()
         ? unknown("no leader acted")
-        : holds("%d leaders, without overlap", last.size());
+        : holds(signed.size(), "%d leaders, without overlap", last.size());
   }
 }

@@ -38,6 +38,8 @@ public final class TheLockGoesOn extends NamedChecker {
     String detail =
         "the longest time without an acquisition was %d ms; %d ms are allowed"
             .formatted(longest / 1_000_000, BOUND.toMillis());
-    return longest > BOUND.toNanos() ? broken(detail, List.of(detail)) : holds(detail);
+    return longest > BOUND.toNanos()
+        ? broken(detail, List.of(detail))
+        : holds(asked.size(), detail);
   }
 }

@@ -15,7 +15,9 @@ public final class TokensRise extends NamedChecker {
   @Override
   public CheckResult check(History history) {
     List<Call> acquired = Values.succeeded(history, "acquire");
+    int compared = 0;
     for (Call call : acquired) {
+      compared += acquired.stream().anyMatch(it -> it.endedBefore(call)) ? 1 : 0;
       for (Call before : acquired) {
         if (before.endedBefore(call) && token(before) >= token(call)) {
           String story = "token %d was issued after token %d".formatted(token(call), token(before));
@@ -25,7 +27,7 @@ public final class TokensRise extends NamedChecker {
     }
     return acquired.size() < 2
         ? unknown("%d tokens were issued; the check needs 2", acquired.size())
-        : holds("%d tokens, strictly increasing", acquired.size());
+        : holds(compared, "%d tokens, strictly increasing", acquired.size());
   }
 
   private static long token(Call acquire) {

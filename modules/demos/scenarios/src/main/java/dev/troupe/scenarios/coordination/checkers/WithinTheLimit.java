@@ -36,6 +36,6 @@ public final class WithinTheLimit extends NamedChecker {
     String detail =
         "up to %d permits in 5 s; a limit of %d per second allows %d"
             .formatted(max, limit, limit * SECONDS);
-    return max > limit * SECONDS ? broken(detail, List.of(detail)) : holds(detail);
+    return max > limit * SECONDS ? broken(detail, List.of(detail)) : holds(granted.size(), detail);
   }
 }

@@ -31,6 +31,6 @@ public final class EachMailedOnce extends NamedChecker {
     return findings
         .ifBroken("%d duplicate letters to %d customers", findings.count(), first.size())
         .unknownIf(first.isEmpty(), "no letters were sent")
-        .elseHolds("%d customers, one letter each", first.size());
+        .elseHolds(first.size(), "%d customers, one letter each", first.size());
   }
 }

@@ -54,8 +54,11 @@ public final class NothingAcknowledgedIsLost extends NamedChecker {
             "%d acknowledged after the last ledger read was invoked: read again at the end",
             unseen)
         .elseHolds(
+            seen.size(),
             "%d acknowledged, all there in %d ledger %s",
-            invoices, reads, reads == 1 ? "read" : "reads");
+            invoices,
+            reads,
+            reads == 1 ? "read" : "reads");
   }
 
   private static Set<String> present(LedgerRead read) {

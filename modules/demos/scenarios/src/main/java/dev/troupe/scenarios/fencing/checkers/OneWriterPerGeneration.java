@@ -48,6 +48,6 @@ public final class OneWriterPerGeneration extends NamedChecker {
     return findings
         .ifBroken(
             "%d of %d generations have more than one writer", findings.count(), writers.size())
-        .elseHolds(held.toString());
+        .elseHolds(writers.size(), held.toString());
   }
 }

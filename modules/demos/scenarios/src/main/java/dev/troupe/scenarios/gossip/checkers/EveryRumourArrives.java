@@ -35,17 +35,24 @@ public final class EveryRumourArrives extends NamedChecker {
     var memberViews =
         Values.grouped(seen.changes(), it -> List.of(it.node(), it.memberView().member()));
     var findings = findings();
+    int checked = 0;
     for (Rumour rumour : said) {
-      inTime(seen, rumour, memberViews, findings);
-      inTheEnd(seen, rumour, last.get(), findings);
+      boolean hasDeadline = inTime(seen, rumour, memberViews, findings);
+      boolean isFinal = inTheEnd(seen, rumour, last.get(), findings);
+      checked += hasDeadline || isFinal ? 1 : 0;
+      if (!hasDeadline) {
+        findings.skip(
+            1, isFinal ? "deadlines after the end of the run" : "updates whose member went down");
+      }
     }
-    String counted = "%d updates, %d nodes".formatted(said.size(), seen.nodes().size());
+    String counted = "%d updates, %d nodes".formatted(checked, seen.nodes().size());
     return findings
         .ifBroken("%s: %d times an update had not arrived", counted, findings.count())
-        .elseHolds(counted + ": each reached all nodes in time");
+        .elseHolds(checked, counted + ": each reached all nodes in time");
   }
 
-  private static void inTime(
+  /** Returns whether the update had a deadline to check. */
+  private static boolean inTime(
       MembershipHistory seen,
       Rumour rumour,
       Map<List<String>, List<Change>> memberViews,
@@ -54,7 +61,7 @@ public final class EveryRumourArrives extends NamedChecker {
     if (due.isEmpty()
         || due.getAsLong() > seen.faults().end()
         || seen.reach().restarted(rumour.member(), rumour.at(), due.getAsLong())) {
-      return;
+      return false;
     }
     for (String node : seen.nodes()) {
       long born = seen.reach().bornBefore(node, due.getAsLong());
@@ -75,13 +82,15 @@ public final class EveryRumourArrives extends NamedChecker {
             known);
       }
     }
+    return true;
   }
 
-  private static void inTheEnd(
+  /** Returns whether the update had to be in the last views. */
+  private static boolean inTheEnd(
       MembershipHistory seen, Rumour rumour, SortedMap<String, View> last, Findings findings) {
     if (!seen.faults().isUpInTheEnd(rumour.member())
         || seen.reach().restarted(rumour.member(), rumour.at(), Long.MAX_VALUE)) {
-      return;
+      return false;
     }
     last.forEach(
         (node, view) -> {
@@ -96,5 +105,6 @@ public final class EveryRumourArrives extends NamedChecker {
                 memberView == null ? "no such member" : memberView);
           }
         });
+    return true;
   }
 }

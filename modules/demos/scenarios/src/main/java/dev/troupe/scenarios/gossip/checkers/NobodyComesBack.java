@@ -41,6 +41,6 @@ public final class NobodyComesBack extends NamedChecker {
         .unknownIf(removals == 0, "nothing to check: no member was removed")
         .ifBroken(
             "%d removals; %d times stale gossip resurrected a member", removals, findings.count())
-        .elseHolds("%d removals, all permanent", removals);
+        .elseHolds(removals, "%d removals, all permanent", removals);
   }
 }

@@ -35,6 +35,9 @@ public final class NobodyFailedNeedlessly extends NamedChecker {
         .ifBroken(
             "%d of %d failure verdicts were about a reachable member",
             findings.count(), failures.size())
-        .elseHolds("%d times a member was seen as failed, each with a cause", failures.size());
+        .elseHolds(
+            seen.releases().size(),
+            "%d times a member was seen as failed, each with a cause",
+            failures.size());
   }
 }

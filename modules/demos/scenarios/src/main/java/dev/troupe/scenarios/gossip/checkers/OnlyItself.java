@@ -9,9 +9,9 @@ import java.util.Map;
 
 /**
  * Checks that gossip about a member is authentic: the update is one that the member published, the
- * release is its initial one, and it is never shown as leaving. Also, the same incarnation and
- * version always have the same content. Failure verdicts come from other members, and are checked
- * by {@link NobodyFailedNeedlessly}.
+ * release is its initial one, and it is shown as leaving only after it was asked to. Also, the same
+ * incarnation and version always have the same content. Failure verdicts come from other members,
+ * and are checked by {@link NobodyFailedNeedlessly}.
  *
  * <p>Unknown if no change was seen.
  */
@@ -30,7 +30,9 @@ public final class OnlyItself extends NamedChecker {
     for (Change change : own) {
       MemberView memberView = change.memberView();
       String release = seen.releases().getOrDefault(memberView.member(), memberView.release());
-      if (memberView.isLeave()) {
+      if (memberView.isLeave()
+          && !seen.faults()
+              .wasAskedToLeave(memberView.member(), change.at() + seen.faults().slack())) {
         findings.add(change + ", which was not told to leave");
       } else if (!memberView.release().equals(release)) {
         findings.add("%s, whose release is %s", change, release);
@@ -47,6 +49,6 @@ public final class OnlyItself extends NamedChecker {
     }
     return findings
         .ifBroken("%d of %d changes were forged", findings.count(), own.size())
-        .elseHolds("%d changes, each made by the member itself", own.size());
+        .elseHolds(own.size(), "%d changes, each made by the member itself", own.size());
   }
 }

@@ -47,6 +47,6 @@ public final class ViewsAgree extends NamedChecker {
         "%d nodes are running, %s is the leader".formatted(views.get().size(), model.leader());
     return findings
         .ifBroken("%d nodes are running, and their views differ", views.get().size())
-        .elseHolds(counted + ", and all views agree");
+        .elseHolds(views.get().size(), counted + ", and all views agree");
   }
 }

@@ -37,7 +37,7 @@ public final class WithinBudget extends NamedChecker {
     return findings
         .unknownIf(accounts == 0, "nothing to check: no node reported ten seconds of traffic")
         .ifBroken(counted)
-        .elseHolds(counted);
+        .elseHolds(accounts, counted);
   }
 
   private static String kilobits(double rate) {

@@ -40,6 +40,6 @@ public final class AllHealthyInTheEnd extends NamedChecker {
     String counted = "%d nodes are running".formatted(up.size());
     return findings
         .ifBroken(counted + ", %d verdicts are not healthy".formatted(findings.count()))
-        .elseHolds(counted + ", and see each other as healthy");
+        .elseHolds(up.size() * (up.size() - 1L), counted + ", and see each other as healthy");
   }
 }

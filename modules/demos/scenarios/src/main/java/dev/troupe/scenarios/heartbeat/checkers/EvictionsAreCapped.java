@@ -36,7 +36,7 @@ public final class EvictionsAreCapped extends NamedChecker {
         "%d failure verdicts; one observer may give %d within 60 s".formatted(failures, cap);
     return findings
         .ifBroken(counted + "; %d exceeded the cap".formatted(findings.count()))
-        .elseHolds(counted);
+        .elseHolds(watched.pairs(), counted);
   }
 
   private static void evaluate(

@@ -29,6 +29,10 @@ public final class NoFlapping extends NamedChecker {
       }
     }
     var findings = findings();
+    long suspicions = watched.changes().stream().filter(Change::isSuspicion).count();
+    findings.skip(
+        suspicions - flaps.values().stream().mapToInt(times -> times).sum(),
+        "suspicions after a pause, a crash or a broken link");
     flaps.forEach(
         (pair, times) -> {
           if (times > MAX_FLAPS) {
@@ -39,7 +43,7 @@ public final class NoFlapping extends NamedChecker {
     String counted =
         "a slow but live peer was marked unhealthy up to %d times by one observer; %d is allowed"
             .formatted(max, MAX_FLAPS);
-    return findings.ifBroken(counted).elseHolds(counted);
+    return findings.ifBroken(counted).elseHolds(watched.pairs(), counted);
   }
 
   private static boolean isOnlyLate(WatchHistory watched, Change change) {

@@ -5,20 +5,21 @@ import dev.troupe.checkers.form.Findings;
 import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import dev.troupe.scenarios.timeline.FaultTimeline.Condition;
+import java.util.LongSummaryStatistics;
 import java.util.OptionalLong;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Checks that a node that stays down for 6 s is suspected by each other node within 3 s, and
  * declared failed within 6 s.
  *
- * <p>These times apply only to regular heartbeats, so an observer is checked only if it saw the
- * node as healthy; all other nodes were running, with clear links to and from it, from 5 s before
- * the crash until the verdict was due; and since both started, no heartbeat between them was late
- * or missing for less than 3 s, which the detector would have adapted to. The history may add slack
- * for a busy machine.
+ * <p>This includes crashes that overlap. If earlier heartbeats were late, or missing for less than
+ * 3 s, the detector has adapted to them and suspects later. It must then declare the failure within
+ * 3 s of its suspicion. An observer that has lost most of its peers must only suspect them. The
+ * history may add slack for a busy machine.
  *
- * <p>Unknown if no node was down for that long. If all crashes coincided with other faults, the
- * check holds and says so.
+ * <p>Unknown if no failure verdict was due.
  */
 public final class TheDeadAreFound extends NamedChecker {
 
@@ -27,90 +28,118 @@ public final class TheDeadAreFound extends NamedChecker {
     var watched = WatchHistory.of(history);
     var findings = findings();
     int deaths = 0;
-    int checked = 0;
-    long slowest = 0;
+    var times = new LongSummaryStatistics();
     for (String dead : watched.nodes()) {
-      for (long death : watched.faults().deaths(dead)) {
-        if (!lasts(watched, dead, death)) {
-          continue;
-        }
-        deaths++;
-        var levels = Levels.before(watched, death);
-        for (String observer : watched.others(dead)) {
-          if (levels.of(observer, dead, death).level() == Level.HEALTHY
-              && isChecked(watched, levels, dead, death, observer)) {
-            checked++;
-            var detection = new Detection(watched, observer, dead, death);
-            var suspected = detection.first(Level.SUSPECT);
-            var failed = detection.first(Level.FAILED);
-            detection.check("suspected", suspected, DetectorBounds.SUSPECTED, findings);
-            detection.check("failed", failed, DetectorBounds.FAILED, findings);
-            slowest = Math.max(slowest, failed.orElse(death) - death);
+      for (long death : new TreeSet<>(watched.faults().deaths(dead))) {
+        if (watched.faults().node(dead).at(death - 1) != Condition.DOWN) {
+          deaths++;
+          for (String observer : watched.others(dead)) {
+            new Detection(watched, observer, dead, death, findings).check().ifPresent(times);
           }
         }
       }
     }
-    if (deaths == 0) {
-      return unknown("nothing to check: no node was down for 6 s");
+    String counted = "%d crashes, %d detections checked".formatted(deaths, times.getCount());
+    if (times.getMax() > 0) {
+      counted += ", the slowest after " + DetectorBounds.seconds(times.getMax());
     }
-    String counted =
-        "%d crashes, %d detections checked, the slowest after %s"
-            .formatted(deaths, checked, DetectorBounds.seconds(slowest));
-    return findings.ifBroken(counted + ", %d late".formatted(findings.count())).elseHolds(counted);
+    return findings
+        .ifBroken("%s, %d late", counted, findings.count())
+        .elseHolds(times.getCount(), counted);
   }
 
-  private static boolean lasts(WatchHistory watched, String dead, long death) {
-    var course = watched.faults().node(dead);
-    long due = death + DetectorBounds.FAILED + watched.faults().slack();
-    boolean diedThen = course.since(death) == death && course.at(death - 1) != Condition.DOWN;
-    boolean stays =
-        course.at(due) == Condition.DOWN
-            && course.times().subSet(death, false, due, true).isEmpty();
-    return diedThen && stays && due <= watched.faults().end();
-  }
+  /** One observer's detection of one crash. Its times are microseconds since the crash. */
+  private record Detection(
+      WatchHistory watched, String observer, String dead, long death, Findings findings) {
 
-  private static boolean isChecked(
-      WatchHistory watched, Levels levels, String dead, long death, String observer) {
-    long from = death - DetectorBounds.CALM;
-    long due = death + DetectorBounds.FAILED + watched.faults().slack();
-    for (String other : watched.others(observer)) {
-      long until = other.equals(dead) ? death : due;
-      boolean calm =
-          watched.hearing(other, observer).isClear(from, until - 1)
-              && watched.hearing(observer, other).isClear(from, until - 1);
-      boolean alone =
-          other.equals(dead) || levels.of(observer, other, death).level() == Level.HEALTHY;
-      if (!calm || !alone) {
-        return false;
+    /** Returns the time of the failure verdict, 0 if it is missing, or empty if none was due. */
+    OptionalLong check() {
+      boolean isRegular = isRegular();
+      long slack = watched.faults().slack();
+      var suspected = first(Level.SUSPECT);
+      var failed = first(Level.FAILED);
+      long adaptation = isRegular ? 0 : Math.max(0, suspected.orElse(0) - DetectorBounds.SUSPECTED);
+      long limit = DetectorBounds.FAILED + adaptation + slack;
+      long due = death + limit;
+      if (due > watched.faults().end() || !stays(dead, Condition.DOWN, death, due)) {
+        return skip("detections of a node that was down too briefly");
       }
+      if (!stays(observer, Condition.UP, death - DetectorBounds.CALM, due)) {
+        return skip("detections by a node that was down or paused");
+      }
+      if (!wasHealthy(dead)
+          || !watched.hearing(dead, observer).isOpen(death - DetectorBounds.CALM, death - 1)) {
+        return skip("detections of a node that was already unreachable");
+      }
+      if (isRegular) {
+        require("suspected", suspected, DetectorBounds.SUSPECTED + slack);
+      } else if (suspected.isEmpty()
+          || changes(dead, due).anyMatch(it -> it.to() == Level.HEALTHY)) {
+        return skip("detections after irregular heartbeats");
+      } else {
+        findings.skip(1, "times to suspicion after irregular heartbeats");
+      }
+      if (hasLostMostPeers(due)) {
+        return skip("failure verdicts of a node that had lost most of its peers");
+      }
+      require("failed", failed, limit);
+      return OptionalLong.of(failed.orElse(0));
     }
-    long lives = Math.max(life(watched, dead, death - 1), life(watched, observer, death - 1));
-    return watched.hearing(dead, observer).isEven(lives, death);
-  }
 
-  /** Returns when the node's incarnation at this time started. */
-  private static long life(WatchHistory watched, String node, long time) {
-    return watched.faults().returns(node).stream()
-        .filter(start -> start <= time)
-        .reduce(Long.MIN_VALUE, Math::max);
-  }
+    private OptionalLong skip(String cases) {
+      findings.skip(1, cases);
+      return OptionalLong.empty();
+    }
 
-  /** One observer's detection of one crash. */
-  private record Detection(WatchHistory watched, String observer, String dead, long death) {
+    private boolean stays(String node, Condition condition, long from, long to) {
+      var course = watched.faults().node(node);
+      return course.at(from) == condition
+          && course.times().subSet(from, false, to, true).stream()
+              .allMatch(time -> course.at(time) == condition);
+    }
 
-    OptionalLong first(Level min) {
+    /** Returns whether the heartbeats were regular since both nodes last started. */
+    private boolean isRegular() {
+      long started =
+          Stream.of(dead, observer)
+              .flatMap(node -> watched.faults().returns(node).stream())
+              .filter(start -> start < death)
+              .reduce(Long.MIN_VALUE, Math::max);
+      return watched.hearing(dead, observer).isEven(started, death);
+    }
+
+    private boolean hasLostMostPeers(long due) {
+      var peers = watched.others(observer);
+      long lost =
+          peers.stream()
+              .filter(
+                  it ->
+                      it.equals(dead) || !wasHealthy(it) || changes(it, due).findAny().isPresent())
+              .count();
+      return lost >= 2 && 2 * lost > peers.size();
+    }
+
+    private boolean wasHealthy(String peer) {
+      return Levels.before(watched, death).of(observer, peer, death).level() == Level.HEALTHY;
+    }
+
+    private Stream<Change> changes(String peer, long until) {
       return watched.changes().stream()
-          .filter(change -> change.node().equals(observer) && change.peer().equals(dead))
-          .filter(change -> change.at() >= death && change.to().compareTo(min) >= 0)
-          .mapToLong(Change::at)
+          .filter(change -> change.node().equals(observer) && change.peer().equals(peer))
+          .filter(change -> change.at() >= death && change.at() <= until);
+    }
+
+    private OptionalLong first(Level min) {
+      return changes(dead, Long.MAX_VALUE)
+          .filter(change -> change.to().compareTo(min) >= 0)
+          .mapToLong(change -> change.at() - death)
           .findFirst();
     }
 
-    void check(String what, OptionalLong at, long bound, Findings findings) {
-      long limit = bound + watched.faults().slack();
-      if (at.isEmpty() || at.getAsLong() - death > limit) {
+    private void require(String what, OptionalLong time, long limit) {
+      if (time.isEmpty() || time.getAsLong() > limit) {
         String when =
-            at.isEmpty() ? "never" : "after " + DetectorBounds.seconds(at.getAsLong() - death);
+            time.isEmpty() ? "never" : "after " + DetectorBounds.seconds(time.getAsLong());
         findings.add(
             "%s: %s died; %s %s it %s, not within %s",
             DetectorBounds.seconds(death),

@@ -30,7 +30,11 @@ abstract class UnjustifiedVerdicts extends NamedChecker {
     }
     return findings
         .ifBroken("%d of %d verdicts were about a reachable peer", findings.count(), checked.size())
-        .elseHolds("%d verdicts, each about an unreachable peer", checked.size());
+        .elseHolds(
+            watched.pairs(),
+            "%d nodes gave %d verdicts, none about a reachable peer",
+            watched.nodes().size(),
+            checked.size());
   }
 
   /**

@@ -58,6 +58,11 @@ record WatchHistory(
     return new View(call, Fields.argument(call).text("node"), levels);
   }
 
+  /** Returns how many pairs of an observer and a peer could have had a verdict. */
+  long pairs() {
+    return views.stream().map(View::node).distinct().count() * (nodes.size() - 1);
+  }
+
   Silence hearing(String peer, String observer) {
     return new Silence(faults, peer, observer);
   }

@@ -45,11 +45,19 @@ public final class EveryNoteIsTold extends NamedChecker {
             call);
       }
     }
+    long recent =
+        history.calls("noted").stream()
+            .filter(it -> new NotesReport(it).at() >= end - SOON)
+            .count();
     return told.isEmpty() || noted.isEmpty()
         ? unknown("too few notes were persisted or delivered")
-        : holds(
-            "%d pages from %d nodes were delivered, each once and in order",
-            told.values().stream().mapToLong(it -> it).sum(), told.size());
+        : findings()
+            .skip(recent, "deadlines of the pages of the last ten seconds")
+            .elseHolds(
+                noted.size(),
+                "%d pages from %d nodes were delivered, each once and in order",
+                told.values().stream().mapToLong(it -> it).sum(),
+                told.size());
   }
 
   private CheckResult violation(String story, Call culprit) {

@@ -34,7 +34,7 @@ public final class FullDiskOnlyRefuses extends NamedChecker {
     }
     return times == 0
         ? unknown("no disk became full and was freed again")
-        : holds("a disk was full %d times, and its node kept running", times);
+        : holds(times, "a disk was full %d times, and its node kept running", times);
   }
 
   private static Optional<String> violation(History history, Call full, Call freed) {

@@ -40,11 +40,10 @@ public final class NothingNotedIsLost extends NamedChecker {
         default -> {}
       }
     }
+    long notes = newest.values().stream().mapToLong(NothingNotedIsLost::last).sum();
     return starts == 0
         ? unknown("no node was restarted")
-        : holds(
-            "%d notes survived %d recoveries",
-            newest.values().stream().mapToLong(NothingNotedIsLost::last).sum(), starts);
+        : holds(notes, "%d notes survived %d recoveries", notes, starts);
   }
 
   private static boolean follows(OptionalLong now, long before) {

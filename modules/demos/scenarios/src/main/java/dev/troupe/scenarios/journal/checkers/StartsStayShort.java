@@ -32,6 +32,8 @@ public final class StartsStayShort extends NamedChecker {
     }
     String detail =
         "recovery replayed at most %d events, for up to %d notes".formatted(max, longest);
-    return longest < LONG ? unknown("%s; the check needs %d notes", detail, LONG) : holds(detail);
+    return longest < LONG
+        ? unknown("%s; the check needs %d notes", detail, LONG)
+        : holds(history.calls("recovered").size(), detail);
   }
 }

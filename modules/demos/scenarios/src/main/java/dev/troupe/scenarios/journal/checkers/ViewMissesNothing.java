@@ -22,10 +22,9 @@ public final class ViewMissesNothing extends NamedChecker {
       }
       seen.put(told.node(), told.last("notes").getAsLong());
     }
+    long notes = seen.values().stream().mapToLong(it -> it).sum();
     return seen.isEmpty()
         ? unknown("no view processed a note")
-        : holds(
-            "%d views processed %d notes, each once and in order",
-            seen.size(), seen.values().stream().mapToLong(it -> it).sum());
+        : holds(notes, "%d views processed %d notes, each once and in order", seen.size(), notes);
   }
 }

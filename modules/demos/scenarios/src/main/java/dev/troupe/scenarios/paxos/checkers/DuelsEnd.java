@@ -36,6 +36,6 @@ public final class DuelsEnd extends NamedChecker {
             .formatted(decrees.size() - undecided.size(), decrees.size());
     return undecided.size() > MAX_UNDECIDED * decrees.size()
         ? broken(detail, undecided)
-        : holds(detail);
+        : holds(decrees.size(), detail);
   }
 }

@@ -30,7 +30,7 @@ public final class OneValuePerDecree extends NamedChecker {
             "%d of %d decrees have conflicting or unproposed values",
             findings.count(), decrees.size())
         .unknownIf(answers == 0, "no client learned a chosen value")
-        .elseHolds("%d answers on %d decrees agree", answers, decrees.size());
+        .elseHolds(answers, "%d answers on %d decrees agree", answers, decrees.size());
   }
 
   private static void evaluate(

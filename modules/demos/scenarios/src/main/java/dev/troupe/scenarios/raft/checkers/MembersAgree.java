@@ -40,7 +40,7 @@ public final class MembersAgree extends NamedChecker {
             "%d keys were read at the end; %d reads got no response",
             last.size(),
             unanswered)
-        .elseHolds("%d keys are the same on all members in the end", last.size());
+        .elseHolds(last.size(), "%d keys are the same on all members in the end", last.size());
   }
 
   private static void compare(String key, Map<String, Call> looks, Findings findings) {

@@ -93,7 +93,10 @@ public final class WritesGoOn extends NamedChecker {
             "%d writes while a minority was faulty; the check needs %d", counted, FEWEST);
       }
       if (late.size() * LATE_ONE_IN <= counted) {
-        return holds(detail);
+        long all = history.calls().stream().filter(Evaluation::isWrite).count();
+        return findings()
+            .skip(all - counted, "writes without a lasting fault, or that needed a faulty node")
+            .elseHolds(counted, detail);
       }
       var sketch = new Sketch();
       late.stream().limit(3).forEach(sketch::culprit);

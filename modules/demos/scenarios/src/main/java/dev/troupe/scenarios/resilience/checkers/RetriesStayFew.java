@@ -22,6 +22,6 @@ public final class RetriesStayFew extends NamedChecker {
     String detail =
         "%d calls caused %d requests to the busiest service; %d are allowed"
             .formatted(calls, arrived, 12L * calls / 10);
-    return 10 * arrived <= 12L * calls ? holds(detail) : broken(detail, List.of(detail));
+    return 10 * arrived <= 12L * calls ? holds(calls, detail) : broken(detail, List.of(detail));
   }
 }

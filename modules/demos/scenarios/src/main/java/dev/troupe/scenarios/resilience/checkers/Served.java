@@ -2,6 +2,7 @@ package dev.troupe.scenarios.resilience.checkers;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.Findings;
 import dev.troupe.checkers.history.History;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -49,7 +50,7 @@ public record Served(String name, int minPercent, boolean alone, UnaryOperator<L
     String detail =
         what.formatted(part, whole) + "; at least %d %% are required".formatted(minPercent);
     return 100 * part >= minPercent * whole
-        ? CheckResult.holds(name, detail)
+        ? new Findings(name).elseHolds(whole, detail)
         : CheckResult.broken(name, detail, List.of(detail));
   }
 }

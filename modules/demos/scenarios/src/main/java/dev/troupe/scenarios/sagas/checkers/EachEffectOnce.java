@@ -20,7 +20,7 @@ import java.util.Optional;
 public final class EachEffectOnce extends OrdersChecker {
 
   @Override
-  String inspect(OrdersHistory seen, ShopRead read, Findings findings) {
+  Checked inspect(OrdersHistory seen, ShopRead read, Findings findings) {
     for (String order : read.effects().keySet()) {
       for (Kind kind : Kind.values()) {
         once(read.done(order, kind), findings);
@@ -31,7 +31,8 @@ public final class EachEffectOnce extends OrdersChecker {
     }
     read.shelves().forEach(shelf -> conserved(read, shelf, findings));
     long effects = read.effects().values().stream().mapToLong(List::size).sum();
-    return "%d effects on %d orders, each once".formatted(effects, read.effects().size());
+    return new Checked(
+        effects, "%d effects on %d orders, each once".formatted(effects, read.effects().size()));
   }
 
   private static void once(List<Effect> same, Findings findings) {

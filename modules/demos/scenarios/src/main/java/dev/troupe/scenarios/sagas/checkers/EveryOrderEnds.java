@@ -19,11 +19,12 @@ import java.util.StringJoiner;
 public final class EveryOrderEnds extends OrdersChecker {
 
   @Override
-  String inspect(OrdersHistory seen, ShopRead read, Findings findings) {
+  Checked inspect(OrdersHistory seen, ShopRead read, Findings findings) {
     Map<State, Integer> ends = new LinkedHashMap<>();
     for (String order : read.orders().keySet()) {
       State state = read.orders().get(order);
       ends.merge(state, 1, Integer::sum);
+      findings.skip(state.needsOperator() ? 1 : 0, "effects of orders left to an operator");
       String wrong = wrong(read, order, state);
       if (!wrong.isEmpty()) {
         findings.add("%s is %s%s", order, state.label(), wrong);
@@ -31,7 +32,7 @@ public final class EveryOrderEnds extends OrdersChecker {
     }
     StringJoiner held = new StringJoiner(", ");
     ends.forEach((state, count) -> held.add(count + " " + state.label()));
-    return held.toString();
+    return new Checked(read.orders().size(), held.toString());
   }
 
   /** What contradicts the state; empty when nothing does. */

@@ -9,7 +9,7 @@ import java.util.List;
 public final class NoParcelWithoutPayment extends OrdersChecker {
 
   @Override
-  String inspect(OrdersHistory seen, ShopRead read, Findings findings) {
+  Checked inspect(OrdersHistory seen, ShopRead read, Findings findings) {
     List<String> shipped = read.effects().keySet().stream().filter(read::shipped).toList();
     for (String order : shipped) {
       if (!read.paid(order)) {
@@ -19,6 +19,6 @@ public final class NoParcelWithoutPayment extends OrdersChecker {
             order, charged ? "refunded" : "never charged", read.standing(order));
       }
     }
-    return "%d parcels, each paid for".formatted(shipped.size());
+    return new Checked(shipped.size(), "%d parcels, each paid for".formatted(shipped.size()));
   }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 public final class NoPaymentWithoutParcel extends OrdersChecker {
 
   @Override
-  String inspect(OrdersHistory seen, ShopRead read, Findings findings) {
+  Checked inspect(OrdersHistory seen, ShopRead read, Findings findings) {
     List<String> paid = read.effects().keySet().stream().filter(read::paid).toList();
     int open = 0;
     int parked = 0;
@@ -31,7 +31,13 @@ public final class NoPaymentWithoutParcel extends OrdersChecker {
       }
     }
     findings.unknownIf(open > 0, "%d orders are paid but not shipped, and still running", open);
-    return "%d paid, %d of them shipped, %d parked or abandoned"
-        .formatted(paid.size(), paid.size() - parked, parked);
+    long charged =
+        read.effects().keySet().stream()
+            .filter(order -> !read.done(order, Effect.Kind.CHARGED).isEmpty())
+            .count();
+    return new Checked(
+        charged,
+        "%d paid, %d of them shipped, %d parked or abandoned"
+            .formatted(paid.size(), paid.size() - parked, parked));
   }
 }

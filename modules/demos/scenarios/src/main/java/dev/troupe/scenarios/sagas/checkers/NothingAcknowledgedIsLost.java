@@ -7,7 +7,7 @@ import java.util.List;
 public final class NothingAcknowledgedIsLost extends OrdersChecker {
 
   @Override
-  String inspect(OrdersHistory seen, ShopRead last, Findings findings) {
+  Checked inspect(OrdersHistory seen, ShopRead last, Findings findings) {
     List<Placement> acknowledged = seen.acknowledged();
     for (Placement placement : acknowledged) {
       seen.reads().stream()
@@ -20,6 +20,7 @@ public final class NothingAcknowledgedIsLost extends OrdersChecker {
                       "%s acknowledged by operation %d, not known to the read that ended with operation %d",
                       placement.order(), placement.call().endIndex(), read.endIndex()));
     }
-    return "%d acknowledged, all known".formatted(acknowledged.size());
+    return new Checked(
+        acknowledged.size(), "%d acknowledged, all known".formatted(acknowledged.size()));
   }
 }

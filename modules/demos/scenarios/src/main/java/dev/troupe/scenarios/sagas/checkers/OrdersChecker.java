@@ -12,8 +12,11 @@ import java.util.List;
  */
 abstract class OrdersChecker extends NamedChecker {
 
-  /** Adds the violations to the findings, and returns the detail for a history without any. */
-  abstract String inspect(OrdersHistory seen, ShopRead read, Findings findings);
+  /** The number of checked cases, and the detail for a history without violations. */
+  record Checked(long cases, String detail) {}
+
+  /** Adds the violations to the findings. */
+  abstract Checked inspect(OrdersHistory seen, ShopRead read, Findings findings);
 
   @Override
   public final CheckResult check(History history) {
@@ -28,9 +31,9 @@ abstract class OrdersChecker extends NamedChecker {
     findings.unknownIf(acknowledged.isEmpty(), "nothing to check: no order was acknowledged");
     findings.unknownIf(
         late > 0, "%d acknowledged after the last read was invoked: read again at the end", late);
-    String detail = inspect(seen, last, findings);
+    Checked checked = inspect(seen, last, findings);
     return findings
         .ifBroken("%d of %d orders: %s", findings.count(), seen.attempts().size(), findings.first())
-        .elseHolds(detail);
+        .elseHolds(checked.cases(), checked.detail());
   }
 }

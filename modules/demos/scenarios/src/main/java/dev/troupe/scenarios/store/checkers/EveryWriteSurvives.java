@@ -40,6 +40,9 @@ public final class EveryWriteSurvives extends NamedChecker {
             "%d writes were acknowledged; %d of them were not read at the end",
             acknowledged.size(),
             unseen)
-        .elseHolds("%d acknowledged writes, all present or overwritten", acknowledged.size());
+        .elseHolds(
+            acknowledged.size(),
+            "%d acknowledged writes, all present or overwritten",
+            acknowledged.size());
   }
 }

@@ -3,6 +3,7 @@ package dev.troupe.scenarios.store.checkers;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.Fields;
 import dev.troupe.checkers.form.NamedChecker;
+import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
 import dev.troupe.checkers.history.Operation.Type;
@@ -14,7 +15,7 @@ import java.util.TreeMap;
  * Checks that no client goes without a successful request for longer than a limit, on either side
  * of a partition. A field of each request has the form {@code CLIENT/NUMBER}.
  *
- * <p>Unknown without requests.
+ * <p>Unknown if no request succeeded.
  */
 public final class EverybodyIsServed extends NamedChecker {
   private final String function;
@@ -64,6 +65,9 @@ public final class EverybodyIsServed extends NamedChecker {
     return findings
         .ifBroken("a client was not served for %d s", longest.toSeconds())
         .unknownIf(servedAt.isEmpty(), "no requests were made")
-        .elseHolds("no client retried for longer than %.1f s", longest.toMillis() / 1e3);
+        .elseHolds(
+            Values.succeeded(history, function).size(),
+            "no client retried for longer than %.1f s",
+            longest.toMillis() / 1e3);
   }
 }

@@ -41,6 +41,6 @@ public final class NoItemLost extends NamedChecker {
             "%d items were added; %d of them were not read at the end",
             added,
             unseen)
-        .elseHolds("%d items added, all present", added);
+        .elseHolds(added, "%d items added, all present", added);
   }
 }

@@ -17,6 +17,7 @@ public final class NobodyIsStale extends NamedChecker {
   public CheckResult check(History history) {
     var store = StoreHistory.of(history);
     var findings = findings();
+    int compared = 0;
     for (ReadResult look : store.looks()) {
       for (Written write : store.key(look.key()).acknowledged()) {
         if (write.call().endedBefore(look.call())) {
@@ -27,6 +28,7 @@ public final class NobodyIsStale extends NamedChecker {
                           .add("%s: %s", look, reason)
                           .context(write.call())
                           .culprit(look.call()));
+          compared++;
         }
       }
     }
@@ -40,7 +42,8 @@ public final class NobodyIsStale extends NamedChecker {
             store.acknowledged().size(),
             store.looks().size(),
             store.unanswered().size())
-        .elseHolds("%d final reads, each with all acknowledged writes", store.looks().size());
+        .elseHolds(
+            compared, "%d final reads, each with all acknowledged writes", store.looks().size());
   }
 
   private static Optional<String> stale(Replacements key, ReadResult look, Written write) {

@@ -36,6 +36,6 @@ public final class NothingInvented extends NamedChecker {
     return findings
         .ifBroken("%d of %d values read were never validly written", findings.count(), values)
         .unknownIf(values == 0, "nothing to check: no value was read")
-        .elseHolds("%d values read, all written", values);
+        .elseHolds(values, "%d values read, all written", values);
   }
 }

@@ -29,7 +29,10 @@ public final class OnlyConcurrentSiblings extends NamedChecker {
         .ifBroken("%d siblings are duplicates or were overwritten", findings.count())
         .unknownIf(store.reads().isEmpty(), "nothing to check: nothing was read")
         .elseHolds(
-            "%d reads, %d of them with siblings, all concurrent", store.reads().size(), beside);
+            store.reads().stream().filter(it -> !it.values().isEmpty()).count(),
+            "%d reads, %d of them with siblings, all concurrent",
+            store.reads().size(),
+            beside);
   }
 
   private static List<String> wrong(Replacements key, ReadResult read) {

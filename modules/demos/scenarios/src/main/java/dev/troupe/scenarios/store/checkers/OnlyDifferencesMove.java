@@ -29,6 +29,6 @@ public final class OnlyDifferencesMove extends NamedChecker {
     if (differing == 0) {
       return unknown(detail);
     }
-    return moved <= WAYS * differing ? holds(detail) : broken(detail, List.of(detail));
+    return moved <= WAYS * differing ? holds(differing, detail) : broken(detail, List.of(detail));
   }
 }

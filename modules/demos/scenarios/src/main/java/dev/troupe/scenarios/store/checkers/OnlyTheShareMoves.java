@@ -26,6 +26,6 @@ public final class OnlyTheShareMoves extends NamedChecker {
     String detail =
         "%d of %d partition replicas moved (%d %%); 25 %% are allowed"
             .formatted(taken.size(), all, 100 * taken.size() / all);
-    return 4L * taken.size() <= all ? holds(detail) : broken(detail, List.of(detail));
+    return 4L * taken.size() <= all ? holds(taken.size(), detail) : broken(detail, List.of(detail));
   }
 }

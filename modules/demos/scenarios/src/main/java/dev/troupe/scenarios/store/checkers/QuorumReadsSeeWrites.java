@@ -38,6 +38,6 @@ public final class QuorumReadsSeeWrites extends NamedChecker {
     return findings
         .ifBroken("%d times a quorum read missed an acknowledged write", findings.count())
         .unknownIf(checked == 0, "nothing to check: no quorum read followed a quorum write")
-        .elseHolds("%d pairs of a write and a later read", checked);
+        .elseHolds(checked, "%d pairs of a write and a later read", checked);
   }
 }

@@ -185,22 +185,52 @@ class WatchCheckersTest {
 
   @Test
   void detectionTimesDoNotApplyToAFaultyObserver() {
-    var missed = "%d detections checked";
     for (Story story :
         List.of(
             Story.calm().fault(15, "paused", 1).fault(15.2, "resumed", 1).link(15, 2, 1, "drop"),
-            Story.calm().link(12, 1, 3, "drop"),
+            Story.calm().link(18, 5, 1, "drop"),
             Story.calm().slow(2, 5, 1, 100, 100).link(3, 5, 1, "pass"),
             Story.calm().fault(5, "paused", 5).fault(7, "resumed", 5),
-            Story.calm().verdict(5, 1, 3, "healthy", "suspect"))) {
+            Story.calm().verdict(5, 1, 5, "healthy", "suspect"))) {
       story.fault(20, "crashed", 5);
       for (int node = 2; node <= 4; node++) {
         story.fails(22.5, node, 5);
       }
       var result = FOUND.check(story.allSay(40, "failed").history());
       assertThat(result.verdict()).as("%s", result).isEqualTo(HOLDS);
-      assertThat(result.detail()).doesNotContain(missed.formatted(4));
+      assertThat(result.detail()).contains("3 detections checked", "; skipped: ");
     }
+  }
+
+  @Test
+  void overlappingCrashesMustBothBeDetected() {
+    var story = Story.calm().fault(20, "crashed", 5).fault(21, "crashed", 4);
+    for (int node = 1; node <= 3; node++) {
+      story.fails(22, node, 5).verdict(23, node, 4, "healthy", "suspect");
+    }
+    checked(FOUND, story.allSay(40, "failed"), BROKEN);
+    for (int node = 1; node <= 3; node++) {
+      story.verdict(26, node, 4, "suspect", "failed");
+    }
+    checked(FOUND, story, HOLDS);
+  }
+
+  @Test
+  void crashOfMostPeersMustBeSuspectedAndIsThenUnknown() {
+    var story =
+        Story.calm().fault(20, "crashed", 3).fault(20, "crashed", 4).fault(20, "crashed", 5);
+    checked(FOUND, story.allSay(40, "suspect"), BROKEN);
+    for (int peer = 3; peer <= 5; peer++) {
+      story.verdict(22, 1, peer, "healthy", "suspect").verdict(22, 2, peer, "healthy", "suspect");
+    }
+    checked(FOUND, story, UNKNOWN);
+    assertThat(FOUND.check(story.history()).detail()).contains("lost most of its peers (6)");
+  }
+
+  @Test
+  void afterIrregularHeartbeatsTheFailureMustFollowTheSuspicion() {
+    checked(FOUND, death(25, 28).slow(2, 5, 1, 100, 900).allSay(40, "failed"), HOLDS);
+    checked(FOUND, death(25, 28.1).slow(2, 5, 1, 100, 900).allSay(40, "failed"), BROKEN);
   }
 
   @Test

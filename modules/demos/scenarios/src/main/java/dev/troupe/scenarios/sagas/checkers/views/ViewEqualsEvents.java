@@ -50,7 +50,7 @@ public final class ViewEqualsEvents extends NamedChecker {
     long entries = due.values().stream().mapToLong(it -> it.payments() + it.refunds()).sum();
     return findings
         .unknownIf(entries == 0, "no payments were made")
-        .elseHolds("%d payments and refunds, each once", entries);
+        .elseHolds(entries, "%d payments and refunds, each once", entries);
   }
 
   private static SortedMap<String, Sums> due(Fields read) {

@@ -26,9 +26,11 @@ public final class ViewKeepsAnswering extends NamedChecker {
   public CheckResult check(History history) {
     long answered = -1;
     long longest = 0;
+    int checked = 0;
     for (Call read : history.calls("report")) {
       long ended = read.completion().orElse(read.invocation()).timeNanos();
       if (answered >= 0) {
+        checked++;
         longest = Math.max(longest, ended - answered);
         if (ended - answered > limit.toNanos()) {
           String story =
@@ -43,6 +45,8 @@ public final class ViewKeepsAnswering extends NamedChecker {
     }
     return answered < 0
         ? unknown("the view has never answered")
-        : holds("never longer than %d ms without an answer", longest / 1_000_000);
+        : findings()
+            .skip(history.calls("report").size() - checked - 1L, "reads before the first answer")
+            .elseHolds(checked, "never longer than %d ms without an answer", longest / 1_000_000);
   }
 }

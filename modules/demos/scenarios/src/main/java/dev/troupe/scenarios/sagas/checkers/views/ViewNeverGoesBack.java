@@ -34,7 +34,11 @@ public final class ViewNeverGoesBack extends NamedChecker {
     }
     return max.size() < 2
         ? unknown("no read showed progress of the view")
-        : holds("%d reads, up to %d events", reads.size(), events(max.lastEntry().getValue()));
+        : holds(
+            reads.size(),
+            "%d reads, up to %d events",
+            reads.size(),
+            events(max.lastEntry().getValue()));
   }
 
   private static long events(Call read) {
