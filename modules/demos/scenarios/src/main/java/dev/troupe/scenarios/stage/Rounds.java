@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -45,6 +46,8 @@ public final class Rounds implements Clients {
         .toList();
   }
 
+  private static final int MAX_ATTEMPTS = 5;
+
   private final ClientContext context;
   private final List<Target> targets;
   private final int firstProcess;
@@ -52,6 +55,7 @@ public final class Rounds implements Clients {
   private final Function<JsonNode, ObjectNode> view;
   private final SortedMap<Integer, JsonNode> said = new TreeMap<>();
   private Predicate<SortedMap<Integer, JsonNode>> wanted = responses -> true;
+  private BiPredicate<String, Reply> needsRetry = (node, reply) -> false;
   private Duration pause = PAUSE;
   private boolean asking;
   private boolean finishing;
@@ -80,6 +84,12 @@ public final class Rounds implements Clients {
   /** Continues until the responses, which are keyed by the target's index, also pass this test. */
   public Rounds until(Predicate<SortedMap<Integer, JsonNode>> test) {
     wanted = test;
+    return this;
+  }
+
+  /** Repeats a request within its round, a few times, if a node's reply passes this test. */
+  public Rounds retrying(BiPredicate<String, Reply> test) {
+    needsRetry = test;
     return this;
   }
 
@@ -150,11 +160,19 @@ public final class Rounds implements Clients {
     if (finishing) {
       invoke(number);
     }
+    send(number, 1);
+  }
+
+  private void send(int number, int attempt) {
     Target target = targets.get(number);
     context.ask(
         target.node(),
         target.question(),
         reply -> {
+          if (attempt < MAX_ATTEMPTS && needsRetry.test(target.node(), reply)) {
+            send(number, attempt + 1);
+            return;
+          }
           var answer = target.answer().apply(reply);
           answer.ifPresent(it -> said.put(number, it));
           if (finishing) {

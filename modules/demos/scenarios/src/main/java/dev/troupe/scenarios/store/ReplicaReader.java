@@ -43,6 +43,7 @@ final class ReplicaReader {
       ring.homes(ring.partition(key)).forEach(replica -> reader.look(key, replica.name()));
     }
     return new Rounds(context, reader.targets, "look", values::view)
+        .retrying(StoreRequests::isFromAnotherReplica)
         .until(reader::isFinal)
         .every(PAUSE);
   }

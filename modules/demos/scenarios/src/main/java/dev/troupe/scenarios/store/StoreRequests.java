@@ -36,6 +36,11 @@ final class StoreRequests {
     return read(reply).filter(body -> texts(body.path("answered")).equals(List.of(replica)));
   }
 
+  /** Some reads ask all replicas, and on a busy machine another one may respond first. */
+  static boolean isFromAnotherReplica(String replica, Reply reply) {
+    return read(reply).isPresent() && readAt(replica, reply).isEmpty();
+  }
+
   static List<String> texts(JsonNode list) {
     return list.valueStream().map(JsonNode::asText).toList();
   }

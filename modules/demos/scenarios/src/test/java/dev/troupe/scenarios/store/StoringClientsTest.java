@@ -36,6 +36,8 @@ class StoringClientsTest {
   private final Map<String, List<String>> carts = new TreeMap<>();
   private final List<JsonNode> written = new ArrayList<>();
   private String answeredBy = "";
+  private int reads;
+  private boolean isEverySecondReadOvertaken;
   private Reply writing = new Reply.Answered(200, JSON.objectNode());
   private Duration time = Duration.ofMillis(1);
   private final ClientContext context =
@@ -63,7 +65,9 @@ class StoringClientsTest {
       return writing;
     }
     var body = JSON.objectNode().put("key", "cart-1").put("context", "seen by " + node);
-    body.putArray("answered").add(answeredBy.isEmpty() ? node : answeredBy);
+    boolean isOvertaken = isEverySecondReadOvertaken && ++reads % 2 == 0;
+    body.putArray("answered")
+        .add(isOvertaken ? "node-3" : answeredBy.isEmpty() ? node : answeredBy);
     var values = body.putArray("values");
     carts.getOrDefault(node, List.of()).forEach(values::add);
     return new Reply.Answered(values.isEmpty() ? 404 : 200, body);
@@ -94,6 +98,15 @@ class StoringClientsTest {
     assertThat(await(clients::ready)).isFalse();
     answeredBy = "";
     assertThat(await(clients::ready)).isTrue();
+  }
+
+  @Test
+  void clientsStartAndSettleAlthoughAnotherReplicaAnswersInEveryRound() {
+    isEverySecondReadOvertaken = true;
+    begin();
+    clients.finish();
+
+    assertThat(await(clients::settled)).isTrue();
   }
 
   @Test
