@@ -37,7 +37,7 @@ class WatchingClusterTest {
             .withFaults(List.of(fault(1, pause, 3), fault(10, crash, 7)));
     var checked = ClusterRun.holds(Watching.job(), script, folder);
     assertThat(checked.figures().get("own-pauses").longValue()).isPositive();
-    assertThat(ClusterRun.detail(checked, "nobody-failed-needlessly")).startsWith("2 verdicts");
+    assertThat(ClusterRun.detail(checked, "nobody-failed-needlessly")).contains("gave 2 verdicts");
     assertThat(ClusterRun.detail(checked, "the-dead-are-found"))
         .startsWith("1 crashes, 2 detections checked");
   }

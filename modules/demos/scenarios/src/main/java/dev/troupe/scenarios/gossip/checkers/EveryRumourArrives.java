@@ -45,6 +45,7 @@ public final class EveryRumourArrives extends NamedChecker {
             1, isFinal ? "deadlines after the end of the run" : "updates whose member went down");
       }
     }
+    findings.unknownIf(checked == 0, "nothing to check: no update had to arrive");
     String counted = "%d updates, %d nodes".formatted(checked, seen.nodes().size());
     return findings
         .ifBroken("%s: %d times an update had not arrived", counted, findings.count())

@@ -10,6 +10,9 @@ final class DetectorBounds {
    */
   static final long BEAT = 600_000;
 
+  /** The detection times apply to links with up to this latency. */
+  static final long DISTANT = 150_000;
+
   /** A silence up to this causes no suspicion. */
   static final long ACCEPTABLE = 1_000_000;
 

@@ -140,26 +140,16 @@ final class Silence {
         && losses.stream().noneMatch(loss -> loss > from && loss <= to);
   }
 
-  /** Returns whether, in addition, no message was delayed. */
-  boolean isClear(long from, long to) {
-    return isOpen(from, to)
-        && stretches.stream()
-            .allMatch(
-                it ->
-                    it.from() >= to
-                        || it.to() <= from
-                        || it.slowest() == 0 && it.backlog() <= from);
-  }
-
   /**
    * Returns whether heartbeats were regular in this interval, so that the documented detection
-   * times apply: none was delayed, and any silence was too long for the detector to adapt to it.
+   * times apply: none was delayed much, and any silence was too long for the detector to adapt to
+   * it.
    */
   boolean isEven(long from, long to) {
     for (Stretch it : stretches) {
       boolean within = it.from() < to && it.to() > from;
       boolean accident = it.to() - it.from() >= DetectorBounds.SUSPECTED && it.to() <= to;
-      if (within && (it.speaks() ? it.slowest() > 0 : !accident)) {
+      if (within && (it.speaks() ? it.slowest() > DetectorBounds.DISTANT : !accident)) {
         return false;
       }
     }

@@ -14,12 +14,13 @@ import java.util.stream.Stream;
  * Checks that a node that stays down for 6 s is suspected by each other node within 3 s, and
  * declared failed within 6 s.
  *
- * <p>This includes crashes that overlap. If earlier heartbeats were late, or missing for less than
- * 3 s, the detector has adapted to them and suspects later. It must then declare the failure within
- * 3 s of its suspicion. An observer that has lost most of its peers must only suspect them. The
- * history may add slack for a busy machine.
+ * <p>This includes crashes that overlap, and links with up to 150 ms of latency. An observer that
+ * has lost most of its peers must only suspect them. If earlier heartbeats were later than that, or
+ * missing for less than 3 s, the detector has adapted to them and no time is promised: such a
+ * detection counts if it came while the node was down, and is skipped otherwise. The history may
+ * add slack for a busy machine.
  *
- * <p>Unknown if no failure verdict was due.
+ * <p>Unknown if all detections were skipped.
  */
 public final class TheDeadAreFound extends NamedChecker {
 
@@ -54,12 +55,12 @@ public final class TheDeadAreFound extends NamedChecker {
 
     /** Returns the time of the failure verdict, 0 if it is missing, or empty if none was due. */
     OptionalLong check() {
-      boolean isRegular = isRegular();
+
       long slack = watched.faults().slack();
       var suspected = first(Level.SUSPECT);
       var failed = first(Level.FAILED);
-      long adaptation = isRegular ? 0 : Math.max(0, suspected.orElse(0) - DetectorBounds.SUSPECTED);
-      long limit = DetectorBounds.FAILED + adaptation + slack;
+
+      long limit = DetectorBounds.FAILED + slack;
       long due = death + limit;
       if (due > watched.faults().end() || !stays(dead, Condition.DOWN, death, due)) {
         return skip("detections of a node that was down too briefly");
@@ -71,14 +72,14 @@ public final class TheDeadAreFound extends NamedChecker {
           || !watched.hearing(dead, observer).isOpen(death - DetectorBounds.CALM, death - 1)) {
         return skip("detections of a node that was already unreachable");
       }
-      if (isRegular) {
-        require("suspected", suspected, DetectorBounds.SUSPECTED + slack);
-      } else if (suspected.isEmpty()
-          || changes(dead, due).anyMatch(it -> it.to() == Level.HEALTHY)) {
-        return skip("detections after irregular heartbeats");
-      } else {
-        findings.skip(1, "times to suspicion after irregular heartbeats");
+      if (!isRegular()) {
+        if (failed.isEmpty() || !stays(dead, Condition.DOWN, death, death + failed.getAsLong())) {
+          return skip("missing failure verdicts after irregular heartbeats");
+        }
+        findings.skip(1, "time limits after irregular heartbeats");
+        return failed;
       }
+      require("suspected", suspected, DetectorBounds.SUSPECTED + slack);
       if (hasLostMostPeers(due)) {
         return skip("failure verdicts of a node that had lost most of its peers");
       }

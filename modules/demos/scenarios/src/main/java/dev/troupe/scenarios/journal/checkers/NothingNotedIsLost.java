@@ -31,7 +31,10 @@ public final class NothingNotedIsLost extends NamedChecker {
             if (before != null && !follows(told.last("notes"), last(before))) {
               String story =
                   "%s had acknowledged notes 1-%d, but later had %s"
-                      .formatted(told.node(), last(before), told.spans("notes"));
+                      .formatted(
+                          told.node(),
+                          last(before),
+                          told.spans("notes").isEmpty() ? "none" : told.spans("notes"));
               return broken(story, new Sketch().context(before).culprit(call));
             }
             starts += before != null && call.function().equals("recovered") ? 1 : 0;

@@ -83,7 +83,7 @@ class MembershipCheckersTest {
 
   @Test
   void restartedMemberNeedNotRepeatItsUpdates() {
-    arrives(lateFor3().restarted(3, 4, 1).allSee(30, 0), HOLDS);
+    arrives(lateFor3().restarted(3, 4, 1).allSee(30, 0), UNKNOWN);
     arrives(lateFor3().restarted(3, 4, 2).allSee(30, 0), BROKEN);
   }
 
@@ -204,6 +204,14 @@ class MembershipCheckersTest {
     itself(Story.calm().sees(2, 2, memberView(1, "up", 1, 2, "forged", 0)), BROKEN);
     itself(Story.calm().sees(2, 2, memberView(1, "leaving", 1, 2, "0.1.0", 0)), BROKEN);
     itself(Story.calm().sees(2, 2, memberView(1, "left", 1, 2, "0.1.0", 0)), BROKEN);
+  }
+
+  @Test
+  void memberMayLeaveOnlyAfterItWasAskedTo() {
+    var left = memberView(1, "left", 1, 2, "0.1.0", 0);
+    itself(Story.calm().fault(1, "asked-to-leave", 1).sees(2, 2, left), HOLDS);
+    itself(Story.calm().fault(1, "asked-to-leave", 3).sees(2, 2, left), BROKEN);
+    itself(Story.calm().sees(2, 2, left).fault(3, "asked-to-leave", 1), BROKEN);
   }
 
   @Test

@@ -228,9 +228,9 @@ class WatchCheckersTest {
   }
 
   @Test
-  void afterIrregularHeartbeatsTheFailureMustFollowTheSuspicion() {
+  void detectionTimesApplyToDistantNodesButNotToIrregularHeartbeats() {
     checked(FOUND, death(25, 28).slow(2, 5, 1, 100, 900).allSay(40, "failed"), HOLDS);
-    checked(FOUND, death(25, 28.1).slow(2, 5, 1, 100, 900).allSay(40, "failed"), BROKEN);
+    checked(FOUND, death(25, 28).slow(2, 5, 1, 50, 100).allSay(40, "failed"), BROKEN);
   }
 
   @Test
