@@ -305,7 +305,10 @@ class ManualTest {
         .reduce("", String::concat);
   }
 
-  /** Each settings block is part of a file that is in use, or a node accepts it. */
+  /**
+   * Each settings block is part of a file that is in use, or a node accepts it. {@code
+   * ManualScriptsTest} runs the blocks that are scripts.
+   */
   @Test
   void everySettingExists() {
     var files = new ArrayList<String>();
@@ -314,7 +317,8 @@ class ManualTest {
     blocks(
         "hocon",
         (page, settings) -> {
-          if (files.stream().noneMatch(file -> file.contains(settings))) {
+          if (files.stream().noneMatch(file -> file.contains(settings))
+              && !ConfigFactory.parseString(settings).root().containsKey("workload")) {
             NodeConfig.over(withoutPlugins(ConfigFactory.parseString(settings)));
           }
         });

@@ -51,8 +51,8 @@ class SuccessionTest {
       value = DemoCluster.class,
       names = {"INVOICES", "REGISTERS", "COORDINATION"})
   void successorLeadsWithinASecond(DemoCluster play, @TempDir Path folder) throws Exception {
-    int nodes = script(play, List.of(), folder).nodes();
-    var script = script(play, eachInTurn(nodes), folder);
+    int nodes = play == DemoCluster.REGISTERS ? 5 : 3;
+    var script = script(play, nodes, folder);
     var run = ScenarioRunner.pattern(script, SimulatedStage.fast(), 1).result().recording();
     var millis = successions(run.events());
     assertThat(millis).isNotEmpty();
@@ -62,9 +62,8 @@ class SuccessionTest {
         .isLessThan(1_000);
   }
 
-  private static Script script(DemoCluster play, List<Fault> faults, Path folder)
-      throws IOException {
-    Files.writeString(folder.resolve("paused.conf"), play.script(faults));
+  private static Script script(DemoCluster play, int nodes, Path folder) throws IOException {
+    Files.writeString(folder.resolve("paused.conf"), play.script(nodes, eachInTurn(nodes)));
     return Scripts.named("paused", folder);
   }
 

@@ -159,7 +159,9 @@ public final class RunCommand implements Callable<Integer> {
     Script script = nodes == null ? named : resized(named, folder);
     PrintWriter terminal = spec.commandLine().getOut();
     terminal.println(script.name());
-    terminal.println(TextFormat.wrapped(script.story(), "  "));
+    if (!script.story().isEmpty()) {
+      terminal.println(TextFormat.wrapped(script.story(), "  "));
+    }
     int code =
         seeds == null ? playOne(script, folder, terminal) : playAll(script, folder, terminal);
     terminal.println("files:  " + folder.toAbsolutePath());

@@ -2,6 +2,7 @@ package dev.troupe.cli.up;
 
 import dev.troupe.harness.world.World;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.fault.ProcessFault;
 import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -16,7 +17,7 @@ import java.util.List;
  */
 record Console(World world, PrintWriter out, Runnable quit) {
 
-  static final String HELP = "Type: crash NODE, restart NODE, pause NODE, resume NODE, help, quit";
+  static final String HELP = "Type: kill NODE, restart NODE, pause NODE, resume NODE, help, quit";
 
   /**
    * Reads commands on its own thread, and executes them on the world's event loop. End of input
@@ -35,7 +36,7 @@ record Console(World world, PrintWriter out, Runnable quit) {
         case "" -> {}
         case "help" -> out.println(HELP);
         case "quit" -> quit.run();
-        case "crash" -> world.crash(node(words));
+        case "kill", "crash" -> world.inject(node(words), ProcessFault.KILL);
         case "restart" -> world.restart(node(words));
         case "pause" -> world.pause(node(words));
         case "resume" -> world.resume(node(words));

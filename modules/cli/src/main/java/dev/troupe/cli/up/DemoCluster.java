@@ -37,7 +37,7 @@ public enum DemoCluster {
       Ordering::moving,
       Hints.SHOP
           + """
-                    crash node-2    (its orders go on elsewhere; back by: restart node-2)
+                    kill node-2    (its orders go on elsewhere; back by: restart node-2)
             """),
   STORE(
       "A store",
@@ -50,7 +50,7 @@ public enum DemoCluster {
               %2$s store put cart bread     # knows of no other: now they are siblings
               %2$s store get cart
               %2$s store put cart 'ale, bread' --context CONTEXT
-              crash node-2    (here, and back by: restart node-2)
+              kill node-2    (here, and back by: restart node-2)
               %2$s store hints
               %2$s store ring     # then Ctrl-C, and the same with --data FOLDER and more --nodes
               curl '%1$s/store/cart?level=one'
@@ -68,7 +68,7 @@ public enum DemoCluster {
               curl -d '{"to":"node-2"}' %1$s/groups/registers/leader
               curl -X DELETE %1$s/groups/registers/members/node-3
               curl -X PUT '%1$s/groups/registers/members/node-3?as=learner'      # then as=voter
-              crash node-2    (here, and back by: restart node-2)
+              kill node-2    (here, and back by: restart node-2)
       """),
   COORDINATION(
       "Coordination",
@@ -91,7 +91,7 @@ public enum DemoCluster {
               curl -d '{"payload":"mail Ada"}' %1$s/jobs/mails
               curl '%1$s/jobs/mails'
               curl -X POST '%1$s/limits/mails/permits?per_second=1'     # a few times, quickly
-              crash node-2    (here, and back by: restart node-2)
+              kill node-2    (here, and back by: restart node-2)
       """);
 
   /** Suggestions that several applications share. */
@@ -142,7 +142,8 @@ public enum DemoCluster {
    * Returns a scenario script with these manual faults, and this application's workload, checkers
    * and twin.
    */
-  public String script(List<Fault> faults) {
-    return ScriptWriter.text(Scripts.named(scenario, Installation.scenarios()).byHand(faults));
+  public String script(int nodes, List<Fault> faults) {
+    return ScriptWriter.text(
+        Scripts.named(scenario, Installation.scenarios()).byHand(nodes, faults));
   }
 }

@@ -193,7 +193,7 @@ public final class UpCommand implements Callable<Integer> {
         .withArchiveCache(Installation.archives());
   }
 
-  private static LivePage.About about(ClusterWorld world, DemoCluster play, Job job) {
+  private LivePage.About about(ClusterWorld world, DemoCluster play, Job job) {
     var addresses = new TreeMap<String, URI>();
     world.nodes().forEach(node -> addresses.put(node, world.http(node)));
     return new LivePage.About(
@@ -203,7 +203,9 @@ public final class UpCommand implements Callable<Integer> {
         job.marks().unlisted("pre-candidate", "gossip-traffic"),
         play.pattern,
         Optional.of(
-            new LivePage.ByHand(play::script, Installation.command() + " run by-hand.conf")));
+            new LivePage.ByHand(
+                faults -> play.script(nodes, faults),
+                Installation.command() + " run by-hand.conf")));
   }
 
   private static void introduce(

@@ -24,9 +24,14 @@ class ConsoleTest {
     console.obey("  resume   node-1 ");
     console.obey("crash ledger");
     console.obey("restart ledger");
+    console.obey("kill node-1");
     assertThat(world.deeds())
         .containsExactly(
-            "0.0 pause node-1", "0.0 resume node-1", "0.0 crash ledger", "0.0 restart ledger");
+            "0.0 pause node-1",
+            "0.0 resume node-1",
+            "0.0 kill ledger",
+            "0.0 restart ledger",
+            "0.0 kill node-1");
     assertThat(out.toString()).isEmpty();
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.scenarios;
 
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.checkers.Verdict;
 import dev.troupe.checkers.history.HistoryRecorder;
 import dev.troupe.harness.run.Run;
@@ -144,7 +145,9 @@ public record ScenarioRunner(
   }
 
   private CompletedRun runPattern(NodeProgram cast) {
-    String title = "Pattern: " + String.join(", ", script.patterns());
+    String title =
+        "Pattern: "
+            + (script.patterns().isEmpty() ? job().name() : String.join(", ", script.patterns()));
     return play("pattern", cast, raftTrace, title, it -> RunChecker.pattern(script, it));
   }
 
@@ -184,7 +187,9 @@ public record ScenarioRunner(
       Function<Run.Result, RunResult> checker) {
     Optional<Path> own = folder.map(all -> makeFolder(all.resolve(name)));
     Consumer<String> told = line -> progress.accept(name + ": " + line);
-    Map<String, Object> more = raft.isPresent() ? RaftTrace.SETTINGS : Map.of();
+    var more =
+        ConfigFactory.parseMap(raft.isPresent() ? RaftTrace.SETTINGS : Map.of())
+            .withFallback(script.settings());
     var faults = script.faults().stream().map(Fault::action).toList();
     var side = new Stage.Side(job(), cast, script.nodes(), seed, own, more, faults);
     try (var scene = stage.open(side, told);

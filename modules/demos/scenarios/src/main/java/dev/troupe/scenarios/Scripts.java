@@ -1,8 +1,12 @@
 package dev.troupe.scenarios;
 
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.core.node.NodeId;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.ScriptParser;
 import dev.troupe.harness.script.ScriptWriter;
+import dev.troupe.node.NodeConfig;
+import dev.troupe.node.endpoints.EndpointSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,7 +33,7 @@ public final class Scripts {
     if (!Files.isRegularFile(file)) {
       throw new UnknownScenarioException(name, folder, names(folder));
     }
-    return new ScriptParser(JobRegistry.vocabulary()).parse(file);
+    return parser().parse(file);
   }
 
   /**
@@ -38,8 +42,7 @@ public final class Scripts {
    * @throws dev.troupe.harness.script.ScriptException with every problem
    */
   public static Script written(Script script, Path file) {
-    return new ScriptParser(JobRegistry.vocabulary())
-        .parse(ScriptWriter.write(script, file).source());
+    return parser().parse(ScriptWriter.write(script, file).source());
   }
 
   /**
@@ -58,6 +61,23 @@ public final class Scripts {
     } catch (IOException e) {
       throw new UncheckedIOException(
           "cannot read the scenario folder %s: %s".formatted(folder, e), e);
+    }
+  }
+
+  private static ScriptParser parser() {
+    return new ScriptParser(JobRegistry.vocabulary(), Scripts::checkSettings);
+  }
+
+  /** Prepares each node's roles, which reads their settings and starts nothing. */
+  private static void checkSettings(Script script) {
+    var job = JobRegistry.job(script);
+    var nodes = job.nodes(script.nodes());
+    var config =
+        NodeConfig.over(
+            script.settings().withFallback(ConfigFactory.parseMap(job.nodeSettings(nodes))));
+    for (var node : nodes) {
+      job.roles().starters(new NodeId(node.id()), node.roles(), config);
+      EndpointSettings.from(config, node.roles());
     }
   }
 }

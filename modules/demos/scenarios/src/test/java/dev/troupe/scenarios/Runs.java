@@ -64,6 +64,7 @@ public final class Runs {
         "A story.",
         3,
         new Workload("invoicing", ConfigFactory.empty()),
+        ConfigFactory.empty(),
         List.of(),
         Duration.ofSeconds(10),
         expect,

@@ -1,12 +1,9 @@
 package dev.troupe.harness.script;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
-import dev.troupe.core.settings.SettingsException;
-import dev.troupe.node.NodeConfig;
 import dev.troupe.simulation.fault.DiskCondition;
 import dev.troupe.simulation.fault.FaultAction;
 import dev.troupe.simulation.fault.FaultAction.ClockDrift;
@@ -41,22 +38,6 @@ record FaultParser(Vocabulary.Words words, Optional<Integer> nodes, Problems pro
           .flatMap(List::stream)
           .toList();
   private static final Pattern NODE = Pattern.compile("node-(\\d{1,6})");
-
-  /** Settings that the launcher chooses for each node. */
-  private static final List<String> LAUNCHER_SETTINGS =
-      List.of(
-          "troupe.node-name",
-          "troupe.data-directory",
-          "troupe.node.id",
-          "troupe.node.roles",
-          "troupe.node.data",
-          "troupe.node.trace",
-          "troupe.node.messages",
-          "troupe.node.http.host",
-          "troupe.node.http.port",
-          "pekko.remote.artery.canonical",
-          "pekko.remote.artery.bind",
-          "pekko.cluster.seed-nodes");
 
   Optional<Fault> parse(ConfigValue value) {
     if (!(value instanceof ConfigObject object)) {
@@ -162,30 +143,19 @@ record FaultParser(Vocabulary.Words words, Optional<Integer> nodes, Problems pro
       case JUMP -> fault.shift("by").map(ClockJump::new);
       case DRIFT -> fault.pace("rate").map(ClockDrift::new);
       case DISK_SLOW -> fault.duration("latency", false).map(DiskCondition::slow);
-      case RECONFIGURE -> fault.section("settings").flatMap(this::settings).map(Reconfigure::new);
+      case RECONFIGURE -> fault.section("settings").map(this::settings).map(Reconfigure::new);
       default -> Optional.of(keyword.action);
     };
   }
 
   /** Checks the keys. Only the node itself can check the values, when it restarts. */
-  private Optional<Config> settings(Section section) {
+  private Config settings(Section section) {
     Config settings = section.values().toConfig();
     if (settings.entrySet().isEmpty()) {
       problems.add(section.origin(), "'settings' is empty: add a setting, or use 'kill'");
     }
-    LAUNCHER_SETTINGS.stream()
-        .filter(settings::hasPath)
-        .forEach(
-            path ->
-                problems.add(
-                    section.origin(), "'settings' cannot change %s: the launcher sets it", path));
-    try {
-      NodeConfig.over(settings);
-      return Optional.of(settings);
-    } catch (SettingsException | ConfigException e) {
-      problems.add(section.origin(), "%s", e.getMessage());
-      return Optional.empty();
-    }
+    new SettingsBlock(section).checkKeys();
+    return settings;
   }
 
   private static Optional<Fault.Action> roll(Section roll) {

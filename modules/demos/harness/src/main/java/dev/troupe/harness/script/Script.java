@@ -1,5 +1,6 @@
 package dev.troupe.harness.script;
 
+import com.typesafe.config.Config;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -9,10 +10,11 @@ import java.util.Optional;
  * A validated scenario script.
  *
  * @param name in kebab case
- * @param patterns the patterns that it demonstrates, at least one
- * @param story a description in a few sentences
+ * @param patterns the patterns that it demonstrates, if any
+ * @param story a description in a few sentences, or empty
  * @param nodes the number of nodes {@code node-1} to {@code node-N}; a workload may add others
  * @param workload what the nodes and clients do
+ * @param settings settings for all nodes, which override those of the workload
  * @param faults the faults, in file order
  * @param settle how long the system may take to recover after the last fault is healed
  * @param expect the checks that must hold, at least one
@@ -26,6 +28,7 @@ public record Script(
     String story,
     int nodes,
     Workload workload,
+    Config settings,
     List<Fault> faults,
     Duration settle,
     List<String> expect,
@@ -43,36 +46,41 @@ public record Script(
   /** Returns a copy with other faults. */
   public Script withFaults(List<Fault> others) {
     return new Script(
-        name, patterns, story, nodes, workload, others, settle, expect, reached, twin, source);
+        name, patterns, story, nodes, workload, settings, others, settle, expect, reached, twin,
+        source);
   }
 
   /** Returns a copy with another number of nodes. */
   public Script withNodes(int others) {
     return new Script(
-        name, patterns, story, others, workload, faults, settle, expect, reached, twin, source);
+        name, patterns, story, others, workload, settings, faults, settle, expect, reached, twin,
+        source);
   }
 
   /** Returns a copy with another workload. */
   public Script withWorkload(Workload other) {
     return new Script(
-        name, patterns, story, nodes, other, faults, settle, expect, reached, twin, source);
+        name, patterns, story, nodes, other, settings, faults, settle, expect, reached, twin,
+        source);
   }
 
   /** Returns a copy with another description. */
   public Script told(String other) {
     return new Script(
-        name, patterns, other, nodes, workload, faults, settle, expect, reached, twin, source);
+        name, patterns, other, nodes, workload, settings, faults, settle, expect, reached, twin,
+        source);
   }
 
   /** Returns a script with these manual faults, the same workload and checks, and no conditions. */
-  public Script byHand(List<Fault> others) {
+  public Script byHand(int liveNodes, List<Fault> others) {
     return new Script(
         "by-hand",
         patterns,
         "Faults injected by hand, with the workload, the checks and the twin of %s."
             .formatted(name),
-        nodes,
+        liveNodes,
         workload,
+        settings,
         others,
         settle,
         expect,
@@ -84,7 +92,8 @@ public record Script(
   /** Returns a copy with another source file. */
   Script from(Path file) {
     return new Script(
-        name, patterns, story, nodes, workload, faults, settle, expect, reached, twin, file);
+        name, patterns, story, nodes, workload, settings, faults, settle, expect, reached, twin,
+        file);
   }
 
   /**

@@ -13,8 +13,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -30,6 +33,7 @@ public final class ScriptParser {
           "description",
           "nodes",
           "workload",
+          "settings",
           "faults",
           "settle",
           "expect",
@@ -39,9 +43,19 @@ public final class ScriptParser {
   static final Pattern KEBAB = Pattern.compile("[a-z0-9]+(-[a-z0-9]+)*");
 
   private final Vocabulary vocabulary;
+  private final Consumer<Script> settingsCheck;
 
   public ScriptParser(Vocabulary vocabulary) {
+    this(vocabulary, script -> {});
+  }
+
+  /**
+   * @param settingsCheck reads a script's settings as its nodes will, and throws if they would
+   *     reject a value
+   */
+  public ScriptParser(Vocabulary vocabulary, Consumer<Script> settingsCheck) {
     this.vocabulary = vocabulary;
+    this.settingsCheck = settingsCheck;
   }
 
   /**
@@ -53,11 +67,17 @@ public final class ScriptParser {
     Problems problems = new Problems(file);
     Config config = config(text(file, problems), problems);
     Section root = new Section("the script", config.root(), problems).allow(KEYS);
-    Optional<String> name = kebab(root, "name");
-    List<String> patterns = root.names("pattern", "pattern", Optional.empty(), 1);
-    Optional<String> story = root.text("description", "a description in a few sentences");
+    Optional<String> name = root.has("name") ? kebab(root, "name") : Optional.of(nameOf(file));
+    List<String> patterns =
+        root.has("pattern") ? root.names("pattern", "pattern", Optional.empty(), 1) : List.of();
+    Optional<String> story =
+        root.has("description")
+            ? root.text("description", "a description in a few sentences")
+            : Optional.of("");
     Optional<Integer> nodes = root.count("nodes");
     Optional<Workload> workload = root.section("workload").flatMap(this::workload);
+    Optional<Section> settings = root.has("settings") ? root.section("settings") : Optional.empty();
+    settings.map(SettingsBlock::new).ifPresent(SettingsBlock::checkAllKeys);
     var words = vocabulary.of(workload.map(Workload::kind));
     List<Fault> faults = faults(root, words, nodes, problems);
     Optional<Duration> settle =
@@ -74,18 +94,33 @@ public final class ScriptParser {
     if (!problems.none()) {
       throw problems.exception();
     }
-    return new Script(
-        name.orElseThrow(),
-        patterns,
-        story.orElseThrow().strip().replaceAll("\\s+", " "),
-        nodes.orElseThrow(),
-        workload.orElseThrow(),
-        faults,
-        settle.orElseThrow(),
-        expect,
-        reached,
-        twin,
-        file);
+    var script =
+        new Script(
+            name.orElseThrow(),
+            patterns,
+            story.orElseThrow().strip().replaceAll("\\s+", " "),
+            nodes.orElseThrow(),
+            workload.orElseThrow(),
+            settings.map(it -> it.values().toConfig()).orElse(ConfigFactory.empty()),
+            faults,
+            settle.orElseThrow(),
+            expect,
+            reached,
+            twin,
+            file);
+    settings.map(SettingsBlock::new).ifPresent(it -> it.check(() -> settingsCheck.accept(script)));
+    if (!problems.none()) {
+      throw problems.exception();
+    }
+    return script;
+  }
+
+  /** Returns the file's name in kebab case, without its extension. */
+  private static String nameOf(Path file) {
+    String stem =
+        file.getFileName().toString().replaceFirst("\\.[^.]*$", "").toLowerCase(Locale.ROOT);
+    var words = KEBAB.matcher(stem).results().map(MatchResult::group).toList();
+    return words.isEmpty() ? "scenario" : String.join("-", words);
   }
 
   /** The name becomes part of file names. */

@@ -38,10 +38,17 @@ public final class ScriptWriter {
   public static String text(Script script) {
     var text = new StringBuilder();
     line(text, "name", script.name());
-    line(text, "pattern", names(script.patterns()));
-    line(text, "description", ConfigUtil.quoteString(script.story()));
+    if (!script.patterns().isEmpty()) {
+      line(text, "pattern", names(script.patterns()));
+    }
+    if (!script.story().isEmpty()) {
+      line(text, "description", ConfigUtil.quoteString(script.story()));
+    }
     line(text, "nodes", Integer.toString(script.nodes()));
     line(text, "workload", workload(script.workload()));
+    if (!script.settings().isEmpty()) {
+      line(text, "settings", Values.shown(script.settings()));
+    }
     var faults = script.faults().stream().map(fault -> "  " + fault(fault) + "\n");
     line(text, "faults", faults.collect(Collectors.joining("", "[\n", "]")));
     line(text, "settle", time(script.settle()));

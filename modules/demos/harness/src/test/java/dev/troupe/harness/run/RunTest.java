@@ -416,6 +416,7 @@ class RunTest {
             "A story.",
             3,
             new Workload("invoicing", ConfigFactory.empty()),
+            ConfigFactory.empty(),
             faults,
             Duration.ofSeconds(10),
             List.of("every-invoice-once"),

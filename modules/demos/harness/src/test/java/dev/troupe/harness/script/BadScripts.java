@@ -243,11 +243,7 @@ final class BadScripts {
             "choose one of every-invoice-once, one-writer"),
         new Bad("nodes    = 3", "nodes    = 1", 9, "target 'followers' does not exist: nodes = 1"),
         // Missing and contradictory parts.
-        new Bad(
-            "description = \"A leader pauses past its lease.\"",
-            "",
-            1,
-            "the script needs 'description', a description in a few sentences"),
+
         new Bad("kind = invoicing, ", "", 6, "'workload' needs 'kind', one of invoicing, counting"),
         new Bad(", for = 5s", "", 8, "a fault needs 'for', a duration"),
         new Bad(", for = 1500ms", "", 11, "a fault needs 'for'"),

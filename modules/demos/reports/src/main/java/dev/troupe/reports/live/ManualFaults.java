@@ -1,10 +1,10 @@
 package dev.troupe.reports.live;
 
+import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Target;
 import dev.troupe.harness.world.World;
 import dev.troupe.simulation.fault.DiskCondition;
-import dev.troupe.simulation.fault.FaultAction;
 import dev.troupe.simulation.fault.FaultAction.ClockJump;
 import dev.troupe.simulation.fault.LinkRule;
 import dev.troupe.simulation.fault.ProcessFault;
@@ -46,6 +46,25 @@ final class ManualFaults {
 
   ManualFaults(World world) {
     this.world = world;
+    world.onTrace(this::record);
+  }
+
+  /**
+   * Takes the faults of processes from the trace, so that those typed in the terminal are saved
+   * too.
+   */
+  private void record(TraceEvent event) {
+    String node = event.node();
+    switch (event.what()) {
+      case "paused" -> begin("pause " + node, new Fault.OnNodes(target(node), ProcessFault.PAUSE));
+      case "resumed" -> end("pause " + node);
+      case "crashed" -> {
+        begin("kill " + node, new Fault.OnNodes(target(node), ProcessFault.KILL));
+        end("pause " + node);
+      }
+      case "restarted" -> end("kill " + node);
+      default -> {}
+    }
   }
 
   /**
@@ -54,19 +73,10 @@ final class ManualFaults {
   void obey(Click click) {
     String node = known(click.node());
     switch (click.act()) {
-      case "pause" -> inject("pause", node, ProcessFault.PAUSE);
-      case "resume" -> {
-        world.resume(node);
-        end("pause " + node);
-      }
-      case "crash" -> {
-        inject("crash", node, ProcessFault.CRASH);
-        end("pause " + node);
-      }
-      case "restart" -> {
-        world.restart(node);
-        end("crash " + node);
-      }
+      case "pause" -> world.pause(node);
+      case "resume" -> world.resume(node);
+      case "kill", "crash" -> world.inject(node, ProcessFault.KILL);
+      case "restart" -> world.restart(node);
       case "cut" -> link(node, known(click.to()), new LinkRule.Stall());
       case "lose" -> link(node, known(click.to()), new LinkRule.Drop());
       case "slow" ->
@@ -80,22 +90,20 @@ final class ManualFaults {
         world.inject(node, jump);
         over.add(new Done(world.now(), new Fault.OnNodes(target(node), jump), Optional.empty()));
       }
-      case "fill-disk" -> inject("disk", node, DiskCondition.FULL);
+      case "fill-disk" -> {
+        world.inject(node, DiskCondition.FULL);
+        begin("disk " + node, new Fault.OnNodes(target(node), DiskCondition.FULL));
+      }
       case "free-disk" -> {
         world.inject(node, DiskCondition.HEALTHY);
         end("disk " + node);
       }
       default ->
           throw new IllegalArgumentException(
-              ("unknown action '%s': use pause, resume, crash, restart, cut, lose, slow, heal, jump, "
+              ("unknown action '%s': use pause, resume, kill, restart, cut, lose, slow, heal, jump, "
                       + "fill-disk or free-disk")
                   .formatted(click.act()));
     }
-  }
-
-  private void inject(String kind, String node, FaultAction action) {
-    world.inject(node, action);
-    begin(kind + " " + node, new Fault.OnNodes(target(node), action));
   }
 
   private String known(String node) {

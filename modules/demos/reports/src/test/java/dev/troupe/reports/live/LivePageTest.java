@@ -90,6 +90,14 @@ class LivePageTest {
   }
 
   @Test
+  void clickedAndTypedKillsAreSavedAsKills() throws Exception {
+    click("{\"act\":\"crash\",\"node\":\"node-1\"}");
+    world.crash("node-2");
+
+    assertThat(send(request("/script")).body()).matches("kill node-1 for .*\nkill node-2 for .*");
+  }
+
+  @Test
   void crossOriginRequestIsRejected() throws Exception {
     assertThat(send(request("/events").header("Origin", "http://evil.example")).statusCode())
         .isEqualTo(403);

@@ -2,19 +2,34 @@ package dev.troupe.scenarios.clocks;
 
 import dev.troupe.core.clock.ClockStamps;
 import dev.troupe.harness.run.Clients;
+import dev.troupe.harness.script.Fault;
 import dev.troupe.node.Roles;
 import dev.troupe.scenarios.clocks.checkers.AnswersAfterQuestions;
 import dev.troupe.scenarios.clocks.checkers.DatesRise;
 import dev.troupe.scenarios.clocks.checkers.LaterIsLater;
+import dev.troupe.scenarios.stage.Assumption;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.Listener;
+import dev.troupe.simulation.fault.FaultAction.ClockJump;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
 /** The workloads of this package. */
 public final class Dating {
+
+  private static final Duration MAX_OFFSET = Duration.ofMillis(1500);
+
+  private static final Assumption CLOCKS_AGREE =
+      new Assumption(
+          "no clock jumps away from the others by more than %d ms".formatted(MAX_OFFSET.toMillis()),
+          action ->
+              action instanceof Fault.OnNodes(var target, ClockJump(var by))
+                  && !target.names("all")
+                  && by.abs().compareTo(MAX_OFFSET) > 0,
+          List.of());
 
   private Dating() {}
 
@@ -27,7 +42,8 @@ public final class Dating {
             "timestamps come from the wall clock",
             Roles.standard().with("dating", Talk::byTheWall))
         .nodeSetting(
-            "troupe.clock.max-offset", "1500ms") // one clock repeats a second before another
+            "troupe.clock.max-offset",
+            MAX_OFFSET.toMillis() + "ms") // one clock repeats a second before another
         .checkedBy(new AnswersAfterQuestions(), new DatesRise())
         .figures(run -> Map.of("said", run.history().calls("said").size()));
   }
@@ -47,6 +63,7 @@ public final class Dating {
   private static Job job(String name, Function<ClientContext, Clients> clients) {
     return new Job(name, clients)
         .hosting("dating")
+        .assuming(CLOCKS_AGREE)
         .keepingMembers()
         .nodeSetting("troupe.heartbeat.nodes", nodes -> nodes)
         .nodeSetting(

@@ -114,7 +114,8 @@ public final class SimulatedStage implements Stage {
         EXTENSIONS.stream()
             .map(it -> given.withOnlyPath("troupe." + it))
             .reduce(Config::withFallback)
-            .orElseThrow());
+            .orElseThrow()
+            .withFallback(side.more()));
     if (side.job().isInCluster()) {
       world.formCluster(SimulatedMember.settings(given));
     }
@@ -124,6 +125,10 @@ public final class SimulatedStage implements Stage {
     }
     if (side.faults().stream().anyMatch(SimulatedStage::isBitRot)) {
       world.allowFailure(IOException.class); // refusing damaged data is the correct reaction
+    }
+    if (side.job().assumptions().stream()
+        .anyMatch(it -> side.faults().stream().anyMatch(it.isViolatedBy()))) {
+      world.allowFailure(IllegalStateException.class); // a node may notice it, and refuse to go on
     }
     if (side.isTwin()) {
       world.allowFailure(Throwable.class);

@@ -7,7 +7,6 @@ import dev.troupe.harness.script.Fault;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -31,7 +30,7 @@ public interface Stage {
    * @param contenders the script's number of nodes
    * @param seed the seed of all randomness
    * @param folder the folder for its files; empty if it writes none
-   * @param more settings for every node besides the job's, by path
+   * @param more settings for every node that override the job's, but not the twin's
    * @param faults the actions of the script's faults
    */
   record Side(
@@ -40,12 +39,12 @@ public interface Stage {
       int contenders,
       long seed,
       Optional<Path> folder,
-      Map<String, Object> more,
+      Config more,
       List<Fault.Action> faults) {
 
     /** Creates a side with only the job's settings, and without faults. */
     public Side(Job job, NodeProgram cast, int contenders, long seed, Optional<Path> folder) {
-      this(job, cast, contenders, seed, folder, Map.of(), List.of());
+      this(job, cast, contenders, seed, folder, ConfigFactory.empty(), List.of());
     }
 
     List<NodeSpec> nodes() {
@@ -57,8 +56,8 @@ public interface Stage {
     }
 
     Config settings() {
-      return ConfigFactory.parseMap(more)
-          .withFallback(ConfigFactory.parseMap(cast.settings()))
+      return ConfigFactory.parseMap(cast.settings())
+          .withFallback(more)
           .withFallback(ConfigFactory.parseMap(job.nodeSettings(nodes())));
     }
   }

@@ -8,6 +8,7 @@ import dev.troupe.checkers.session.Guarantee;
 import dev.troupe.checkers.session.SessionGuarantee;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.harness.run.Clients;
+import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Workload.Setting;
 import dev.troupe.node.Roles;
 import dev.troupe.node.StoreRole;
@@ -15,6 +16,7 @@ import dev.troupe.node.StoreRole.Parts;
 import dev.troupe.replication.antientropy.AntiEntropyKeeper;
 import dev.troupe.replication.store.Ring;
 import dev.troupe.replication.store.Store;
+import dev.troupe.scenarios.stage.Assumption;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.Job;
@@ -28,7 +30,9 @@ import dev.troupe.scenarios.store.checkers.OnlyConcurrentSiblings;
 import dev.troupe.scenarios.store.checkers.OnlyDifferencesMove;
 import dev.troupe.scenarios.store.checkers.OnlyTheShareMoves;
 import dev.troupe.scenarios.store.checkers.QuorumReadsSeeWrites;
+import dev.troupe.simulation.fault.DiskChange;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -50,6 +54,12 @@ public final class Storing {
     new OnlyConcurrentSiblings(),
     new NothingInvented()
   };
+
+  private static final Assumption NO_RESTORE =
+      new Assumption(
+          "no old disk is restored, which only anti-entropy repairs, every 10 minutes",
+          action -> action instanceof Fault.OnNodes nodes && nodes.fault() == DiskChange.OLD_DISK,
+          List.of("nobody-is-stale"));
 
   private Storing() {}
 
@@ -165,6 +175,7 @@ public final class Storing {
   /** Disables read repair, so that only hints bring a replica up to date. */
   private static Job hinted(String name, StoredValues values, Checker... checkers) {
     return job(name, it -> clients(it, values, false), checkers)
+        .assuming(NO_RESTORE)
         .nodeSetting(REPAIR, "off")
         .twin(
             "hints",

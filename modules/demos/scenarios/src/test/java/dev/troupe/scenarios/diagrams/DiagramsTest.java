@@ -103,6 +103,7 @@ class DiagramsTest {
             whole.story(),
             whole.nodes(),
             whole.workload(),
+            whole.settings(),
             whole.faults().subList(0, Integer.parseInt(words[1])),
             SHORT_SETTLE,
             whole.expect(),

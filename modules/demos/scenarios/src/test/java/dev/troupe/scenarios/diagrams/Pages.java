@@ -8,17 +8,21 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The generated parts of the patterns' pages. */
-final class Pages {
+/** The generated parts of the manual's pages. */
+public final class Pages {
 
   private Pages() {}
+
+  /** Checks the page of a pattern. */
+  static void assertShows(String name, Class<?> generator, String drawn) throws IOException {
+    assertShows(Path.of("../../docs/patterns", name + ".md"), generator, drawn);
+  }
 
   /**
    * Checks the text between the comment that names the generator and the next comment {@code end}.
    * With {@code -Dtroupe.redraw=true}, replaces that text instead.
    */
-  static void assertShows(String name, Class<?> generator, String drawn) throws IOException {
-    Path page = Path.of("../../docs/patterns", name + ".md");
+  public static void assertShows(Path page, Class<?> generator, String drawn) throws IOException {
     var part =
         Pattern.compile("(?s)(?<=<!-- " + generator.getSimpleName() + " -->\n).*?(?=<!-- end -->)");
     var shown = part.matcher(Files.readString(page));

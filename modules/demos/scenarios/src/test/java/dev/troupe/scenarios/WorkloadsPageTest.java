@@ -1,0 +1,81 @@
+package dev.troupe.scenarios;
+
+import dev.troupe.checkers.Checker;
+import dev.troupe.harness.script.Script;
+import dev.troupe.harness.script.Vocabulary;
+import dev.troupe.scenarios.diagrams.Pages;
+import dev.troupe.scenarios.stage.Assumption;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Generates the reference of the workloads. {@code -Dtroupe.redraw=true} updates the page. */
+class WorkloadsPageTest {
+
+  private static final Path PAGE = Path.of("../../docs/reference/workloads.md");
+
+  private final StringBuilder text = new StringBuilder();
+
+  @Test
+  void pageDescribesEveryWorkload() throws IOException {
+    var shipped =
+        Scripts.names(ScriptsTest.FOLDER).stream()
+            .map(name -> Scripts.named(name, ScriptsTest.FOLDER))
+            .toList();
+    var kinds = JobRegistry.vocabulary().kinds();
+    for (String kind : new TreeSet<>(kinds.keySet())) {
+      describe(kind, kinds.get(kind), shipped);
+    }
+    Pages.assertShows(PAGE, WorkloadsPageTest.class, text + "\n");
+  }
+
+  private void describe(String kind, Vocabulary.Words words, List<Script> shipped) {
+    var job = JobRegistry.job(kind);
+    text.append("\n## `%s`\n\n".formatted(kind));
+    item(
+        "Examples",
+        shipped.stream()
+            .filter(it -> it.workload().kind().equals(kind))
+            .map(it -> "[`%1$s`](../../../conf/scenarios/%1$s.conf)".formatted(it.name()))
+            .toList());
+    item(
+        "Nodes",
+        List.of(job.fewest() + " or more" + (job.isInCluster() ? ", in a Pekko cluster" : "")));
+    item(
+        "Settings",
+        words.settings().entrySet().stream()
+            .map(
+                it ->
+                    "`%s` (%s)"
+                        .formatted(it.getKey(), it.getValue().name().toLowerCase(Locale.ROOT)))
+            .toList());
+    item("Checks", job.checkers().stream().map(WorkloadsPageTest::link).toList());
+    names("Conditions", words.reached());
+    names("Triggers", words.tracePoints());
+    names("Targets", words.roles());
+    names("Extra faults", words.faults());
+    names("Twins", words.twins());
+    item("Assumes", job.assumptions().stream().map(Assumption::text).toList());
+  }
+
+  private static String link(Checker checker) {
+    String type = checker.getClass().getNestHost().getName();
+    String module =
+        type.startsWith("dev.troupe.checkers.") ? "testing/checkers" : "demos/scenarios";
+    return "[`%s`](../../%s/src/main/java/%s.java)"
+        .formatted(checker.name(), module, type.replace('.', '/'));
+  }
+
+  private void names(String label, List<String> names) {
+    item(label, names.stream().map(name -> "`" + name + "`").toList());
+  }
+
+  private void item(String label, List<String> values) {
+    if (!values.isEmpty()) {
+      text.append("- **%s:** %s\n".formatted(label, String.join(", ", values)));
+    }
+  }
+}
