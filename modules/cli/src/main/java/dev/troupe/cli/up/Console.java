@@ -2,7 +2,6 @@ package dev.troupe.cli.up;
 
 import dev.troupe.harness.world.World;
 import dev.troupe.harness.world.WorldException;
-import dev.troupe.simulation.fault.ProcessFault;
 import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -36,7 +35,7 @@ record Console(World world, PrintWriter out, Runnable quit) {
         case "" -> {}
         case "help" -> out.println(HELP);
         case "quit" -> quit.run();
-        case "kill", "crash" -> world.inject(node(words), ProcessFault.KILL);
+        case "kill", "crash" -> world.crash(node(words));
         case "restart" -> world.restart(node(words));
         case "pause" -> world.pause(node(words));
         case "resume" -> world.resume(node(words));

@@ -29,9 +29,9 @@ class ConsoleTest {
         .containsExactly(
             "0.0 pause node-1",
             "0.0 resume node-1",
-            "0.0 kill ledger",
+            "0.0 crash ledger",
             "0.0 restart ledger",
-            "0.0 kill node-1");
+            "0.0 crash node-1");
     assertThat(out.toString()).isEmpty();
   }
 

@@ -5,6 +5,7 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.ScriptParser;
 import dev.troupe.harness.script.ScriptWriter;
+import dev.troupe.journal.JournalSettings;
 import dev.troupe.node.NodeConfig;
 import dev.troupe.node.endpoints.EndpointSettings;
 import java.io.IOException;
@@ -75,6 +76,7 @@ public final class Scripts {
     var config =
         NodeConfig.over(
             script.settings().withFallback(ConfigFactory.parseMap(job.nodeSettings(nodes))));
+    JournalSettings.from(config, "troupe.journal");
     for (var node : nodes) {
       job.roles().starters(new NodeId(node.id()), node.roles(), config);
       EndpointSettings.from(config, node.roles());

@@ -51,6 +51,7 @@ class OwnScriptsTest {
       value = {
         "troupe.heartbeat.profil = fast | troupe.heartbeat.profil (line 3) is not a known setting",
         "pekko.clustr.roles = [] | did you mean 'cluster'?",
+        "troupe.journal.reserve = lots | lots",
         "troupe.node-name = a | the launcher sets it",
         "troupe.heartbeat.profiles.default.suspect-phi = -1 | suspect-phi",
         "troupe.heartbeat.profiles.default.interval = often | often"

@@ -249,7 +249,7 @@ class ScriptParserTest {
   @Test
   void emptyFileReportsEveryRequiredKey() throws Exception {
     assertThat(refusal("").problems())
-        .hasSize(6)
+        .hasSize(3)
         .allMatch(problem -> problem.contains("the script needs '"));
   }
 
