@@ -2,6 +2,7 @@ package dev.troupe.scenarios;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.core.settings.SettingsException;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.ScriptParser;
 import dev.troupe.harness.script.ScriptWriter;
@@ -76,7 +77,11 @@ public final class Scripts {
     var config =
         NodeConfig.over(
             script.settings().withFallback(ConfigFactory.parseMap(job.nodeSettings(nodes))));
-    JournalSettings.from(config, "troupe.journal");
+    try {
+      JournalSettings.from(config, "troupe.journal");
+    } catch (IllegalArgumentException e) {
+      throw new SettingsException(e.getMessage());
+    }
     for (var node : nodes) {
       job.roles().starters(new NodeId(node.id()), node.roles(), config);
       EndpointSettings.from(config, node.roles());
