@@ -5,6 +5,7 @@ import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.harness.run.RandomFaults;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.Vocabulary;
+import dev.troupe.scenarios.blackfriday.BlackFriday;
 import dev.troupe.scenarios.clocks.Dating;
 import dev.troupe.scenarios.clustering.Clustering;
 import dev.troupe.scenarios.coordination.Coordinating;
@@ -32,6 +33,7 @@ public final class JobRegistry {
   private static final List<Job> JOBS =
       List.of(
           Invoicing.job(),
+          BlackFriday.job(),
           Watching.job(),
           Gossiping.honest(),
           Gossiping.poisoned(),

@@ -39,7 +39,8 @@ public final class RunChecker {
 
   static RunResult pattern(Script script, Run.Result result) {
     var checker = new RunChecker(script, result);
-    return RunResult.pattern(checker.checks(), checker.reached(), checker.figures());
+    return RunResult.pattern(checker.checks(), checker.reached(), checker.figures())
+        .withStory(checker.job.story(result.recording()));
   }
 
   /**

@@ -16,13 +16,15 @@ import java.util.Optional;
  * @param reached how often each required condition was met, in the script's order
  * @param figures measurements; each name includes the unit, as in {@code members-up-ms}
  * @param trace the SHA-256 of the simulation's trace; empty on real JVMs
+ * @param story what happened, in plain lines; empty for most workloads
  */
 public record RunResult(
     RunVerdict verdict,
     List<CheckResult> checks,
     Map<String, Long> reached,
     Map<String, Number> figures,
-    Optional<String> trace) {
+    Optional<String> trace,
+    List<String> story) {
 
   public RunResult {
     checks = List.copyOf(checks);
@@ -43,7 +45,7 @@ public record RunResult(
             && reached.values().stream().allMatch(count -> count > 0);
     RunVerdict verdict =
         broken ? RunVerdict.BROKEN : shown ? RunVerdict.HOLDS : RunVerdict.INCONCLUSIVE;
-    return new RunResult(verdict, checks, reached, figures, Optional.empty());
+    return new RunResult(verdict, checks, reached, figures, Optional.empty(), List.of());
   }
 
   /**
@@ -66,16 +68,22 @@ public record RunResult(
                 () ->
                     new IllegalArgumentException(
                         "the twin must break '%s', which was not checked".formatted(mustBreak)));
-    return new RunResult(RunVerdict.of(verdict), checks, reached, figures, Optional.empty());
+    return new RunResult(
+        RunVerdict.of(verdict), checks, reached, figures, Optional.empty(), List.of());
   }
 
   /** Returns a copy with this verdict. */
   public RunResult as(RunVerdict other) {
-    return new RunResult(other, checks, reached, figures, trace);
+    return new RunResult(other, checks, reached, figures, trace, story);
+  }
+
+  /** Returns a copy with this story. */
+  public RunResult withStory(List<String> lines) {
+    return new RunResult(verdict, checks, reached, figures, trace, List.copyOf(lines));
   }
 
   /** Returns a copy with this trace hash. */
   public RunResult traced(Optional<String> hash) {
-    return new RunResult(verdict, checks, reached, figures, hash);
+    return new RunResult(verdict, checks, reached, figures, hash, story);
   }
 }

@@ -35,6 +35,10 @@ public final class Summary {
   }
 
   private void side(String name, RunResult side) {
+    if (!side.story().isEmpty()) {
+      side.story().forEach(it -> line("%s", Texts.clean(it)));
+      line("");
+    }
     line(
         "%-8s %s",
         name,

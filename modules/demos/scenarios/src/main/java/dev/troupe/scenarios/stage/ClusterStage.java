@@ -47,8 +47,7 @@ public record ClusterStage(Optional<Path> archiveCache, Duration startLimit) imp
             .orElseThrow(() -> new IllegalArgumentException("real nodes need a folder for data"));
     side.nodes().forEach(node -> delete(folder.resolve(node.id())));
     var database = side.job().schema().map(sql -> SharedDatabase.open(sql, true));
-    var settings =
-        database.map(it -> it.addUrl(side.settings(), SharedDatabase.URL)).orElse(side.settings());
+    var settings = database.map(it -> it.addUrl(side.settings())).orElse(side.settings());
     var spec =
         Clusters.spec(folder, side.cast(), side.nodes(), settings)
             .withStartLimit(startLimit)

@@ -56,6 +56,7 @@ public final class Job {
   private List<String> tracePoints = List.of();
   private Function<Recording, Map<String, Number>> figures = run -> Map.of();
   private List<UserCodeFault> userCodeFaults = List.of();
+  private Function<Recording, List<String>> story = run -> List.of();
   private Marks marks = Marks.GENERAL;
 
   /**
@@ -236,6 +237,12 @@ public final class Job {
     return this;
   }
 
+  /** Sets the plain lines that tell what happened in a run; by default there are none. */
+  public Job story(Function<Recording, List<String>> lines) {
+    story = lines;
+    return this;
+  }
+
   /** Sets how the report draws trace events; by default, only the general ones. */
   public Job marks(Marks drawn) {
     marks = drawn;
@@ -319,6 +326,10 @@ public final class Job {
 
   public Map<String, Number> figures(Recording recording) {
     return figures.apply(recording);
+  }
+
+  public List<String> story(Recording recording) {
+    return story.apply(recording);
   }
 
   public Marks marks() {

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigValueFactory;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,8 +17,9 @@ import org.h2.tools.Server;
  */
 final class SharedDatabase implements AutoCloseable {
 
-  /** The setting that gives the nodes its URL. */
-  static final String URL = "troupe.scenario.database";
+  /** The settings that give its URL to the scenarios' own roles, and to the shops. */
+  private static final List<String> URLS =
+      List.of("troupe.scenario.database", "troupe.payments.database");
 
   private static final String LOOPBACK = "127.0.0.1";
   private static final AtomicLong RUNS = new AtomicLong();
@@ -61,10 +63,11 @@ final class SharedDatabase implements AutoCloseable {
     return "jdbc:h2:" + name;
   }
 
-  /** Returns the settings with the database's URL at this path. */
-  Config addUrl(Config settings, String path) {
+  /** Returns the settings with the database's URL. */
+  Config addUrl(Config settings) {
     var remote = server.map(it -> "jdbc:h2:tcp://%s:%d/%s".formatted(LOOPBACK, it.getPort(), name));
-    return settings.withValue(path, ConfigValueFactory.fromAnyRef(remote.orElseGet(this::local)));
+    var url = ConfigValueFactory.fromAnyRef(remote.orElseGet(this::local));
+    return URLS.stream().map(url::atPath).reduce(settings, (rest, it) -> it.withFallback(rest));
   }
 
   /** The database is dropped when its last connection closes. */

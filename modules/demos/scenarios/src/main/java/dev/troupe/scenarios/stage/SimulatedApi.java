@@ -1,8 +1,6 @@
 package dev.troupe.scenarios.stage;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.core.live.ClusterDiscovery;
-import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.harness.simulated.SimulatedWorld;
 import dev.troupe.management.api.Endpoints;
@@ -105,12 +103,7 @@ final class SimulatedApi implements NodeApi {
   /** A cluster member uses the receptionist to find services that move between nodes. */
   private static NodeContext found(NodeContext host, ActorSystem<?> system) {
     return system.settings().config().getString("pekko.actor.provider").equals("cluster")
-        ? new LiveNode(
-            host.id(),
-            host.monotonic(),
-            host.wall(),
-            new ClusterDiscovery(system, host.id()),
-            host.trace())
+        ? SimulatedMember.context(host, system)
         : host;
   }
 

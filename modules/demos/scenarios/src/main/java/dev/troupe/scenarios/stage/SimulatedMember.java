@@ -5,8 +5,11 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.core.cluster.Formation;
 import dev.troupe.core.cluster.Watchdog;
+import dev.troupe.core.live.ClusterDiscovery;
+import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.node.NodeContext;
 import java.util.List;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -55,11 +58,22 @@ final class SimulatedMember {
         .withValue(JOURNAL, ConfigValueFactory.fromIterable(hosts));
   }
 
+  /** Returns the context of a member, which finds its peers through Pekko, as a real node does. */
+  static NodeContext context(NodeContext node, ActorSystem<?> system) {
+    return new LiveNode(
+        node.id(),
+        node.monotonic(),
+        node.wall(),
+        new ClusterDiscovery(system, node.id()),
+        node.trace());
+  }
+
   /**
    * @param all the ids of all members
    * @param guardian the node's own guardian
    */
-  static Behavior<Void> of(NodeContext node, List<String> all, Behavior<Void> guardian) {
+  static Behavior<Void> of(
+      NodeContext node, List<String> all, Function<NodeContext, Behavior<Void>> guardian) {
     return Behaviors.setup(
         context -> {
           ActorSystem<?> system = context.getSystem();
@@ -70,7 +84,7 @@ final class SimulatedMember {
           Formation.start(system, contacts, node);
           Watchdog.start(system, node, false);
           cluster.registerOnMemberUp(() -> node.trace().emit("member-up"));
-          return guardian;
+          return guardian.apply(context(node, system));
         });
   }
 }

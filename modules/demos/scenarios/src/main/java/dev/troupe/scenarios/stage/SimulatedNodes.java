@@ -62,15 +62,17 @@ final class SimulatedNodes {
   }
 
   private Behavior<?> guardian(NodeContext node) {
-    Behavior<Void> guardian =
-        Guardian.create(
-            node,
-            nodes.get(node.id().name()).starters(),
-            (protocol, cause) ->
-                node.trace()
-                    .emit("protocol-ended", "protocol", protocol, "cause", String.valueOf(cause)));
     return side.job().isInCluster()
-        ? SimulatedMember.of(node, List.copyOf(nodes.keySet()), guardian)
-        : guardian;
+        ? SimulatedMember.of(node, List.copyOf(nodes.keySet()), this::roles)
+        : roles(node);
+  }
+
+  private Behavior<Void> roles(NodeContext node) {
+    return Guardian.create(
+        node,
+        nodes.get(node.id().name()).starters(),
+        (protocol, cause) ->
+            node.trace()
+                .emit("protocol-ended", "protocol", protocol, "cause", String.valueOf(cause)));
   }
 }

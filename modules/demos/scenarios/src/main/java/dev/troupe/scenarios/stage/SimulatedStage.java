@@ -32,8 +32,6 @@ public final class SimulatedStage implements Stage {
    */
   private record Shape(List<NodeSpec> nodes, Config settings) {}
 
-  private static final String PAYMENTS = "troupe.payments.database";
-
   /** Roles with a view of payments. */
   private static final List<String> PAID = List.of("payments", "shop");
 
@@ -102,10 +100,7 @@ public final class SimulatedStage implements Stage {
         read.computeIfAbsent(
             new Shape(nodes, given), any -> Settings.of(NodeConfig.over(given), nodes));
     var database = database(side);
-    var config =
-        database
-            .map(it -> it.addUrl(it.addUrl(settings.config(), PAYMENTS), SharedDatabase.URL))
-            .orElse(settings.config());
+    var config = database.map(it -> it.addUrl(settings.config())).orElse(settings.config());
     var prepared = new SimulatedNodes(side, config, settings.endpoints());
     var world =
         new SimulatedWorld(side.seed(), LinkSettings.LOCAL_NETWORK, messages, prepared.guardians());

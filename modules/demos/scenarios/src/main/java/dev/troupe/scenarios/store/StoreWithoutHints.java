@@ -15,7 +15,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A store without hinted handoff: a replica never receives a write that it missed. */
-final class StoreWithoutHints {
+public final class StoreWithoutHints {
 
   /** Creates the anti-entropy actor. */
   interface Start {
@@ -25,7 +25,7 @@ final class StoreWithoutHints {
 
   private StoreWithoutHints() {}
 
-  static Behavior<Store.Command> create(Parts parts) {
+  public static Behavior<Store.Command> create(Parts parts) {
     return Behaviors.setup(
         context -> {
           var self = context.getSelf();

@@ -47,9 +47,11 @@ final class Intake {
     }
   }
 
-  /** The open page has persisted the last batch. */
-  void appended() {
-    open = Optional.of(open.orElseThrow().with(batcher.written()));
+  /** Records that the open page has persisted the last batch, and returns its size. */
+  int appended() {
+    var written = batcher.written();
+    open = Optional.of(open.orElseThrow().with(written));
+    return written.size();
   }
 
   void opened(int slot, ActorRef<PageActor.Command> actor) {

@@ -113,7 +113,10 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
   private Effect<Wire, TargetState> handle(TargetState state, Command command) {
     switch (command) {
       case Target.Keep keep -> intake.take(keep, state.sealedBytes());
-      case Target.Appended appended -> intake.appended();
+      case Target.Appended appended -> {
+        int stored = intake.appended();
+        node.trace().emit("hints-stored", "target", target.name(), "hints", stored);
+      }
       case Target.Loaded(var slot, var hints) ->
           reading.orElseThrow().loaded(new Replay(hints, settings, rateLimiter, requests));
       case Target.Erased erased -> reading.orElseThrow().erased();

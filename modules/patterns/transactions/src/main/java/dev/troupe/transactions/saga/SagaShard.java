@@ -497,6 +497,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
    * calls, which have their own limits, and which a leaving node may be waiting to hand over.
    */
   private void recover(SagaState state) {
+    new SagaTrace(spec.node().trace()).recovered(state.table().live().size());
     for (RequestKey saga : state.table().live()) {
       Progress progress = state.table().find(saga).orElseThrow();
       if (progress.isWaiting()

@@ -42,6 +42,13 @@ record SagaTrace(Trace trace) {
     }
   }
 
+  /** Reports the unfinished sagas that a shard continues after its recovery, if there are any. */
+  void recovered(int sagas) {
+    if (sagas > 0) {
+      trace.emit("sagas-recovered", "sagas", sagas);
+    }
+  }
+
   void succeededLate(Saga.StepEvent success) {
     trace.emit("step-succeeded-late", "saga", success.saga().toString(), "step", success.step());
   }

@@ -1,0 +1,36 @@
+package dev.troupe.scenarios.blackfriday.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.NamedChecker;
+import dev.troupe.checkers.history.History;
+
+/**
+ * Checks that in the end each replica has every acknowledged item. Customers do not return to their
+ * carts, so only hints can bring a replica the writes that it missed.
+ */
+public final class EveryReplicaHasTheCart extends NamedChecker {
+
+  @Override
+  public CheckResult check(History history) {
+    var findings = findings();
+    var carts = AuditedCart.all(history).stream().filter(it -> !it.added().isEmpty()).toList();
+    for (AuditedCart cart : carts) {
+      for (AuditedCart.Replica replica : cart.replicas()) {
+        if (!replica.items().containsAll(cart.added().keySet())) {
+          findings.add(
+              "%s added %s, but %s has %s",
+              cart.name(), cart.added().keySet(), replica.node(), replica.items());
+        }
+      }
+    }
+    long copies =
+        carts.stream()
+            .mapToLong(
+                it -> it.replicas().stream().map(AuditedCart.Replica::node).distinct().count())
+            .sum();
+    return findings
+        .ifBroken("%d replicas of a cart lack an acknowledged item", findings.count())
+        .unknownIf(carts.isEmpty(), "none")
+        .elseHolds("%d replicas of %d carts, each with all its items", copies, carts.size());
+  }
+}

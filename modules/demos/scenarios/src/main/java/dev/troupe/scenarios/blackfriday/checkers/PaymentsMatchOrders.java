@@ -1,0 +1,49 @@
+package dev.troupe.scenarios.blackfriday.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.NamedChecker;
+import dev.troupe.checkers.history.History;
+import java.util.List;
+
+/**
+ * Checks each order against the providers' ledger. It was paid once, at the price of its cart, and
+ * then either shipped or refunded. A cart without an order has no entry.
+ */
+public final class PaymentsMatchOrders extends NamedChecker {
+
+  private static final List<String> SHIPPED = List.of("reserved", "charged", "shipped");
+  private static final List<String> REFUNDED =
+      List.of("reserved", "charged", "refunded", "released");
+
+  @Override
+  public CheckResult check(History history) {
+    var findings = findings();
+    List<AuditedCart> carts = AuditedCart.all(history);
+    for (AuditedCart cart : carts) {
+      long price = cart.added().values().stream().mapToLong(Long::longValue).sum();
+      if (!agreesWithLedger(cart)) {
+        findings.add(
+            "the order of %s has the state '%s', and the ledger has %s",
+            cart.name(), cart.state(), cart.effects());
+      } else if (cart.amounts().stream().anyMatch(cents -> cents != price)) {
+        findings.add(
+            "the cart of %s costs %d cents, but the ledger has %s",
+            cart.name(), price, cart.amounts());
+      }
+    }
+    long shipped = carts.stream().filter(it -> it.effects().equals(SHIPPED)).count();
+    long refunded = carts.stream().filter(it -> it.effects().equals(REFUNDED)).count();
+    return findings
+        .unknownIf(shipped + refunded == 0, "none")
+        .elseHolds("%d orders paid once and shipped, %d refunded", shipped, refunded);
+  }
+
+  private static boolean agreesWithLedger(AuditedCart cart) {
+    return switch (cart.state()) {
+      case "completed" -> cart.effects().equals(SHIPPED);
+      case "compensated" -> cart.effects().equals(REFUNDED);
+      case "none" -> !cart.isOrdered() && cart.effects().isEmpty();
+      default -> false;
+    };
+  }
+}

@@ -1,0 +1,55 @@
+package dev.troupe.scenarios.blackfriday.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.NamedChecker;
+import dev.troupe.checkers.history.History;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Checks that each saga that a crash interrupted has finished. Only one that finished on another
+ * node shows a failover.
+ */
+public final class SagasFailOver extends NamedChecker {
+
+  @Override
+  public CheckResult check(History history) {
+    var findings = findings();
+    var endedOn = new TreeMap<String, String>();
+    Crash.events(history, "saga-ended")
+        .forEach(it -> endedOn.put(it.text("saga"), it.text("node")));
+    List<AuditedCart> carts = AuditedCart.all(history);
+    int checked = 0;
+    for (Crash crash : Crash.all(history)) {
+      SortedMap<String, String> hosts = hostsOfUnfinishedSagas(history, crash.at());
+      for (AuditedCart cart : carts) {
+        String saga = "checkout:" + cart.name() + "/1";
+        if (!crash.node().equals(hosts.get(saga))) {
+          continue;
+        }
+        if (!cart.isFinished()) {
+          findings.add(
+              "%s crashed during the order of %s, whose state is '%s'",
+              crash.node(), cart.name(), cart.state());
+        } else if (!endedOn.getOrDefault(saga, crash.node()).equals(crash.node())) {
+          checked++;
+        }
+      }
+    }
+    return findings
+        .unknownIf(checked == 0, "none")
+        .elseHolds("interrupted sagas that finished on another node: %d", checked);
+  }
+
+  private static SortedMap<String, String> hostsOfUnfinishedSagas(History history, long time) {
+    var hosts = new TreeMap<String, String>();
+    Crash.events(history, "step-decided")
+        .filter(it -> it.number("at") <= time)
+        .forEach(it -> hosts.put(it.text("saga"), it.text("node")));
+    Crash.events(history, "saga-ended")
+        .filter(it -> it.number("at") <= time)
+        .forEach(it -> hosts.remove(it.text("saga")));
+    return hosts;
+  }
+}
