@@ -3,7 +3,6 @@ package dev.troupe.demos.blackfriday;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -12,7 +11,7 @@ import java.util.TreeSet;
 public record Cart(SortedSet<String> items) {
 
   /** The price of each item, in cents. */
-  public static final SortedMap<String, Long> PRICES =
+  public static final Map<String, Long> PRICES =
       Collections.unmodifiableSortedMap(
           new TreeMap<>(Map.of("anvil", 4_900L, "lamp", 2_500L, "rope", 1_200L, "tent", 9_900L)));
 

@@ -9,6 +9,7 @@ import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.ScenarioRunner;
 import dev.troupe.scenarios.Scripts;
 import dev.troupe.scenarios.ScriptsTest;
+import dev.troupe.scenarios.blackfriday.BlackFridayTest;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
 import dev.troupe.scenarios.sweep.SeedOneRuns.Side;
@@ -200,7 +201,7 @@ class KeptSeedsTest {
   }
 
   private static Side twin(String name) {
-    Script script = script(name);
+    Script script = name.equals("black-friday") ? BlackFridayTest.withTwin() : script(name);
     assertThat(script.twin()).as("the twin of %s", name).isPresent();
     return SeedOneRuns.twin(script);
   }

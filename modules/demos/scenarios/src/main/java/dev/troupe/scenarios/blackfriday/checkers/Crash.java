@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.blackfriday.checkers;
 
 import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.Findings;
 import dev.troupe.checkers.history.History;
 import dev.troupe.scenarios.timeline.FaultTimeline;
 import java.util.ArrayList;
@@ -17,10 +18,7 @@ import java.util.stream.Stream;
 record Crash(History history, FaultTimeline faults, String node, long at, List<String> observers) {
 
   /** Enough for the default detector and for gossip, also after irregular heartbeats. */
-  static final long DETECTION = 15_000_000;
-
-  /** Why a crash that is not {@link #isIsolated isolated} cannot be checked. */
-  static final String NOT_ISOLATED = "another fault or the restart came within 15 s";
+  private static final long DETECTION = 15_000_000;
 
   static List<Crash> all(History history) {
     var faults = FaultTimeline.of(history);
@@ -33,6 +31,16 @@ record Crash(History history, FaultTimeline faults, String node, long at, List<S
     return crashes;
   }
 
+  /** Returns the crashes whose detection can be checked, and reports the others as skipped. */
+  static List<Crash> isolated(History history, Findings findings) {
+    List<Crash> all = all(history);
+    List<Crash> isolated = all.stream().filter(Crash::isIsolated).toList();
+    findings.skip(
+        all.size() - isolated.size(),
+        "crashes that were shorter than 15 s, or close to another fault");
+    return isolated;
+  }
+
   /** Returns the recorded trace events of one kind, in order. */
   static Stream<Fields> events(History history, String what) {
     return history.calls(what).stream()
@@ -41,17 +49,25 @@ record Crash(History history, FaultTimeline faults, String node, long at, List<S
   }
 
   /** Returns whether this was the only fault until every observer had to detect it. */
-  boolean isIsolated() {
+  private boolean isIsolated() {
     return faults.areWell(observers, at)
+        && observers.stream().allMatch(this::hasMetTheNode)
         && faults.times().subSet(at, false, at + DETECTION, true).isEmpty()
         && at + DETECTION <= faults.end();
   }
 
-  /** Returns when the node was started again, if it then stayed up to the end. */
-  Optional<Long> finalRestart() {
-    return faults.isUpInTheEnd(node) && faults.deaths(node).getLast() == at
-        ? faults.starts(node).stream().filter(start -> start >= at).findFirst()
-        : Optional.empty();
+  /** An observer that has just restarted may not have received any heartbeat of the node yet. */
+  private boolean hasMetTheNode(String observer) {
+    return faults.deaths(observer).stream()
+        .filter(death -> death <= at)
+        .allMatch(
+            death ->
+                levels(observer).anyMatch(it -> it.number("at") > death && it.number("at") <= at));
+  }
+
+  /** Returns whether all nodes run at the end, so that each could see this one return. */
+  boolean isHealed() {
+    return faults.isUpInTheEnd(node) && faults.areWell(observers, faults.end());
   }
 
   /** Returns the changes of the node's health level on an observer, over the whole run. */

@@ -30,7 +30,7 @@ public final class EveryReplicaHasTheCart extends NamedChecker {
             .sum();
     return findings
         .ifBroken("%d replicas of a cart lack an acknowledged item", findings.count())
-        .unknownIf(carts.isEmpty(), "none")
-        .elseHolds("%d replicas of %d carts, each with all its items", copies, carts.size());
+        .elseHolds(
+            copies, "%d replicas of %d carts, each with all its items", copies, carts.size());
   }
 }

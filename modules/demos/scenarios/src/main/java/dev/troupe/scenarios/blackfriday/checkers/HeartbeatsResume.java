@@ -11,20 +11,21 @@ public final class HeartbeatsResume extends NamedChecker {
   public CheckResult check(History history) {
     var findings = findings();
     int checked = 0;
-    for (Crash crash : Crash.all(history)) {
-      if (crash.isIsolated() && crash.finalRestart().isPresent()) {
-        for (String observer : crash.observers()) {
-          checked++;
-          if (crash
-              .afterwards(crash.levels(observer))
-              .noneMatch(it -> it.text("to").equals("HEALTHY"))) {
-            findings.add("%s never marked %s as healthy after its restart", observer, crash.node());
-          }
+    for (Crash crash : Crash.isolated(history, findings)) {
+      if (!crash.isHealed()) {
+        findings.skip(1, "crashes after which a node stayed down");
+        continue;
+      }
+      for (String observer : crash.observers()) {
+        checked++;
+        if (crash
+            .afterwards(crash.levels(observer))
+            .noneMatch(it -> it.text("to").equals("HEALTHY"))) {
+          findings.add("%s never marked %s as healthy after its restart", observer, crash.node());
         }
       }
     }
-    return findings
-        .unknownIf(checked == 0, "none")
-        .elseHolds("%d observers marked the restarted node as healthy", checked);
+    return findings.elseHolds(
+        checked, "%d observers marked the restarted node as healthy", checked);
   }
 }

@@ -33,9 +33,8 @@ public final class PaymentsMatchOrders extends NamedChecker {
     }
     long shipped = carts.stream().filter(it -> it.effects().equals(SHIPPED)).count();
     long refunded = carts.stream().filter(it -> it.effects().equals(REFUNDED)).count();
-    return findings
-        .unknownIf(shipped + refunded == 0, "none")
-        .elseHolds("%d orders paid once and shipped, %d refunded", shipped, refunded);
+    return findings.elseHolds(
+        shipped + refunded, "%d orders paid once and shipped, %d refunded", shipped, refunded);
   }
 
   private static boolean agreesWithLedger(AuditedCart cart) {

@@ -34,12 +34,13 @@ public final class SagasFailOver extends NamedChecker {
               crash.node(), cart.name(), cart.state());
         } else if (!endedOn.getOrDefault(saga, crash.node()).equals(crash.node())) {
           checked++;
+        } else {
+          findings.skip(1, "sagas that finished on the restarted node");
         }
       }
     }
-    return findings
-        .unknownIf(checked == 0, "none")
-        .elseHolds("interrupted sagas that finished on another node: %d", checked);
+    return findings.elseHolds(
+        checked, "interrupted sagas that finished on another node: %d", checked);
   }
 
   private static SortedMap<String, String> hostsOfUnfinishedSagas(History history, long time) {

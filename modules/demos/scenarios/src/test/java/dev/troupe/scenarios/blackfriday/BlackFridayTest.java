@@ -1,0 +1,106 @@
+package dev.troupe.scenarios.blackfriday;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Verdict;
+import dev.troupe.harness.script.Script;
+import dev.troupe.reports.outcome.RunResult;
+import dev.troupe.reports.outcome.RunVerdict;
+import dev.troupe.scenarios.ScenarioRunner;
+import dev.troupe.scenarios.Scripts;
+import dev.troupe.scenarios.ScriptsTest;
+import dev.troupe.scenarios.stage.SimulatedStage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Simulates the README's scenario once. Each check has its own test, which is the killer of a
+ * mutant.
+ */
+@Tag("slow")
+public class BlackFridayTest {
+
+  private static final Script SCRIPT = Scripts.named("black-friday", ScriptsTest.FOLDER);
+
+  private static RunResult run;
+
+  /** The shipped script omits its twin, which would double a new user's wait. */
+  public static Script withTwin() {
+    try {
+      Path file = Files.createTempDirectory(Path.of("target"), "twin").resolve("black-friday.conf");
+      String twin = "twin { of = hints, must-break = every-replica-has-the-cart }";
+      Files.writeString(file, Files.readString(SCRIPT.source()) + twin);
+      return Scripts.named(file.toString(), ScriptsTest.FOLDER);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @BeforeAll
+  static void simulate() {
+    run = ScenarioRunner.pattern(SCRIPT, SimulatedStage.fast(), 1).verdicts();
+  }
+
+  @Test
+  void heartbeatsResume() {
+    assertNotBroken("heartbeats-resume");
+  }
+
+  @Test
+  void phiDetectsTheCrash() {
+    assertNotBroken("phi-detects-the-crash");
+  }
+
+  @Test
+  void gossipTracksTheNode() {
+    assertNotBroken("gossip-tracks-the-node");
+  }
+
+  @Test
+  void everyReplicaHasTheCart() {
+    assertNotBroken("every-replica-has-the-cart");
+  }
+
+  @Test
+  void sagasFailOver() {
+    assertNotBroken("sagas-fail-over");
+  }
+
+  @Test
+  void paymentsMatchOrders() {
+    assertNotBroken("payments-match-orders");
+  }
+
+  @Test
+  void runIsConclusive() {
+    assertThat(run.verdict()).as("%s", run).isEqualTo(RunVerdict.HOLDS);
+  }
+
+  @Test
+  void storyTellsEachPatternInOrder() {
+    assertThat(String.join("\n", run.story()))
+        .containsSubsequence(
+            "Its heartbeats stop",
+            "Phi crosses the threshold",
+            "Gossip marks",
+            "recover from their events",
+            "Hints have piled up",
+            "rejoins",
+            "The audit reads")
+        .containsSubsequence("kept as a hint", "is started again", "The hints are replayed")
+        .hasLineCount(11);
+  }
+
+  /** A mutant that only makes the check inconclusive must not count as caught. */
+  private static void assertNotBroken(String name) {
+    CheckResult check =
+        run.checks().stream().filter(it -> it.name().equals(name)).findAny().orElseThrow();
+    assertThat(check.verdict()).as(check.detail()).isNotEqualTo(Verdict.BROKEN);
+  }
+}
