@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs each kind of cluster on real JVMs, and injects and undoes faults by clicks in a browser. It
- * leaves a screenshot of each in {@code target/pages}. The one of invoices is the README's, {@code
+ * leaves a screenshot of each in {@code target/pages}. The one of invoices is the manual's, {@code
  * modules/docs/images/live-page.png}.
  */
 @Tag("cluster")

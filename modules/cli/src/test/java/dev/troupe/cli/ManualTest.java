@@ -67,7 +67,7 @@ class ManualTest {
           entry("whoever|whosever|who (has|have|asks|waits|wants|would)", "the subject's name"),
           entry("(is|are|was|were) told|tells? (how|what)", "receive, return or report"));
 
-  /** The settings of the README's application; its own test runs it. */
+  /** The settings of the first application; its own test runs it. */
   private static final String APPLICATION =
       read(Path.of("../runtime/starter/src/test/resources/com/example/application.conf"));
 
@@ -339,8 +339,8 @@ class ManualTest {
 
   /** The first example must run when it is copied as it is. */
   @Test
-  void readmeShowsAWholeApplication() {
-    assertThat(read(HOME.resolve("README.md")))
+  void manualShowsAWholeApplication() {
+    assertThat(read(DOCS.resolve("start/application.md")))
         .contains("```hocon\n" + APPLICATION + "```")
         .contains(
             "```java\n"

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Runs the application of the project's README. */
+/** Runs the manual's first application. */
 @Tag("slow")
 class LeaderJobTest {
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An operator repairs the example shop. {@code -Dpictures=FOLDER} keeps the screenshots. */
 @Tag("cluster")
 @Timeout(90)
-@TestMethodOrder(MethodOrderer.MethodName.class) // the first test's screenshot is in the README
+@TestMethodOrder(MethodOrderer.MethodName.class) // the first test's screenshot is in the manual
 class OperatingTheShopTest {
 
   private static final String ODD_KEY = "<img src=x> \"é/%+?#";
