@@ -111,6 +111,7 @@ class ArchitectureTest {
             "consensus",
             "transactions",
             "resilience",
+            "replication",
             "journal",
             "core",
             "text",

@@ -368,6 +368,7 @@ class ManualTest {
                       }
                       if (words[0].equals("run")
                           && !words[1].matches("[A-Z]+") // a placeholder
+                          && !text.contains("Save this as `" + words[1] + "`")
                           && !scenarios.contains(words[1])) {
                         wrong.add(command.group() + ": there is no such scenario");
                       }

@@ -34,14 +34,14 @@ final class ProgressBar implements Consumer<SweepOutcome> {
       double seconds = (now - begin) / 1e9;
       out.printf(
           Locale.ROOT,
-          "%s%s %d/%d seeds, %.1f per second, pattern broken in %d, twin in %d%s",
+          "%s%s %d/%d seeds, %.1f per second, pattern broken in %d%s%s",
           terminal ? "\r  " : "  ",
           bar(done),
           done,
           total,
           done / seconds,
           soFar.broken().size(),
-          soFar.twinBroken(),
+          soFar.twinBroken() > 0 ? ", twin in " + soFar.twinBroken() : "",
           terminal && done < total ? "" : System.lineSeparator());
       out.flush();
     }

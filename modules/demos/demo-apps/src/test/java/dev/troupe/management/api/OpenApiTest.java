@@ -155,6 +155,7 @@ class OpenApiTest {
             "store",
             "registers",
             "registers-sessions",
+            "carts",
             "decrees",
             "leases",
             "locks",
