@@ -3,6 +3,7 @@ package dev.troupe.scenarios.blackfriday;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.troupe.scenarios.stage.NodeApi;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.NodeProgram;
 import dev.troupe.scenarios.stage.Scene;
