@@ -40,7 +40,7 @@ class ClusterPageTest {
   private static final String PAUSE_LEADER =
       """
       (() => {
-        window.leader = (%s.match(/^(node-\\d+) leads/) ?? [])[1];
+        window.leader = (%s.match(/^(node-\\d+) is the leader/) ?? [])[1];
         document.querySelector(`button[aria-label="Pause ${window.leader}"]`)?.click();
         return window.leader !== undefined;
       })()"""
@@ -101,31 +101,40 @@ class ClusterPageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--invoices", "--registers", "--coordination", "--store"})
+  @ValueSource(strings = {"--invoices", "--registers", "--coordination"})
   void pausingTheLeaderByClickElectsASuccessor(String kind) throws Exception {
     browser.open(kind.equals("--invoices") ? page("up") : page("up", kind));
     browser.until(PAUSE_LEADER);
     String leader = browser.value("window.leader");
     browser.until(
-        "%1$s.includes(' leads ') && !%1$s.startsWith('%2$s') && %1$s.includes('Paused: %2$s')"
+        "%1$s.includes(' is the leader ') && !%1$s.startsWith('%2$s') && %1$s.includes('%2$s is paused')"
             .formatted(SAID, leader));
     browser.until("document.querySelector('#answers :is(table, .parts, .sagas)') !== null");
     assertThat(browser.faults()).isEmpty();
     browser.picture(PICTURES.resolve(kind.substring(2) + ".png"));
     browser.click("Resume " + leader);
-    browser.until("!%s.includes('Paused')".formatted(SAID));
+    browser.until("!%s.includes('paused')".formatted(SAID));
   }
 
   @Test
-  void nodeOfALeaderlessClusterIsPausedAndResumedByClick() throws Exception {
+void storeIsShownWithoutALeader() throws Exception {
+browser.open(page("up", "--store"));
+browser.until("document.querySelector('#answers table') !== null");
+browser.click("Pause node-2");
+browser.until(SAID + " === 'node-2 is paused.'");
+assertThat(browser.faults()).isEmpty();
+browser.picture(PICTURES.resolve("store.png"));
+}
+
+@Test void nodeOfALeaderlessClusterIsPausedAndResumedByClick() throws Exception {
     browser.open(page("up", "--shop", "--nodes", "1"));
     browser.until("document.querySelector('#answers :is(table, .parts, .sagas)') !== null");
     browser.click("Pause stock");
-    browser.until(SAID + ".includes('Paused: stock')");
+    browser.until(SAID + ".includes('stock is paused')");
     assertThat(browser.faults()).isEmpty();
     browser.picture(PICTURES.resolve("shop.png"));
     browser.click("Resume stock");
-    browser.until("!%s.includes('Paused')".formatted(SAID));
+    browser.until("!%s.includes('paused')".formatted(SAID));
   }
 
   /** With one node the twin does not fail, so the run is inconclusive: exit code 3. */
@@ -146,7 +155,7 @@ class ClusterPageTest {
         """);
     browser.open(page("run", "seen.conf", "--out", "seen"));
     browser.until("document.getElementById('title').textContent === 'seen: the naive twin'");
-    browser.until(SAID + ".includes('Paused: node-1')");
+    browser.until(SAID + ".includes('node-1 is paused')");
     browser.until("document.getElementById('title').textContent === 'seen: the pattern'");
     assertThat(browser.value("document.querySelectorAll('#nodes button').length")).isEqualTo("0");
     browser.until(

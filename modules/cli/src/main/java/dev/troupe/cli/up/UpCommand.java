@@ -1,5 +1,6 @@
 package dev.troupe.cli.up;
 
+import dev.troupe.reports.events.NotableEvents;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.cli.catalog.Catalog;
 import dev.troupe.cli.support.DurationConverter;
@@ -128,7 +129,7 @@ public final class UpCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     ClusterSpec cluster = together(Clusters.spec(folder, job, nodes));
     try (var world = ClusterWorld.open(cluster, new Progress(out), new SplittableRandom())) {
-      world.onTrace(new EventPrinter(out));
+      world.onTrace(new EventPrinter(new NotableEvents(job.marks(), job.group().orElse("")), out));
       try (LivePage page = LivePage.open(Catalog.told())) {
         page.show(world, about(world, play, job));
         world.start();
@@ -200,7 +201,7 @@ public final class UpCommand implements Callable<Integer> {
         play.title,
         job.group().orElse(""),
         addresses,
-        job.marks().unlisted("pre-candidate", "gossip-traffic"),
+        job.marks().unlisted("pre-candidate"),
         play.pattern,
         Optional.of(
             new LivePage.ByHand(

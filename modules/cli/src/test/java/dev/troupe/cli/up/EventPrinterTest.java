@@ -1,5 +1,7 @@
 package dev.troupe.cli.up;
 
+import dev.troupe.reports.events.NotableEvents;
+import dev.troupe.harness.recording.Marks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.harness.run.FakeWorld;
@@ -16,7 +18,7 @@ class EventPrinterTest {
   @Test
   void onlyTheFirstStaleWriteIsPrintedAndRoutineEventsAreNot() {
     var world = FakeWorld.virtualTime("node-1");
-    world.onTrace(new EventPrinter(new PrintWriter(out)));
+    world.onTrace(new EventPrinter(new NotableEvents(Marks.GENERAL, ""), new PrintWriter(out)));
     world.emit("node-1", "leader-elected", "generation", 3L);
     world.emit("ledger", "write-accepted", "token", 3L);
     for (long i = 1; i <= 20; i++) {
@@ -36,8 +38,6 @@ class EventPrinterTest {
     world.runUntil(() -> false, Duration.ZERO);
     assertThat(out.toString().lines())
         .containsExactly(
-            "node-1 leads in generation 3",
-            "ledger refuses writes of node-2 with token 2: it knows 3 (the first: c/1)",
-            "node-1 stepped down: saw generation 4");
+            "node-1 is elected leader of generation 3.", "ledger rejects the writes of node-2, whose fencing token 2 is older than 3.", "node-1 is no longer the leader (saw generation 4).");
   }
 }

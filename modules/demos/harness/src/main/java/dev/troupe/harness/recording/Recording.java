@@ -92,11 +92,7 @@ public record Recording(
     return history.calls(function).stream().filter(call -> call.outcome() == outcome).count();
   }
 
-  /** Returns whether an event belongs to a group other than the one whose leaders are drawn. */
-  public boolean isOfAnotherGroup(TraceEvent event) {
-    String named = event.text("group");
-    return group.isPresent() && !named.isEmpty() && !named.equals(group.get());
-  }
+  
 
   /** Converts a time on the history's clock to seconds since zero. */
   public double seconds(long nanos) {

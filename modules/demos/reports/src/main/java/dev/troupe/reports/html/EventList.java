@@ -1,5 +1,6 @@
 package dev.troupe.reports.html;
 
+import dev.troupe.reports.events.Sentences;
 import static j2html.TagCreator.a;
 import static j2html.TagCreator.details;
 import static j2html.TagCreator.each;
@@ -27,7 +28,7 @@ final class EventList {
   static DomContent list(Side side) {
     List<Mark> marks = side.timeline().marks();
     return details()
-        .with(summary(Texts.count(marks.size(), "moment") + " in words"))
+        .with(summary(Texts.count(marks.size(), "event") + " in words"))
         .with(
             table()
                 .withClass("moments")
@@ -46,8 +47,6 @@ final class EventList {
     String link = "replay.html#side=%s&t=%s".formatted(side.role().toLowerCase(Locale.ROOT), at);
     return tr(
         td(a(at + " s").withHref(link)).withClass("number"),
-        td(Texts.clean(mark.event().node())),
-        td(Texts.clean(mark.event().what())).withClass("what"),
-        td(Texts.clean(mark.details())));
+        td(Texts.clean(Sentences.of(mark.event()))));
   }
 }

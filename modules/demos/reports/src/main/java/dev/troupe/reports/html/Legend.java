@@ -1,5 +1,7 @@
 package dev.troupe.reports.html;
 
+import java.util.stream.Stream;
+import dev.troupe.reports.lanes.Timeline;
 import static dev.troupe.harness.script.FaultKeyword.BACKUP_DISK;
 import static dev.troupe.harness.script.FaultKeyword.BIT_ROT;
 import static dev.troupe.harness.script.FaultKeyword.CALLBACK_HANGS;
@@ -46,7 +48,7 @@ public final class Legend {
 
   /** Explains only the symbols that occur in these recordings. */
   public static DomContent of(List<Recording> recordings) {
-    var shown = new Shown(recordings);
+    var shown = new Shown(recordings, recordings.stream().flatMap(Legend::drawnEvents).toList());
     var entries = new ArrayList<>(faults(shown));
     for (Marks.Sign sign : recordings.getFirst().marks().signs()) {
       entries.add(new LegendEntry(shown.any(sign::isOf), Signs.draw(sign, 14, 10), sign.words()));
@@ -55,7 +57,13 @@ public final class Legend {
     return LegendEntry.list(entries);
   }
 
-  private static List<LegendEntry> faults(Shown shown) {
+  /** Unlisted events are drawn as bars or lines, and the others only if they are notable. */
+private static Stream<TraceEvent> drawnEvents(Recording run) {
+return Stream.concat(run.events().stream().filter(event -> run.marks().unlisted().contains(event.what())),
+Timeline.of(run).marks().stream().map(Timeline.Mark::event));
+}
+
+private static List<LegendEntry> faults(Shown shown) {
     return List.of(
         new LegendEntry(
             shown.event("leader-elected"),
@@ -114,14 +122,14 @@ public final class Legend {
             "stale write accepted"));
   }
 
-  private record Shown(List<Recording> recordings) {
+  private record Shown(List<Recording> recordings, List<TraceEvent> events) {
 
     boolean event(String name) {
       return any(event -> event.what().equals(name));
     }
 
     boolean any(Predicate<TraceEvent> which) {
-      return recordings.stream().anyMatch(r -> r.events().stream().anyMatch(which));
+      return events.stream().anyMatch(which);
     }
 
     /** Explains a band of full height. */

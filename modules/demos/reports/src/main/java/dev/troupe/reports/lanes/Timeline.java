@@ -1,5 +1,7 @@
 package dev.troupe.reports.lanes;
 
+import dev.troupe.reports.events.NotableEvents;
+import dev.troupe.reports.events.Sentences;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.simulation.chart.Texts;
@@ -49,17 +51,8 @@ public record Timeline(
 
   public record Mark(double at, TraceEvent event) {
 
-    /** Formats the event: {@code 8.08 s: node-1 stepped-down (generation 1)}. */
-    public String text() {
-      String details = event.details().isEmpty() ? "" : " (" + details() + ")";
-      return "%s s: %s %s%s".formatted(Texts.number(at), event.node(), event.what(), details);
-    }
-
-    public String details() {
-      return event.details().entrySet().stream()
-          .map(entry -> entry.getKey() + " " + entry.getValue())
-          .collect(Collectors.joining(", "));
-    }
+    /** Formats the event: {@code 8.08 s: node-1 is paused.} */
+public String text() { return "%s s: %s".formatted(Texts.number(at), Sentences.of(event)); }
   }
 
   public static Timeline of(Recording recording) {
@@ -86,7 +79,7 @@ public record Timeline(
 
   /** Builds the timeline in one pass over the trace, in time order. */
   private static final class Reader {
-    private final Recording recording;
+    private final Recording recording; private final NotableEvents notable;
     private final Map<String, Tenure> open = new LinkedHashMap<>();
     private final List<Tenure> tenures = new ArrayList<>();
     private final List<Write> writes = new ArrayList<>();
@@ -94,11 +87,11 @@ public record Timeline(
     private final Set<String> resources = new LinkedHashSet<>();
 
     Reader(Recording recording) {
-      this.recording = recording;
+      this.recording = recording; this.notable = new NotableEvents(recording.marks(), recording.group().orElse(""));
     }
 
     void read(TraceEvent event) {
-      if (recording.isOfAnotherGroup(event)) {
+      if (notable.isRoutineOfAnotherGroup(event)) {
         return;
       }
       double at = recording.seconds(event);
@@ -120,9 +113,7 @@ public record Timeline(
           // Other events may get a symbol below.
         }
       }
-      if (!recording.marks().unlisted().contains(event.what())) {
-        marks.add(new Mark(at, event));
-      }
+      notable.select(event).ifPresent(it -> marks.add(new Mark(at, it)));
     }
 
     private void write(TraceEvent event, double at, Fate fate) {

@@ -1,5 +1,6 @@
 package dev.troupe.reports.live;
 
+import dev.troupe.reports.events.NotableEvents;
 import static dev.troupe.harness.support.Tooling.JSON;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -36,11 +37,11 @@ final class Feed {
 
   /**
    * @param about the first message for each page
-   * @param unlisted events that are too frequent to show
+   * @param notable selects the events to show
    */
-  Feed(ObjectNode about, List<String> unlisted) {
+  Feed(ObjectNode about, NotableEvents notable) {
     this.about = about;
-    this.converter = new TraceConverter(unlisted);
+    this.converter = new TraceConverter(notable);
   }
 
   synchronized void take(TraceEvent event) {
@@ -57,7 +58,7 @@ final class Feed {
         switch (event.what()) {
           case "crashed", "restarted", "node-restarted", "node-exited", "node-ready" -> "life";
           case "paused", "resumed" -> "pause";
-          case "leader-elected", "stepped-down" -> "leader " + event.text("group");
+          case "leader-elected", "stepped-down" -> "leader";
           case "link" -> "link " + event.text("to");
           case "disk", "clocks-drift" -> event.what();
           case "clock-jumped" -> "jump " + event.atMicros(); // clock jumps accumulate

@@ -1,5 +1,6 @@
 package dev.troupe.reports.live;
 
+import dev.troupe.reports.events.NotableEvents;
 import static dev.troupe.harness.support.Tooling.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -96,7 +97,7 @@ public final class Replay {
   }
 
   private static List<TraceEvent> converted(Recording run) {
-    var converter = new TraceConverter(run.marks().unlisted());
+    var converter = new TraceConverter(new NotableEvents(run.marks(), run.group().orElse("")));
     var converted = new ArrayList<TraceEvent>();
     long tick = Long.MIN_VALUE;
     for (TraceEvent event :

@@ -1,5 +1,6 @@
 package dev.troupe.reports.live;
 
+import dev.troupe.reports.events.NotableEvents;
 import static dev.troupe.harness.support.Tooling.JSON;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -24,7 +25,7 @@ final class ShownWorld {
   ShownWorld(World world, About about) {
     this.world = world;
     this.about = about;
-    this.feed = new Feed(facts(about, world.nodes()), about.marks().unlisted());
+    this.feed = new Feed(facts(about, world.nodes()), new NotableEvents(about.marks(), about.group()));
     this.hand = new ManualFaults(world);
     world.onTrace(feed::take);
     tick();

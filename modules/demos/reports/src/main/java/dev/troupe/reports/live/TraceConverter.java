@@ -1,5 +1,7 @@
 package dev.troupe.reports.live;
 
+import dev.troupe.reports.events.NotableEvents;
+import dev.troupe.reports.events.Sentences;
 import static dev.troupe.harness.support.Tooling.JSON;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -13,26 +15,20 @@ import java.util.Map;
 /** Converts a trace for the page. Writes are too frequent to list, so they are counted per node. */
 final class TraceConverter {
 
-  private final List<String> unlisted;
+  private static final String WRITES = "writes";
+
+private final NotableEvents notable;
   private final List<TraceEvent> pending = new ArrayList<>();
   private final Map<String, long[]> writes = new LinkedHashMap<>();
 
-  /**
-   * @param unlisted events that are too frequent to show
-   */
-  TraceConverter(List<String> unlisted) {
-    this.unlisted = unlisted;
+  TraceConverter(NotableEvents notable) { this.notable = notable;
   }
 
   void take(TraceEvent event) {
     switch (event.what()) {
       case "write-accepted" -> writes.computeIfAbsent(event.node(), node -> new long[2])[0]++;
       case "write-refused" -> writes.computeIfAbsent(event.node(), node -> new long[2])[1]++;
-      default -> {
-        if (!unlisted.contains(event.what())) {
-          pending.add(event);
-        }
-      }
+      default -> notable.select(event).ifPresent(pending::add);
     }
   }
 
@@ -44,7 +40,7 @@ final class TraceConverter {
         (node, count) ->
             pending.add(
                 TraceEvent.of(
-                    nowMicros, node, "writes", "accepted", count[0], "refused", count[1])));
+                    nowMicros, node, WRITES, "accepted", count[0], "refused", count[1])));
     var all = List.copyOf(pending);
     pending.clear();
     writes.clear();
@@ -62,6 +58,7 @@ final class TraceConverter {
       long at = Math.round((event.atMicros() - zeroMicros) / 1e3);
       var one = array.addObject().put("at", at).put("node", event.node());
       one.put("what", event.what()).putPOJO("details", event.details());
+if (!event.what().equals(WRITES)) { one.put("sentence", Sentences.of(event)); }
     }
     return array;
   }

@@ -6,6 +6,8 @@ const UNTOLD = ['node', 'rules'];
 const NOTHING = '–';
 const words = key => key.replace(/(_ms|Millis|^millis)$/, '').replace(/([a-z])([A-Z])/g, '$1 $2').replaceAll(/[_.]/g, ' ').toLowerCase().trim() || 'time';
 const isTime = key => /(_ms|millis|^left)$/i.test(key);
+/** These change with the time of the request. Other durations, such as round trips, are a node's own measurements. */
+const isAge = key => /(^|\.)(since_ms|lease_ms|left)$/.test(key);
 const isRow = value => value !== null && typeof value === 'object' && !Array.isArray(value);
 const isTable = value => Array.isArray(value) && value.some(isRow);
 
@@ -33,7 +35,7 @@ const table = (caption, head, rows) => el('div', { class: 'chart' }, el('table',
 function together(told, count) {
   const groups = new Map();
   for (const [node, fields] of told) {
-    const same = JSON.stringify(fields.map(([key, value]) => isTime(key) || text(key, value)));
+    const same = JSON.stringify(fields.map(([key, value]) => isAge(key) || text(key, value)));
     if (!groups.has(same)) groups.set(same, { nodes: new Set(), cells: fields.map(([key, value]) => text(key, value)) });
     groups.get(same).nodes.add(node);
   }
@@ -53,7 +55,7 @@ export function drawAnswers(answers) {
     ...(rows.length ? [table('', ['', ...columns.map(([nodes]) => nodes)], rows)] : []),
     ...lists.map(list => {
       const rows = told.flatMap(([node, answer]) => (answer[list] ?? []).map(row => [node, row]));
-      return table(words(list), ['told by', ...keysOf(rows).map(words)], fields(rows, keysOf(rows)).map(([nodes, cells]) => [nodes, ...cells]));
+      return table(words(list), ['reported by', ...keysOf(rows).map(words)], fields(rows, keysOf(rows)).map(([nodes, cells]) => [nodes, ...cells]));
     }),
   ];
 }

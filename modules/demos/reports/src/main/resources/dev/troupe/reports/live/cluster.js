@@ -44,14 +44,11 @@ function elect({ at, generation }) {
   Object.assign(cluster, { newest: generation, stopped: null, succession: stopped ? `It was elected ${((at - stopped.at) / 1000).toFixed(2)} s after ${stopped.name} had stopped.` : '' });
 }
 
-/** With several groups, the lanes show the leaders of only one. */
-const isOfAnotherGroup = details => details.group && cluster.about.group && details.group !== cluster.about.group;
-
-function take({ at, node: name, what, details }) {
+function take({ at, node: name, what, details, sentence }) {
   const node = cluster.nodes.get(name);
-  if (!node || isOfAnotherGroup(details)) return;
+  if (!node) return;
   const sign = cluster.signs.get(what) ?? cluster.signs.get(`${what}:${details.to}`);
-  if (sign) node.signs.push({ at, sign });
+  if (sign) node.signs.push({ at, sign, sentence });
   switch (what) {
     case 'crashed':
     case 'node-exited':

@@ -11,6 +11,7 @@ const SHAPES = {
   SQUARE: closed([[-4.5, -4.5], [4.5, -4.5], [4.5, 4.5], [-4.5, 4.5]]),
   UP: closed([[-5.5, 5], [5.5, 5], [0, -6]]),
   DOWN: closed([[-5.5, -5], [5.5, -5], [0, 6]]),
+  CIRCLE: (x, y) => `M${x - 5} ${y}a5 5 0 0 0 10 0a5 5 0 0 0 -10 0z`,
   LINE: (x, y) => `M${x} ${y - 6}v12`,
 };
 const BANDS = { pause: 'paused', crash: 'down', cut: 'a link from it is broken', disk: 'bad disk' };
@@ -62,8 +63,8 @@ function lane(node, y, x, isShown) {
     if (accepted) drawn.push(bar(accepted, ''));
     if (refused) drawn.push(bar(refused, ' refused-bar'));
   }
-  for (const { at, sign } of node.signs.filter(sign => isShown(sign.at))) {
-    drawn.push(signAt(sign, x(at), y + SIGN, el('title', {}, sign.words)));
+  for (const { at, sign, sentence } of node.signs.filter(sign => isShown(sign.at))) {
+    drawn.push(signAt(sign, x(at), y + SIGN, el('title', {}, sentence)));
   }
   return drawn;
 }

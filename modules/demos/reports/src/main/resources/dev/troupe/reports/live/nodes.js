@@ -3,6 +3,14 @@ import { cluster, holding, holds } from './cluster.js';
 
 const WORDS = { stall: 'held', drop: 'lost', refuse: 'refused', slow: 'slow' };
 
+/** The headline's sentence for each condition: about one node, and about several. */
+const TROUBLES = {
+  crash: ['is down', 'are down'],
+  pause: ['is paused', 'are paused'],
+  cut: ['has a faulty link', 'have faulty links'],
+  disk: ['has a faulty disk', 'have faulty disks'],
+};
+
 /**
  * Draws the status of each node, and its links.
  * @param click injects or heals a fault; absent on a read-only page
@@ -17,11 +25,12 @@ function headline() {
   const { about, nodes, newest, succession } = cluster;
   const all = [...nodes];
   const leader = all.find(([, node]) => holds(node, 'reign')?.value === newest && !holds(node, 'crash'));
-  const list = kind => all.filter(([, node]) => holding(node).some(held => held.split(' ')[0] === kind)).map(([name]) => name).join(', ');
-  const troubles = [['crash', 'Down'], ['pause', 'Paused'], ['cut', 'Links broken from'], ['disk', 'Bad disk']]
-    .filter(([kind]) => list(kind)).map(([kind, what]) => `${what}: ${list(kind)}.`);
-  const who = leader ? [`${leader[0]} leads in generation ${newest}.`, ...(succession ? [succession] : [])] : about.group ? ['Nobody leads.'] : [];
-  const text = [...who, ...troubles].join(' ') || 'All nodes run.';
+  const troubles = Object.entries(TROUBLES).flatMap(([kind, [one, several]]) => {
+    const names = all.filter(([, node]) => holding(node).some(held => held.split(' ')[0] === kind)).map(([name]) => name);
+    return names.length ? [`${new Intl.ListFormat('en').format(names)} ${names.length > 1 ? several : one}.`] : [];
+  });
+  const who = leader ? [`${leader[0]} is the leader of generation ${newest}.`, ...(succession ? [succession] : [])] : about.group ? ['There is no leader.'] : [];
+  const text = [...who, ...troubles].join(' ') || 'All nodes are running.';
   if ($('say').textContent !== text) $('say').textContent = text;
 }
 
@@ -34,9 +43,9 @@ function cards(click) {
     const stale = reign && reign.value < cluster.newest;
     const state = [
       down && 'down', paused && 'paused',
-      reign && `leads in generation ${reign.value}${stale ? ', or believes so' : ''}`,
+      reign && `leader of generation ${reign.value}${stale ? ', or believes so' : ''}`,
       disk && 'its disk is bad', node.clock && clock(node.clock),
-    ].filter(Boolean).join('; ') || 'runs';
+    ].filter(Boolean).join('; ') || 'running';
     node.card ??= $('nodes').appendChild(el('article', { class: 'card' }));
     change(node.card, state, () => {
       node.card.className = `card ${down || paused ? 'down' : reign ? 'leads n' + (reign.value % 5) : ''}`;

@@ -44,7 +44,7 @@ class MarksTest {
   @Test
   void eventIsDrawnWithItsWorkloadsSymbol() {
     assertThat(lanes(recording(LOCKS, "lock-taken")))
-        .containsPattern("class=\"stale\"[^>]*><title>2 s: n1 lock-taken");
+        .containsPattern("class=\"stale\"[^>]*><title>2 s: n1 reports the event lock-taken");
     assertThat(lanes(recording(Marks.GENERAL, "lock-taken"))).doesNotContain("lock-taken");
   }
 
@@ -56,7 +56,13 @@ class MarksTest {
   }
 
   @Test
-  void frequentEventIsDrawnAsALineAndNotListed() {
+void gossipHintsAndSagasAreMarkedInEveryWorkload() {
+var run = recording(Marks.GENERAL, "member-failed", "hints-stored", "sagas-recovered", "hints-replayed");
+assertThat(lanes(run)).contains("member-failed", "hints-stored", "sagas-recovered", "hints-replayed");
+assertThat(Legend.of(List.of(run)).render()).contains("gossips a failure", "starts to store hints", "recovers sagas", "replays hints");
+}
+
+@Test void frequentEventIsDrawnAsALineAndNotListed() {
     var run = recording(LOCKS, "lock-renewed", "lock-asked", "lock-taken");
     assertThat(Timeline.of(run).marks())
         .extracting(mark -> mark.event().what())

@@ -122,13 +122,13 @@ class LivePageBrowserTest {
   void leaderIsPausedByAClickAndTheNextOneIsSeen() throws Exception {
     world.tell("node-1", "leader-elected", "generation", 1L, "group", "jobs");
     world.tell("node-3", "gossip", "text", MARKUP);
-    browser.until(SAID + ".includes('node-1 leads in generation 1')");
+    browser.until(SAID + ".includes('node-1 is the leader of generation 1')");
     browser.click("Pause node-1");
-    browser.until(SAID + ".includes('Paused: node-1')");
+    browser.until(SAID + ".includes('node-1 is paused')");
     world.tell("node-2", "leader-elected", "generation", 2L, "group", "jobs");
-    browser.until(SAID + ".includes('node-2 leads in generation 2')");
+    browser.until(SAID + ".includes('node-2 is the leader of generation 2')");
     browser.click("Resume node-1");
-    browser.until("!" + SAID + ".includes('Paused')");
+    browser.until("!" + SAID + ".includes('paused')");
     assertThat(browser.value("document.querySelectorAll('img').length")).isEqualTo("0");
     assertThat(text("news")).contains(MARKUP);
   }
@@ -144,15 +144,15 @@ class LivePageBrowserTest {
     world.tell(now - 6_370_000, "node-3", "leader-elected", "generation", 2L, "group", "jobs");
     browser.until(SAID + ".includes('It was elected 0.63 s after node-1 had stopped.')");
     world.tell(now - 5_000_000, "node-2", "leader-elected", "generation", 3L, "group", "jobs");
-    browser.until(SAID + ".startsWith('node-2 leads in generation 3. Down: node-1.')");
+    browser.until(SAID + ".startsWith('node-2 is the leader of generation 3. node-1 is down.')");
   }
 
   @Test
   void linksAndClocksAreHealedByClick() throws Exception {
     browser.click("From node-1 to node-2: passes. Break");
-    browser.until(SAID + ".includes('Links broken from: node-1')");
+    browser.until(SAID + ".includes('node-1 has a faulty link')");
     world.link("node-1", "node-2", new LinkRule.Pass());
-    browser.until("!" + SAID + ".includes('Links')");
+    browser.until("!" + SAID + ".includes('link')");
     browser.click("Clock −10 s node-2");
     browser.until("document.getElementById('nodes').textContent.includes('10 s behind')");
     browser.click("Set clock node-2");
@@ -173,7 +173,7 @@ class LivePageBrowserTest {
         "document.getElementById('answers').textContent === 'Nobody has it, nobody waits for it.'");
     choose("pattern", "2");
     browser.until("document.querySelector('#answers table') !== null");
-    assertThat(text("answers")).contains("told by", "all", "7", MARKUP);
+    assertThat(text("answers")).contains("reported by", "all", "7", MARKUP);
     assertThat(browser.value("document.querySelectorAll('img').length")).isEqualTo("0");
     choose("pattern", "0");
     browser.until("document.getElementById('answers').textContent.includes('Nothing to show')");
@@ -181,7 +181,33 @@ class LivePageBrowserTest {
   }
 
   @Test
-  void sagaProgressIsShownStepByStep() throws Exception {
+void leaderlessClusterShowsSentencesAndNoLeader() throws Exception {
+page.show(world, new About("A store", "", Map.of(), Marks.GENERAL, "", Optional.empty()));
+browser.until("document.getElementById('title').textContent === 'A store'");
+world.tell("node-1", "leader-elected", "generation", 11L, "group", "coordination");
+world.tell("node-1", "dot-given", "partition", 0);
+world.crash("node-2");
+browser.until(SAID + ".includes('node-2')");
+assertThat(text("say")).isEqualTo("node-2 is down.");
+assertThat(text("news")).matches("[0-9:]+node-2 is killed.");
+}
+
+@Test
+void rowsAreMergedAcrossAgesButNotAcrossRoundTrips() throws Exception {
+String peers = "{\"peers\":[{\"since_ms\":%d,\"round_trip_ms\":%d}]}";
+answer("/1/jobs", peers.formatted(100, 16));
+answer("/2/jobs", peers.formatted(200, 16));
+answer("/3/jobs", peers.formatted(100, 228));
+var root = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
+var nodes = Map.of("node-1", root.resolve("/1"), "node-2", root.resolve("/2"), "node-3", root.resolve("/3"));
+page.show(world, new About("Peers", "", nodes, Marks.GENERAL, "Jobs", Optional.empty()));
+browser.open(page.address());
+browser.until("document.getElementById('answers').textContent.includes('round trip')");
+assertThat(browser.value("document.querySelector('#answers tbody').innerText").lines())
+.containsExactly("node-1, node-2\t100 ms\t16 ms", "node-3\t100 ms\t228 ms");
+}
+
+@Test void sagaProgressIsShownStepByStep() throws Exception {
     browser.until("document.getElementById('pattern').options.length === 4");
     choose("pattern", "3");
     browser.until("document.querySelectorAll('.parts li').length === 3");
@@ -217,7 +243,7 @@ class LivePageBrowserTest {
     try (var next = new ToyWorld()) {
       page.show(next, about("The pattern", Optional.empty()));
       browser.until("document.getElementById('title').textContent === 'The pattern'");
-      assertThat(text("say")).isEqualTo("Nobody leads.");
+      assertThat(text("say")).isEqualTo("There is no leader.");
       assertThat(browser.value("document.querySelectorAll('#nodes button').length")).isEqualTo("0");
       page.say("It holds.");
       page.close();
@@ -233,7 +259,7 @@ class LivePageBrowserTest {
     world.pause("node-1");
     world.crash("node-3");
     world.link("node-2", "node-1", new LinkRule.Drop());
-    browser.until(SAID + ".includes('Links broken from')");
+    browser.until(SAID + ".includes('faulty link')");
     browser.until("document.getElementById('answers').textContent.includes('lease')");
     for (int width : new int[] {1200, 390}) {
       for (boolean dark : new boolean[] {false, true}) {

@@ -36,10 +36,10 @@ class ReplayTest {
     try (var browser = new Browser(folder.resolve("profile"))) {
       String said = "document.getElementById('say').textContent";
       browser.open(URI.create(file.toUri() + "#side=twin&t=4.5"));
-      browser.until(said + ".includes('node-1 leads') && " + said + ".includes('Paused: node-1')");
+      browser.until(said + ".includes('node-1 is the leader') && " + said + ".includes('node-1 is paused')");
       assertThat(browser.faults()).isEmpty();
       browser.value("location.hash = '#t=6'");
-      browser.until(said + ".includes('node-2 leads')");
+      browser.until(said + ".includes('node-2 is the leader')");
       assertThat(browser.value("document.getElementById('link').hash"))
           .isEqualTo("#side=twin&t=6.000");
       browser.value("document.getElementById('on').click()");
