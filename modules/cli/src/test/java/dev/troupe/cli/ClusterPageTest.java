@@ -46,6 +46,18 @@ class ClusterPageTest {
       })()"""
           .formatted(SAID);
 
+  /** The order has just appeared, so most of its two seconds of packing remain. */
+  private static final String KILL_DURING_AN_ORDER =
+      """
+      (() => {
+        const running = [...document.querySelectorAll('#orders tr')]
+          .filter(row => row.textContent.includes('running on node-2')).map(row => row.cells[0].textContent);
+        window.earlier ??= running;
+        const hasNew = running.some(order => !window.earlier.includes(order));
+        if (hasNew) document.querySelector('button[aria-label="Kill node-2"]').click();
+        return hasNew;
+      })()""";
+
   @TempDir static Path folder;
   private static Browser browser;
 
@@ -117,16 +129,42 @@ class ClusterPageTest {
   }
 
   @Test
-void storeIsShownWithoutALeader() throws Exception {
-browser.open(page("up", "--store"));
-browser.until("document.querySelector('#answers table') !== null");
-browser.click("Pause node-2");
-browser.until(SAID + " === 'node-2 is paused.'");
-assertThat(browser.faults()).isEmpty();
-browser.picture(PICTURES.resolve("store.png"));
-}
+  void blackFridayShowsACrashInAllFivePictures() throws Exception {
+    browser.open(page("up", "--black-friday"));
+    awaitText("orders", "undone");
+    browser.until("document.querySelector('#beats [data-node=node-2]').getBBox().width > 0");
+    browser.picture(PICTURES.resolve("black-friday-before.png"));
+    browser.until(KILL_DURING_AN_ORDER);
+    awaitText("phi", "phi of node-2");
+    awaitText("views", "failed");
+    browser.picture(PICTURES.resolve("black-friday-during.png"));
+    awaitText("orders", "recovered on");
+    awaitText("hints", "[1-9][0-9]+ hints for node-2");
+    browser.click("Start node-2");
+    awaitText("news", "node-2 has rejoined");
+    browser.until("document.querySelector('#hints .named').textContent.startsWith('0 hints')");
+    browser.picture(PICTURES.resolve("black-friday-after.png"));
+    assertThat(browser.faults()).isEmpty();
+    browser.click("Stop traffic");
+    awaitText("said", "Traffic is off");
+  }
 
-@Test void nodeOfALeaderlessClusterIsPausedAndResumedByClick() throws Exception {
+  private static void awaitText(String id, String regex) throws Exception {
+    browser.until("/%s/.test(document.getElementById('%s').textContent)".formatted(regex, id));
+  }
+
+  @Test
+  void storeIsShownWithoutALeader() throws Exception {
+    browser.open(page("up", "--store"));
+    browser.until("document.querySelector('#answers table') !== null");
+    browser.click("Pause node-2");
+    browser.until(SAID + " === 'node-2 is paused.'");
+    assertThat(browser.faults()).isEmpty();
+    browser.picture(PICTURES.resolve("store.png"));
+  }
+
+  @Test
+  void nodeOfALeaderlessClusterIsPausedAndResumedByClick() throws Exception {
     browser.open(page("up", "--shop", "--nodes", "1"));
     browser.until("document.querySelector('#answers :is(table, .parts, .sagas)') !== null");
     browser.click("Pause stock");

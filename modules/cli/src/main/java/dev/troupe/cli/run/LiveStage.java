@@ -1,6 +1,7 @@
 package dev.troupe.cli.run;
 
 import dev.troupe.cli.catalog.Catalog;
+import dev.troupe.cli.support.Dashboards;
 import dev.troupe.harness.script.Script;
 import dev.troupe.reports.live.LivePage;
 import dev.troupe.scenarios.stage.Scene;
@@ -36,12 +37,18 @@ record LiveStage(Stage stage, Script script, LivePage page) implements Stage {
     page.show(
         scene.world(),
         new LivePage.About(
-            "%s: %s".formatted(script.name(), side.isTwin() ? "the naive twin" : "the pattern"),
+            title(side),
             side.job().group().orElse(""),
             addresses,
             side.job().marks(),
             Catalog.shownBy(script.name()),
+            Dashboards.of(side.job(), side.settings()),
             Optional.empty()));
     return scene;
+  }
+
+  private String title(Side side) {
+    String role = side.isTwin() ? ": the naive twin" : ": the pattern";
+    return script.name() + (script.twin().isPresent() ? role : "");
   }
 }

@@ -8,15 +8,21 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Injects faults into a running cluster from typed commands, one per line.
  *
+ * @param traffic absent if the demo has no clients
  * @param quit stops the cluster
  */
-record Console(World world, PrintWriter out, Runnable quit) {
+record Console(World world, PrintWriter out, Optional<TrafficSwitch> traffic, Runnable quit) {
 
   static final String HELP = "Type: kill NODE, restart NODE, pause NODE, resume NODE, help, quit";
+
+  String help() {
+    return HELP + (traffic.isPresent() ? ", traffic off, traffic on" : "");
+  }
 
   /**
    * Reads commands on its own thread, and executes them on the world's event loop. End of input
@@ -33,18 +39,29 @@ record Console(World world, PrintWriter out, Runnable quit) {
     try {
       switch (words.getFirst()) {
         case "" -> {}
-        case "help" -> out.println(HELP);
+        case "help" -> out.println(help());
+        case "traffic" -> switchTraffic(String.join(" ", words));
         case "quit" -> quit.run();
         case "kill", "crash" -> world.crash(node(words));
         case "restart" -> world.restart(node(words));
         case "pause" -> world.pause(node(words));
         case "resume" -> world.resume(node(words));
-        default -> out.println("There is no command '%s'. %s".formatted(words.getFirst(), HELP));
+        default -> out.println("There is no command '%s'. %s".formatted(words.getFirst(), help()));
       }
     } catch (WorldException e) {
       out.println(e.getMessage());
     }
     out.flush();
+  }
+
+  private void switchTraffic(String command) {
+    TrafficSwitch clients =
+        traffic.orElseThrow(() -> new WorldException("Only 'up --black-friday' has traffic"));
+    switch (command) {
+      case "traffic on" -> clients.set(true);
+      case "traffic off" -> clients.set(false);
+      default -> out.println("Type 'traffic on' or 'traffic off'");
+    }
   }
 
   private String node(List<String> words) {

@@ -1,16 +1,22 @@
 package dev.troupe.cli.up;
 
+import dev.troupe.checkers.history.HistoryRecorder;
 import dev.troupe.cli.support.Installation;
+import dev.troupe.harness.run.Clients;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.ScriptWriter;
 import dev.troupe.scenarios.Scripts;
+import dev.troupe.scenarios.blackfriday.BlackFriday;
 import dev.troupe.scenarios.coordination.Coordinating;
 import dev.troupe.scenarios.fencing.Invoicing;
 import dev.troupe.scenarios.raft.Registering;
 import dev.troupe.scenarios.sagas.Ordering;
+import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.Job;
+import dev.troupe.scenarios.stage.Scene;
 import dev.troupe.scenarios.store.Storing;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -28,6 +34,18 @@ public enum DemoCluster {
               curl -X PUT -d '{"properties":{"zone":"a"}}' %1$s/gossip/profile
               curl -d '{"client":"me","sequence":1,"customer":"Ada","cents":1200}' %1$s/invoices
               curl %1$s/ledger
+      """),
+  BLACK_FRIDAY(
+      "Black Friday",
+      "Hinted Handoff",
+      "black-friday",
+      BlackFriday::job,
+      """
+      Try:    curl -d '{"item":"anvil"}' %1$s/carts/ada/items
+              curl %1$s/carts/ada
+              curl -d '{"address":"1 Main Street"}' %1$s/carts/ada/checkout     # Atlantis is refused, and refunded
+              curl %1$s/carts/ada/order
+              crash node-2    (here, and back by: restart node-2)
       """),
   SHOP("A shop", "Saga, orchestrated", "order-saga", Ordering::job, Hints.SHOP),
   MOVING_SHOP(
@@ -111,7 +129,8 @@ public enum DemoCluster {
   /** The title of the live page. */
   final String title;
 
-  private final String scenario;
+  /** The scenario with the same application. */
+  final String scenario;
 
   /** The pattern that the live page shows first. */
   final String pattern;
@@ -129,6 +148,13 @@ public enum DemoCluster {
 
   Job job() {
     return job.get();
+  }
+
+  /** Returns the clients of this application's scenario. Nothing checks their history. */
+  Clients clients(Scene scene) {
+    var workload = Scripts.named(scenario, Installation.scenarios()).workload();
+    var history = HistoryRecorder.inMemory(() -> scene.world().now().toNanos());
+    return job().clients(ClientContext.of(scene, history, workload, 1, Duration.ZERO));
   }
 
   /**

@@ -12,8 +12,18 @@ import java.util.function.Consumer;
 final class EventPrinter implements Consumer<TraceEvent> {
 
   private static final Set<String> PRINTED =
-      Set.of("leader-elected", "stepped-down", "crashed", "restarted", "paused", "resumed",
-          "member-failed", "member-rejoined", "hints-stored", "hints-replayed", "sagas-recovered");
+      Set.of(
+          "leader-elected",
+          "stepped-down",
+          "crashed",
+          "restarted",
+          "paused",
+          "resumed",
+          "member-failed",
+          "member-rejoined",
+          "hints-stored",
+          "hints-replayed",
+          "sagas-recovered");
 
   private final NotableEvents notable;
   private final PrintWriter out;

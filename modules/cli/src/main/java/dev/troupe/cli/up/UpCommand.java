@@ -1,8 +1,8 @@
 package dev.troupe.cli.up;
 
-import dev.troupe.reports.events.NotableEvents;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.cli.catalog.Catalog;
+import dev.troupe.cli.support.Dashboards;
 import dev.troupe.cli.support.DurationConverter;
 import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.OutputPaths;
@@ -11,9 +11,11 @@ import dev.troupe.cli.support.StartLimit;
 import dev.troupe.harness.cluster.ClusterSpec;
 import dev.troupe.harness.cluster.ClusterWorld;
 import dev.troupe.harness.cluster.NodeSpec;
+import dev.troupe.reports.events.NotableEvents;
 import dev.troupe.reports.live.LivePage;
 import dev.troupe.scenarios.stage.Clusters;
 import dev.troupe.scenarios.stage.Job;
+import dev.troupe.scenarios.stage.Scene;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -54,6 +57,12 @@ public final class UpCommand implements Callable<Integer> {
           "the number of nodes; with --shop, in addition to one node per service; default "
               + "${DEFAULT-VALUE}")
   int nodes;
+
+  @Option(
+      names = "--black-friday",
+      description =
+          "run a shop with customers, and show its heartbeats, phi, gossip, hints and sagas")
+  boolean blackFriday;
 
   @Option(
       names = "--shop",
@@ -119,6 +128,9 @@ public final class UpCommand implements Callable<Integer> {
     rejectIf(
         atRandom == null && (seed != null || within != null),
         "--seed and --recovery-timeout go with --chaos: nothing else is random");
+    rejectIf(
+        blackFriday && data != null,
+        "--data does not go with --black-friday: its payments are kept only in memory");
     DemoCluster play = play();
     Job job = play.job();
     rejectIf(
@@ -128,21 +140,33 @@ public final class UpCommand implements Callable<Integer> {
         data == null ? Installation.newRun("up") : OutputPaths.folder(spec, "--data", data);
     PrintWriter out = spec.commandLine().getOut();
     ClusterSpec cluster = together(Clusters.spec(folder, job, nodes));
-    try (var world = ClusterWorld.open(cluster, new Progress(out), new SplittableRandom())) {
+    try (Scene scene = Clusters.open(cluster, job, new Progress(out), new SplittableRandom());
+        LivePage page = LivePage.open(Catalog.told())) {
+      var world = (ClusterWorld) scene.world();
+      Optional<TrafficSwitch> traffic = traffic(world, page, out);
+      var console = new Console(world, out, traffic, () -> System.exit(0));
       world.onTrace(new EventPrinter(new NotableEvents(job.marks(), job.group().orElse("")), out));
-      try (LivePage page = LivePage.open(Catalog.told())) {
-        page.show(world, about(world, play, job));
-        world.start();
-        introduce(world, play, folder, page, out);
-        var console = new Console(world, out, () -> System.exit(0));
-        if (atRandom != null) {
-          return playAtRandom(world, console, out);
-        }
-        console.readFrom(System.in);
-        world.run();
-        return ExitCode.OK;
+      page.show(world, about(world, play, cluster, traffic));
+      world.start();
+      introduce(world, play, folder, page, console);
+      traffic.ifPresent(it -> it.start(play.clients(scene)));
+      if (atRandom != null) {
+        return playAtRandom(world, console, out);
       }
+      console.readFrom(System.in);
+      world.run();
+      return ExitCode.OK;
     }
+  }
+
+  private Optional<TrafficSwitch> traffic(ClusterWorld world, LivePage page, PrintWriter out) {
+    Consumer<String> status =
+        line -> {
+          page.say(line);
+          out.println(line);
+          out.flush();
+        };
+    return blackFriday ? Optional.of(new TrafficSwitch(world, status)) : Optional.empty();
   }
 
   private void rejectIf(boolean invalid, String message) {
@@ -160,6 +184,9 @@ public final class UpCommand implements Callable<Integer> {
   private DemoCluster play() {
     var asked = new ArrayList<DemoCluster>();
     rejectIf(moving && !shop, "--failover goes with --shop");
+    if (blackFriday) {
+      asked.add(DemoCluster.BLACK_FRIDAY);
+    }
     if (shop) {
       asked.add(moving ? DemoCluster.MOVING_SHOP : DemoCluster.SHOP);
     }
@@ -172,7 +199,9 @@ public final class UpCommand implements Callable<Integer> {
     if (coordination) {
       asked.add(DemoCluster.COORDINATION);
     }
-    rejectIf(asked.size() > 1, "--shop, --store, --registers and --coordination: give one of them");
+    rejectIf(
+        asked.size() > 1,
+        "--black-friday, --shop, --store, --registers and --coordination: give one of them");
     return asked.isEmpty() ? DemoCluster.INVOICES : asked.getFirst();
   }
 
@@ -194,7 +223,9 @@ public final class UpCommand implements Callable<Integer> {
         .withArchiveCache(Installation.archives());
   }
 
-  private LivePage.About about(ClusterWorld world, DemoCluster play, Job job) {
+  private LivePage.About about(
+      ClusterWorld world, DemoCluster play, ClusterSpec cluster, Optional<TrafficSwitch> traffic) {
+    Job job = play.job();
     var addresses = new TreeMap<String, URI>();
     world.nodes().forEach(node -> addresses.put(node, world.http(node)));
     return new LivePage.About(
@@ -203,14 +234,17 @@ public final class UpCommand implements Callable<Integer> {
         addresses,
         job.marks().unlisted("pre-candidate"),
         play.pattern,
+        Dashboards.of(job, cluster.extra()),
         Optional.of(
             new LivePage.ByHand(
                 faults -> play.script(nodes, faults),
-                Installation.command() + " run by-hand.conf")));
+                Installation.command() + " run by-hand.conf",
+                traffic.map(it -> it::set))));
   }
 
   private static void introduce(
-      ClusterWorld world, DemoCluster play, Path folder, LivePage page, PrintWriter out) {
+      ClusterWorld world, DemoCluster play, Path folder, LivePage page, Console console) {
+    PrintWriter out = console.out();
     out.println();
     for (String node : world.nodes()) {
       out.printf("  %-8s %s  process %d%n", node, world.http(node), world.pid(node).orElse(-1L));
@@ -225,7 +259,7 @@ public final class UpCommand implements Callable<Integer> {
         Ctrl-C ends all of it.
 
         """,
-        page.address(), folder.toAbsolutePath(), Console.HELP);
+        page.address(), folder.toAbsolutePath(), console.help());
     out.flush();
   }
 }

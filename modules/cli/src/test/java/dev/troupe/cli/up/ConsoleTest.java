@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A typing error must not stop the cluster. */
@@ -16,7 +17,8 @@ class ConsoleTest {
   private final FakeWorld world = FakeWorld.virtualTime("node-1", "ledger");
   private final StringWriter out = new StringWriter();
   private int quits;
-  private final Console console = new Console(world, new PrintWriter(out), () -> quits++);
+  private final Console console =
+      new Console(world, new PrintWriter(out), Optional.empty(), () -> quits++);
 
   @Test
   void nodeIsPausedResumedCrashedAndRestarted() {
@@ -56,6 +58,27 @@ class ConsoleTest {
   }
 
   @Test
+  void trafficIsSwitchedOnlyInADemoThatHasIt() {
+    var printer = new PrintWriter(out);
+    var shop =
+        new Console(
+            world, printer, Optional.of(new TrafficSwitch(world, printer::println)), () -> {});
+    console.obey("traffic off");
+    shop.obey("traffic");
+    assertThat(world.isIdle()).isFalse();
+    shop.obey("traffic off");
+    assertThat(world.isIdle()).isTrue();
+    shop.obey("traffic on");
+    assertThat(world.isIdle()).isFalse();
+    assertThat(out.toString().lines())
+        .containsExactly(
+            "Only 'up --black-friday' has traffic",
+            "Type 'traffic on' or 'traffic off'",
+            "Traffic is off.",
+            "Traffic is on. It pauses after 30 minutes.");
+  }
+
+  @Test
   void emptyLineHelpAndQuitAreHandled() {
     console.obey("");
     assertThat(out.toString()).isEmpty();
@@ -68,7 +91,7 @@ class ConsoleTest {
   @Test
   void commandsRunOnTheWorldsLoop() {
     var world = FakeWorld.realTime("node-1");
-    var console = new Console(world, new PrintWriter(out), () -> quits++);
+    var console = new Console(world, new PrintWriter(out), Optional.empty(), () -> quits++);
     console.readFrom(
         new ByteArrayInputStream("pause node-1\nquit\n".getBytes(StandardCharsets.UTF_8)));
     assertThat(world.runUntil(() -> quits == 1, Duration.ofSeconds(30))).isTrue();

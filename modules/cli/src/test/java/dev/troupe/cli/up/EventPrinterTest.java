@@ -1,10 +1,10 @@
 package dev.troupe.cli.up;
 
-import dev.troupe.reports.events.NotableEvents;
-import dev.troupe.harness.recording.Marks;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.harness.recording.Marks;
 import dev.troupe.harness.run.FakeWorld;
+import dev.troupe.reports.events.NotableEvents;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -38,6 +38,8 @@ class EventPrinterTest {
     world.runUntil(() -> false, Duration.ZERO);
     assertThat(out.toString().lines())
         .containsExactly(
-            "node-1 is elected leader of generation 3.", "ledger rejects the writes of node-2, whose fencing token 2 is older than 3.", "node-1 is no longer the leader (saw generation 4).");
+            "node-1 is elected leader of generation 3.",
+            "ledger rejects the writes of node-2, whose fencing token 2 is older than 3.",
+            "node-1 is no longer the leader (saw generation 4).");
   }
 }

@@ -2,7 +2,7 @@ import { el } from './dom.js';
 import { part } from './parts.js';
 
 /** The symbol and colour for each status of a step. */
-const STATES = {
+export const STATES = {
   'pending': ['○', ''], 'doing': ['…', 'open'], 'done': ['✓', 'good'], 'refused': ['✕', 'bad'], 'unknown': ['?', 'bad'],
   'waiting': ['…', 'open'], 'compensating': ['…', 'open'], 'compensation-failed': ['✕', 'bad'], 'compensated': ['↶', 'back'],
   'not-met': ['–', ''], 'skipped': ['–', ''],

@@ -181,7 +181,8 @@ public final class Node {
       return Trace.none();
     }
     try {
-      return TraceFile.open(settings.id(), file.get());
+      return TraceFile.open(
+          settings.id(), file.get(), config.getStringList("troupe.node.trace-measurements"));
     } catch (IOException e) {
       throw new SettingsException(
           "%s = %s cannot be written (%s): name a writable file, or leave it empty"

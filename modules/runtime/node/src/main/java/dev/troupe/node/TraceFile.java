@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,26 +25,44 @@ final class TraceFile implements Trace, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(TraceFile.class);
 
+  /**
+   * The fields of every line. A detail with such a name gets a prefix, or it would hide the field.
+   */
+  private static final List<String> RESERVED = List.of("at", "node", "what");
+
   private final NodeId node;
   private final Clock clock;
   private final OutputStream out;
+  private final List<String> measurements;
   private long lost;
   private final JsonFactory json =
       new JsonFactory().disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
 
-  private TraceFile(NodeId node, Clock clock, OutputStream out) {
+  private TraceFile(NodeId node, Clock clock, OutputStream out, List<String> measurements) {
     this.node = node;
     this.clock = clock;
     this.out = out;
+    this.measurements = measurements;
   }
 
-  /** Opens the file for appending, so that a restarted node continues it. */
-  static TraceFile open(NodeId node, Path file) throws IOException {
+  /**
+   * Opens the file for appending, so that a restarted node continues it.
+   *
+   * @param measurements the measurements to write as events
+   */
+  static TraceFile open(NodeId node, Path file, List<String> measurements) throws IOException {
     if (file.getParent() != null) {
       Files.createDirectories(file.getParent());
     }
     var out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-    return new TraceFile(node, Clock.systemUTC(), out);
+    return new TraceFile(node, Clock.systemUTC(), out, measurements);
+  }
+
+  @Override
+  public void measure(String what, Object... details) {
+    if (measurements.contains(what)) {
+      emit(what, details);
+    }
   }
 
   @Override
@@ -56,7 +75,8 @@ final class TraceFile implements Trace, AutoCloseable {
         generator.writeStringField("node", node.name());
         generator.writeStringField("what", what);
         for (int i = 0; i < details.length; i += 2) {
-          generator.writeFieldName((String) details[i]);
+          String name = (String) details[i];
+          generator.writeFieldName(RESERVED.contains(name) ? "detail-" + name : name);
           writeValue(generator, details[i + 1]);
         }
         generator.writeEndObject();

@@ -20,7 +20,9 @@ public record Marks(List<Sign> signs, List<String> unlisted, String written) {
     DIAMOND,
     SQUARE,
     UP,
-    DOWN, CIRCLE, LINE
+    DOWN,
+    CIRCLE,
+    LINE
   }
 
   /** The fill of a symbol. */
@@ -53,18 +55,19 @@ public record Marks(List<Sign> signs, List<String> unlisted, String written) {
 
   /** The symbols for leadership, node lifecycle, membership, hints and sagas. */
   public static final Marks GENERAL =
-      new Marks(List.of(), List.of("write-accepted", "write-refused", "protocol-step", "dot-given", "gossip-traffic"), "what")
+      new Marks(List.of(), List.of("write-accepted", "write-refused", "protocol-step"), "what")
+          .unlisted("dot-given", "partition-copied", "gossip-traffic", "heartbeat-received")
           .sign("candidate", Symbol.DIAMOND, Colour.HOLLOW, "candidate")
           .sign("elected", Symbol.DIAMOND, Colour.SOLID, "leader-elected")
           .sign("stepped down", Symbol.DOWN, Colour.SOLID, "stepped-down")
           .sign("started", Symbol.UP, Colour.SOLID, "node-started", "restarted", "node-restarted")
           .sign("suspects a peer", Symbol.SQUARE, Colour.HOLLOW, "level-changed:SUSPECT")
           .sign("marks a peer as failed", Symbol.SQUARE, Colour.SOLID, "level-changed:FAILED")
-.sign("gossips a failure", Symbol.SQUARE, Colour.ALARM, "member-failed")
-.sign("starts to store hints", Symbol.CIRCLE, Colour.HOLLOW, "hints-stored")
-.sign("recovers sagas", Symbol.DIAMOND, Colour.ALARM, "sagas-recovered")
-.sign("sees a peer rejoin", Symbol.UP, Colour.HOLLOW, "member-rejoined")
-.sign("replays hints", Symbol.CIRCLE, Colour.SOLID, "hints-replayed");
+          .sign("gossips a failure", Symbol.SQUARE, Colour.ALARM, "member-failed")
+          .sign("stores hints", Symbol.CIRCLE, Colour.HOLLOW, "hints-stored")
+          .sign("recovers sagas", Symbol.DIAMOND, Colour.ALARM, "sagas-recovered")
+          .sign("sees a peer rejoin", Symbol.UP, Colour.HOLLOW, "member-rejoined")
+          .sign("replays hints", Symbol.CIRCLE, Colour.SOLID, "hints-replayed");
 
   /** Returns a copy with one more symbol. */
   public Marks sign(String words, Symbol symbol, Colour colour, String... events) {

@@ -92,8 +92,6 @@ public record Recording(
     return history.calls(function).stream().filter(call -> call.outcome() == outcome).count();
   }
 
-  
-
   /** Converts a time on the history's clock to seconds since zero. */
   public double seconds(long nanos) {
     return nanos == Long.MAX_VALUE ? seconds() : (nanos - zeroNanos) / 1e9;

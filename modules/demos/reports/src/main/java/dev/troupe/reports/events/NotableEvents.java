@@ -2,7 +2,9 @@ package dev.troupe.reports.events;
 
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Marks;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -11,10 +13,40 @@ public final class NotableEvents {
 
   private record View(String node, String peer) {}
 
+  /**
+   * One node's hints for one target. Those for a healthy target, which was only slow, are routine.
+   */
+  private static final class Handoff {
+    private boolean isHealthy;
+    private boolean hasBacklog;
+    private boolean isRoutine;
+
+    void levelChanged(String level) {
+      isHealthy = level.equals("HEALTHY");
+      isRoutine &= isHealthy;
+    }
+
+    /** Returns whether these are the first hints of an outage. */
+    boolean stored() {
+      if (hasBacklog) {
+        return false;
+      }
+      isRoutine = isHealthy;
+      hasBacklog = !isHealthy;
+      return hasBacklog;
+    }
+
+    /** Returns whether this replay follows an outage. */
+    boolean replayed() {
+      hasBacklog = false;
+      return !isRoutine;
+    }
+  }
+
   private final Marks marks;
   private final String group;
   private final Set<View> gone = new HashSet<>();
-  private final Set<View> storingHints = new HashSet<>();
+  private final Map<View, Handoff> handoffs = new HashMap<>();
 
   /**
    * Creates a selection that has seen no event.
@@ -27,23 +59,29 @@ public final class NotableEvents {
   }
 
   /**
-   * Returns the event if it is notable. Of the hints that a node stores for a target, only the first
-   * after a replay are. A member that is up after it was gone yields {@code member-rejoined}.
+   * Returns the event if it is notable. A member that is up after it was gone yields {@code
+   * member-rejoined}.
    */
   public Optional<TraceEvent> select(TraceEvent event) {
     if (marks.unlisted().contains(event.what()) || isRoutineOfAnotherGroup(event)) {
       return Optional.empty();
     }
-    var target = new View(event.node(), event.text("target"));
+    if (event.what().equals("level-changed")) {
+      handoff(event, "peer").levelChanged(event.text("to"));
+    }
     return switch (event.what()) {
       case "member-changed" -> Optional.of(memberChanged(event));
-      case "hints-stored" -> storingHints.add(target) ? Optional.of(event) : Optional.empty();
-      case "hints-replayed" -> {
-        storingHints.remove(target);
-        yield Optional.of(event);
-      }
+      case "hints-stored" ->
+          handoff(event, "target").stored() ? Optional.of(event) : Optional.empty();
+      case "hints-replayed" ->
+          handoff(event, "target").replayed() ? Optional.of(event) : Optional.empty();
       default -> Optional.of(event);
     };
+  }
+
+  private Handoff handoff(TraceEvent event, String detail) {
+    return handoffs.computeIfAbsent(
+        new View(event.node(), event.text(detail)), first -> new Handoff());
   }
 
   /** Returns whether the event is from a group in the background, where only outages matter. */

@@ -37,12 +37,15 @@ public final class Sentences {
   public static Optional<String> find(TraceEvent event) {
     var own = rows(OWN, event).filter(row -> meets(event, row.qualifier())).map(Row::template);
     // The rest of a log line is advice for an operator.
-    var logged = rows(LOGGED, event).map(row -> "{node} logs: " + row.template().split("\\. ", 2)[0]);
+    var logged =
+        rows(LOGGED, event).map(row -> "{node} logs: " + row.template().split("\\. ", 2)[0]);
     return Stream.concat(own, logged)
         .filter(template -> hasDetails(event, template))
         .findFirst()
         .map(PLACEHOLDER::matcher)
-        .map(template -> template.replaceAll(it -> Matcher.quoteReplacement(value(event, it))) + ".");
+        .map(
+            template ->
+                template.replaceAll(it -> Matcher.quoteReplacement(value(event, it))) + ".");
   }
 
   /** Returns whether a node logs this event as an error. */
@@ -60,7 +63,9 @@ public final class Sentences {
   }
 
   private static boolean hasDetails(TraceEvent event, String template) {
-    return PLACEHOLDER.matcher(template).results()
+    return PLACEHOLDER
+        .matcher(template)
+        .results()
         .map(placeholder -> placeholder.group(1))
         .allMatch(name -> name.equals("node") || event.details().containsKey(name));
   }
@@ -74,7 +79,9 @@ public final class Sentences {
 
   private static String quote(TraceEvent event) {
     String details =
-        event.details().entrySet().stream().map(it -> it.getKey() + " " + it.getValue()).collect(joining(", "));
+        event.details().entrySet().stream()
+            .map(it -> it.getKey() + " " + it.getValue())
+            .collect(joining(", "));
     return "%s reports the event %s%s."
         .formatted(event.node(), event.what(), details.isEmpty() ? "" : " (" + details + ")");
   }

@@ -1,6 +1,5 @@
 package dev.troupe.reports.html;
 
-import dev.troupe.reports.events.Sentences;
 import static j2html.TagCreator.a;
 import static j2html.TagCreator.details;
 import static j2html.TagCreator.each;
@@ -11,6 +10,7 @@ import static j2html.TagCreator.tbody;
 import static j2html.TagCreator.td;
 import static j2html.TagCreator.tr;
 
+import dev.troupe.reports.events.Sentences;
 import dev.troupe.reports.lanes.Side;
 import dev.troupe.reports.lanes.Timeline.Mark;
 import dev.troupe.simulation.chart.Texts;

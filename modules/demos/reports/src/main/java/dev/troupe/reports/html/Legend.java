@@ -1,7 +1,5 @@
 package dev.troupe.reports.html;
 
-import java.util.stream.Stream;
-import dev.troupe.reports.lanes.Timeline;
 import static dev.troupe.harness.script.FaultKeyword.BACKUP_DISK;
 import static dev.troupe.harness.script.FaultKeyword.BIT_ROT;
 import static dev.troupe.harness.script.FaultKeyword.CALLBACK_HANGS;
@@ -32,6 +30,7 @@ import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Marks;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.harness.script.FaultKeyword;
+import dev.troupe.reports.lanes.Timeline;
 import dev.troupe.reports.messages.Kinds;
 import dev.troupe.reports.shapes.Signs;
 import dev.troupe.simulation.chart.LegendEntry;
@@ -41,6 +40,7 @@ import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The legends of the charts. */
 public final class Legend {
@@ -58,12 +58,13 @@ public final class Legend {
   }
 
   /** Unlisted events are drawn as bars or lines, and the others only if they are notable. */
-private static Stream<TraceEvent> drawnEvents(Recording run) {
-return Stream.concat(run.events().stream().filter(event -> run.marks().unlisted().contains(event.what())),
-Timeline.of(run).marks().stream().map(Timeline.Mark::event));
-}
+  private static Stream<TraceEvent> drawnEvents(Recording run) {
+    return Stream.concat(
+        run.events().stream().filter(event -> run.marks().unlisted().contains(event.what())),
+        Timeline.of(run).marks().stream().map(Timeline.Mark::event));
+  }
 
-private static List<LegendEntry> faults(Shown shown) {
+  private static List<LegendEntry> faults(Shown shown) {
     return List.of(
         new LegendEntry(
             shown.event("leader-elected"),

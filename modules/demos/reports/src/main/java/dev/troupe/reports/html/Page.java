@@ -108,7 +108,13 @@ public final class Page {
                     heading(side),
                     div(RunChart.draw(side.recording(), side.timeline(), axis, peak))
                         .withClass("chart"),
+                    story(side),
                     EventList.list(side))));
+  }
+
+  private static DomContent story(Side side) {
+    List<String> lines = side.judged().story().stream().map(Texts::clean).toList();
+    return lines.isEmpty() ? text("") : pre(String.join("\n", lines)).withClass("wrapped");
   }
 
   private static DomContent latency(List<Side> sides, Axis axis) {

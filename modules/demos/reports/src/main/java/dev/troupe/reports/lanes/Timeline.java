@@ -1,9 +1,9 @@
 package dev.troupe.reports.lanes;
 
-import dev.troupe.reports.events.NotableEvents;
-import dev.troupe.reports.events.Sentences;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.reports.events.NotableEvents;
+import dev.troupe.reports.events.Sentences;
 import dev.troupe.simulation.chart.Texts;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,7 +12,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The leadership and writes in a trace. Times are seconds since the start of the recording.
@@ -52,7 +51,9 @@ public record Timeline(
   public record Mark(double at, TraceEvent event) {
 
     /** Formats the event: {@code 8.08 s: node-1 is paused.} */
-public String text() { return "%s s: %s".formatted(Texts.number(at), Sentences.of(event)); }
+    public String text() {
+      return "%s s: %s".formatted(Texts.number(at), Sentences.of(event));
+    }
   }
 
   public static Timeline of(Recording recording) {
@@ -79,7 +80,8 @@ public String text() { return "%s s: %s".formatted(Texts.number(at), Sentences.o
 
   /** Builds the timeline in one pass over the trace, in time order. */
   private static final class Reader {
-    private final Recording recording; private final NotableEvents notable;
+    private final Recording recording;
+    private final NotableEvents notable;
     private final Map<String, Tenure> open = new LinkedHashMap<>();
     private final List<Tenure> tenures = new ArrayList<>();
     private final List<Write> writes = new ArrayList<>();
@@ -87,7 +89,8 @@ public String text() { return "%s s: %s".formatted(Texts.number(at), Sentences.o
     private final Set<String> resources = new LinkedHashSet<>();
 
     Reader(Recording recording) {
-      this.recording = recording; this.notable = new NotableEvents(recording.marks(), recording.group().orElse(""));
+      this.recording = recording;
+      this.notable = new NotableEvents(recording.marks(), recording.group().orElse(""));
     }
 
     void read(TraceEvent event) {

@@ -1,10 +1,10 @@
 package dev.troupe.reports.live;
 
-import dev.troupe.reports.events.NotableEvents;
 import static dev.troupe.harness.support.Tooling.JSON;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.core.trace.TraceEvent;
+import dev.troupe.reports.events.NotableEvents;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,6 +25,9 @@ final class Feed {
   /** A page that is this many messages behind is disconnected; its browser reconnects. */
   private static final int BACKLOG = 100;
 
+  /** The time that the dashboard shows. */
+  private static final long WINDOW_MICROS = 60_000_000;
+
   private final ObjectNode about;
   private final TraceConverter converter;
   private final Deque<TraceEvent> remembered = new ArrayDeque<>();
@@ -33,7 +36,10 @@ final class Feed {
   private final Map<String, TraceEvent> holding = new LinkedHashMap<>();
 
   private final List<BlockingQueue<String>> pages = new ArrayList<>();
+  private final List<TraceEvent> newReadings = new ArrayList<>();
+  private final Deque<TraceEvent> pastReadings = new ArrayDeque<>();
   private String said = "";
+  private boolean idle;
 
   /**
    * @param about the first message for each page
@@ -46,6 +52,16 @@ final class Feed {
 
   synchronized void take(TraceEvent event) {
     converter.take(event);
+  }
+
+  /** Takes one of the dashboard's {@link Readings}. */
+  synchronized void takeReading(TraceEvent reading) {
+    newReadings.add(reading);
+  }
+
+  /** Sets whether the traffic is switched off. */
+  synchronized void idle(boolean on) {
+    idle = on;
   }
 
   /** Sets the status line, which stays until it is replaced. */
@@ -77,7 +93,10 @@ final class Feed {
   synchronized void tell(long nowMicros) {
     List<TraceEvent> events = converter.since(nowMicros);
     events.forEach(this::remember);
-    String message = message(nowMicros, events).toString();
+    String message = message(nowMicros, events, newReadings).toString();
+    pastReadings.addAll(newReadings);
+    pastReadings.removeIf(reading -> reading.atMicros() < nowMicros - WINDOW_MICROS);
+    newReadings.clear();
     pages.removeIf(page -> !page.offer(message));
   }
 
@@ -92,7 +111,7 @@ final class Feed {
     all.removeAll(remembered);
     all.addAll(remembered);
     all.sort(Comparator.comparingLong(TraceEvent::atMicros));
-    page.add(message(nowMicros, all).set("about", about).toString());
+    page.add(message(nowMicros, all, pastReadings).set("about", about).toString());
     pages.add(page);
     return page;
   }
@@ -110,9 +129,12 @@ final class Feed {
     pages.remove(page);
   }
 
-  private ObjectNode message(long nowMicros, Collection<TraceEvent> events) {
+  private ObjectNode message(
+      long nowMicros, Collection<TraceEvent> events, Collection<TraceEvent> readings) {
     ObjectNode message = JSON.createObjectNode().put("now", nowMicros / 1000);
-    message.put("said", said).set("events", TraceConverter.json(events, 0));
+    message.put("said", said).put("idle", idle).set("events", TraceConverter.json(events, 0));
+    var array = message.putArray("readings");
+    readings.forEach(reading -> array.add(TraceConverter.withoutSentence(reading, 0)));
     return message;
   }
 }

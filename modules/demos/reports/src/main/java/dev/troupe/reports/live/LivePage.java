@@ -33,6 +33,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -47,6 +48,7 @@ public final class LivePage implements AutoCloseable {
    * @param addresses each node's HTTP address
    * @param marks how events are drawn, and which are omitted
    * @param pattern the pattern that the page opens first; empty for any
+   * @param dashboard present if the nodes run all of its patterns
    * @param byHand absent if the page is read-only
    */
   public record About(
@@ -55,15 +57,25 @@ public final class LivePage implements AutoCloseable {
       Map<String, URI> addresses,
       Marks marks,
       String pattern,
+      Optional<Dashboard> dashboard,
       Optional<ByHand> byHand) {}
 
   /**
-   * How clicked faults are saved.
+   * What the user can do besides injecting faults.
    *
-   * @param script writes them as a script
+   * @param script writes the clicked faults as a script
    * @param play the command that runs that script
+   * @param traffic switches the clients on or off, on the world's loop; absent without clients
    */
-  public record ByHand(Function<List<Fault>, String> script, String play) {}
+  public record ByHand(
+      Function<List<Fault>, String> script, String play, Optional<Consumer<Boolean>> traffic) {
+
+    private void switchTraffic(boolean on) {
+      traffic
+          .orElseThrow(() -> new IllegalArgumentException("this demo has no traffic"))
+          .accept(on);
+    }
+  }
 
   private static final int MAX_BYTES = 10_000;
 
@@ -108,7 +120,7 @@ public final class LivePage implements AutoCloseable {
   /** Switches the page to this world. Updates are sent only while the world's loop runs. */
   public void show(World world, About about) {
     ShownWorld before = shown;
-    shown = new ShownWorld(world, about);
+    shown = new ShownWorld(world, about, answers);
     if (before != null) {
       before.end();
     }
@@ -216,8 +228,12 @@ public final class LivePage implements AutoCloseable {
         request,
         now,
         () -> {
-          byHand(now);
-          now.hand.obey(click);
+          ByHand byHand = byHand(now);
+          switch (click.act()) {
+            case "traffic-on" -> byHand.switchTraffic(true);
+            case "traffic-off" -> byHand.switchTraffic(false);
+            default -> now.hand.obey(click);
+          }
           return "";
         });
   }

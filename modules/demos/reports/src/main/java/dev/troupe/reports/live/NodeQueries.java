@@ -72,7 +72,8 @@ final class NodeQueries implements AutoCloseable {
     return all.thenApply(JsonNode.class::cast);
   }
 
-  private CompletableFuture<JsonNode> get(URI node, String path) {
+  /** Returns one node's response, or a {@code problem}. */
+  CompletableFuture<JsonNode> get(URI node, String path) {
     var request = HttpRequest.newBuilder(URI.create(node + path)).timeout(TIMEOUT).build();
     return client
         .sendAsync(request, BodyHandlers.ofString())

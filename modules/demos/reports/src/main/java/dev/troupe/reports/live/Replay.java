@@ -1,6 +1,5 @@
 package dev.troupe.reports.live;
 
-import dev.troupe.reports.events.NotableEvents;
 import static dev.troupe.harness.support.Tooling.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.harness.support.Tooling;
+import dev.troupe.reports.events.NotableEvents;
 import dev.troupe.reports.html.ReportInput;
 import dev.troupe.reports.outcome.RunResult;
 import dev.troupe.simulation.chart.Html;

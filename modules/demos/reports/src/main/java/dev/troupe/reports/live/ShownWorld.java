@@ -1,11 +1,11 @@
 package dev.troupe.reports.live;
 
-import dev.troupe.reports.events.NotableEvents;
 import static dev.troupe.harness.support.Tooling.JSON;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.harness.recording.Marks;
 import dev.troupe.harness.world.World;
+import dev.troupe.reports.events.NotableEvents;
 import dev.troupe.reports.live.LivePage.About;
 import java.time.Duration;
 import java.util.List;
@@ -22,17 +22,22 @@ final class ShownWorld {
   final ManualFaults hand;
   private volatile boolean over;
 
-  ShownWorld(World world, About about) {
+  ShownWorld(World world, About about, NodeQueries queries) {
     this.world = world;
     this.about = about;
-    this.feed = new Feed(facts(about, world.nodes()), new NotableEvents(about.marks(), about.group()));
+    this.feed =
+        new Feed(facts(about, world.nodes()), new NotableEvents(about.marks(), about.group()));
     this.hand = new ManualFaults(world);
     world.onTrace(feed::take);
+    if (about.dashboard().isPresent()) {
+      new Readings(world, queries, feed::takeReading).start(about.addresses());
+    }
     tick();
   }
 
   private void tick() {
     if (!over) {
+      feed.idle(world.isIdle());
       feed.tell(world.traceMicros());
       world.after(TICK, this::tick);
     }
@@ -56,6 +61,8 @@ final class ShownWorld {
     ObjectNode facts = facts(about.title(), about.group(), nodes, about.marks());
     facts.set("addresses", JSON.valueToTree(about.addresses()));
     facts.put("pattern", about.pattern());
+    about.dashboard().ifPresent(it -> facts.set("dashboard", JSON.valueToTree(it)));
+    facts.put("traffic", about.byHand().flatMap(LivePage.ByHand::traffic).isPresent());
     return facts.put("play", about.byHand().map(LivePage.ByHand::play).orElse(""));
   }
 

@@ -1,11 +1,12 @@
 package dev.troupe.reports.live;
 
-import dev.troupe.reports.events.NotableEvents;
-import dev.troupe.reports.events.Sentences;
 import static dev.troupe.harness.support.Tooling.JSON;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.core.trace.TraceEvent;
+import dev.troupe.reports.events.NotableEvents;
+import dev.troupe.reports.events.Sentences;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -17,11 +18,12 @@ final class TraceConverter {
 
   private static final String WRITES = "writes";
 
-private final NotableEvents notable;
+  private final NotableEvents notable;
   private final List<TraceEvent> pending = new ArrayList<>();
   private final Map<String, long[]> writes = new LinkedHashMap<>();
 
-  TraceConverter(NotableEvents notable) { this.notable = notable;
+  TraceConverter(NotableEvents notable) {
+    this.notable = notable;
   }
 
   void take(TraceEvent event) {
@@ -39,8 +41,7 @@ private final NotableEvents notable;
     writes.forEach(
         (node, count) ->
             pending.add(
-                TraceEvent.of(
-                    nowMicros, node, WRITES, "accepted", count[0], "refused", count[1])));
+                TraceEvent.of(nowMicros, node, WRITES, "accepted", count[0], "refused", count[1])));
     var all = List.copyOf(pending);
     pending.clear();
     writes.clear();
@@ -55,11 +56,17 @@ private final NotableEvents notable;
   static ArrayNode json(Collection<TraceEvent> events, long zeroMicros) {
     var array = JSON.createArrayNode();
     for (TraceEvent event : events) {
-      long at = Math.round((event.atMicros() - zeroMicros) / 1e3);
-      var one = array.addObject().put("at", at).put("node", event.node());
-      one.put("what", event.what()).putPOJO("details", event.details());
-if (!event.what().equals(WRITES)) { one.put("sentence", Sentences.of(event)); }
+      ObjectNode one = withoutSentence(event, zeroMicros);
+      array.add(event.what().equals(WRITES) ? one : one.put("sentence", Sentences.of(event)));
     }
     return array;
+  }
+
+  static ObjectNode withoutSentence(TraceEvent event, long zeroMicros) {
+    return JSON.createObjectNode()
+        .put("at", Math.round((event.atMicros() - zeroMicros) / 1e3))
+        .put("node", event.node())
+        .put("what", event.what())
+        .putPOJO("details", event.details());
   }
 }

@@ -28,6 +28,9 @@ final class Web {
           "locks.js",
           "sagas.js",
           "patterns.js",
+          "charts.js",
+          "orders.js",
+          "dashboard.js",
           "live.js");
 
   private Web() {}
@@ -51,7 +54,7 @@ final class Web {
   }
 
   static String style() {
-    return Html.css() + read("live.css");
+    return Html.css() + read("live.css") + read("dashboard.css");
   }
 
   /** The files that the page of an application also uses are in the management module. */

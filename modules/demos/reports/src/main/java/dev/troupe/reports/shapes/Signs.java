@@ -18,7 +18,7 @@ public final class Signs {
       case DOWN -> closed(style, x - R, y - R + 1, x + R, y - R + 1, x, y + R - 1);
       case UP -> closed(style, x - R, y + R - 1, x + R, y + R - 1, x, y - R + 1);
       case CIRCLE -> circle(style, x, y);
-case LINE -> Svg.path("batches", "M8 7v6M14 7v6M20 7v6"); // three lines, for the legend
+      case LINE -> Svg.path("batches", "M8 7v6M14 7v6M20 7v6"); // three lines, for the legend
     };
   }
 
@@ -34,10 +34,13 @@ case LINE -> Svg.path("batches", "M8 7v6M14 7v6M20 7v6"); // three lines, for th
   }
 
   private static Svg circle(String style, double x, double y) {
-return Svg.path(style, "M%1$s %3$sA1 1 0 0 0 %2$s %3$sA1 1 0 0 0 %1$s %3$sz".formatted(Svg.px(x - R), Svg.px(x + R), Svg.px(y)));
-}
+    return Svg.path(
+        style,
+        "M%1$s %3$sA1 1 0 0 0 %2$s %3$sA1 1 0 0 0 %1$s %3$sz"
+            .formatted(Svg.px(x - R), Svg.px(x + R), Svg.px(y)));
+  }
 
-private static Svg square(String style, double x, double y) {
+  private static Svg square(String style, double x, double y) {
     double r = R - 0.5;
     return closed(style, x - r, y - r, x + r, y - r, x + r, y + r, x - r, y + r);
   }

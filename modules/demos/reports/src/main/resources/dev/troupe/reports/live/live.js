@@ -1,5 +1,6 @@
 import { $, el } from './dom.js';
 import { begin, cluster, forget, hear } from './cluster.js';
+import { openDashboard, updateDashboard } from './dashboard.js';
 import { drawLanes } from './lanes.js';
 import { broken, drawNodes } from './nodes.js';
 import { tell } from './news.js';
@@ -42,11 +43,20 @@ function open(about) {
   $('keep').hidden = !about.play;
   $('nodes').replaceChildren();
   $('news').replaceChildren();
+  $('traffic').hidden = !(about.traffic && token);
+  openDashboard();
   offerPatterns();
   problem(about.play && !token ? 'To break things, open the full address that was printed, including the part after #.' : '');
 }
 
 $('heal').addEventListener('click', () => broken().forEach(([from, to]) => click('heal', from, { to })));
+
+$('traffic').addEventListener('click', () => click($('traffic').value));
+
+function drawTraffic(idle) {
+  const [value, text] = idle ? ['traffic-on', 'Start traffic'] : ['traffic-off', 'Stop traffic'];
+  if ($('traffic').value !== value) Object.assign($('traffic'), { value, textContent: text, ariaLabel: text });
+}
 
 function take(message) {
   if (message.about) open(message.about);
@@ -55,6 +65,8 @@ function take(message) {
   tell(message.events, clock);
   if ($('said').textContent !== message.said) $('said').textContent = message.said;
   drawLanes($('lanes'), axis());
+  updateDashboard(message.readings, axis());
+  drawTraffic(message.idle);
   drawNodes(cluster.about.play && token ? click : null);
 }
 

@@ -32,11 +32,25 @@ class NotableEventsTest {
   }
 
   @Test
+  void hintsAreNotableOnlyAroundAnOutage() {
+    select("level-changed", "peer", "n2", "to", "HEALTHY");
+    assertThat(select("hints-stored", "target", "n2")).isEmpty();
+    assertThat(select("hints-replayed", "target", "n2")).isEmpty();
+    select("level-changed", "peer", "n2", "to", "SUSPECT");
+    assertThat(select("hints-stored", "target", "n2")).isPresent();
+    select("level-changed", "peer", "n2", "to", "HEALTHY");
+    assertThat(select("hints-stored", "target", "n2")).isEmpty();
+    assertThat(select("hints-replayed", "target", "n2")).isPresent();
+  }
+
+  @Test
   void memberRejoinsOnlyAfterItWasGone() {
     for (String status : new String[] {"up", "down", "joining"}) {
-      assertThat(select("member-changed", "member", "n2", "status", status)).contains("member-changed");
+      assertThat(select("member-changed", "member", "n2", "status", status))
+          .contains("member-changed");
     }
-    assertThat(select("member-changed", "member", "n2", "status", "up")).contains("member-rejoined");
+    assertThat(select("member-changed", "member", "n2", "status", "up"))
+        .contains("member-rejoined");
     assertThat(select("member-changed", "member", "n2", "status", "up")).contains("member-changed");
   }
 }

@@ -13,13 +13,16 @@ class SentencesTest {
 
   @Test
   void detailsSelectTheSentence() {
-    assertThat(sentence("link", "to", "n2", "rule", "drop")).isEqualTo("Messages from n1 to n2 are dropped.");
-    assertThat(sentence("node-exited", "cause", "$1 {code}")).isEqualTo("n1 has exited: $1 {code}.");
+    assertThat(sentence("link", "to", "n2", "rule", "drop"))
+        .isEqualTo("Messages from n1 to n2 are dropped.");
+    assertThat(sentence("node-exited", "cause", "$1 {code}"))
+        .isEqualTo("n1 has exited: $1 {code}.");
   }
 
   @Test
   void nounAgreesWithItsCount() {
-    assertThat(sentence("hints-replayed", "target", "n2", "hints", 1)).isEqualTo("n1 has replayed 1 hint to n2.");
+    assertThat(sentence("hints-replayed", "target", "n2", "hints", 1))
+        .isEqualTo("n1 has replayed 1 hint to n2.");
     assertThat(sentence("hints-replayed", "target", "n2", "hints", 7)).contains("7 hints");
   }
 
@@ -31,6 +34,7 @@ class SentencesTest {
 
   @Test
   void unknownEventIsQuoted() {
-    assertThat(sentence("tea-made", "cups", 2)).isEqualTo("n1 reports the event tea-made (cups 2).");
+    assertThat(sentence("tea-made", "cups", 2))
+        .isEqualTo("n1 reports the event tea-made (cups 2).");
   }
 }

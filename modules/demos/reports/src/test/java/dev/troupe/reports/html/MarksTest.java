@@ -56,13 +56,18 @@ class MarksTest {
   }
 
   @Test
-void gossipHintsAndSagasAreMarkedInEveryWorkload() {
-var run = recording(Marks.GENERAL, "member-failed", "hints-stored", "sagas-recovered", "hints-replayed");
-assertThat(lanes(run)).contains("member-failed", "hints-stored", "sagas-recovered", "hints-replayed");
-assertThat(Legend.of(List.of(run)).render()).contains("gossips a failure", "starts to store hints", "recovers sagas", "replays hints");
-}
+  void gossipHintsAndSagasAreMarkedInEveryWorkload() {
+    var run =
+        recording(
+            Marks.GENERAL, "member-failed", "hints-stored", "sagas-recovered", "hints-replayed");
+    assertThat(lanes(run))
+        .contains("member-failed", "hints-stored", "sagas-recovered", "hints-replayed");
+    assertThat(Legend.of(List.of(run)).render())
+        .contains("gossips a failure", "stores hints", "recovers sagas", "replays hints");
+  }
 
-@Test void frequentEventIsDrawnAsALineAndNotListed() {
+  @Test
+  void frequentEventIsDrawnAsALineAndNotListed() {
     var run = recording(LOCKS, "lock-renewed", "lock-asked", "lock-taken");
     assertThat(Timeline.of(run).marks())
         .extracting(mark -> mark.event().what())

@@ -114,7 +114,7 @@ class TimelineTest {
                     event(3_000, "n1", "fenced-off", "generation", 1))
                 .marks())
         .extracting(Timeline.Mark::text)
-        .containsExactly("3 s: n1 fenced-off (generation 1)");
+        .containsExactly("3 s: n1 reports the event fenced-off (generation 1).");
   }
 
   @Test

@@ -86,7 +86,10 @@ class LivePageBrowserTest {
     answer("/sagas", SAGAS);
     node.start();
     browser.seen(1200, false);
-    page.show(world, about("Toys", Optional.of(new ByHand(faults -> "", "troupe run x.conf"))));
+    page.show(
+        world,
+        about(
+            "Toys", Optional.of(new ByHand(faults -> "", "troupe run x.conf", Optional.empty()))));
     browser.open(page.address());
   }
 
@@ -104,7 +107,7 @@ class LivePageBrowserTest {
   private About about(String title, Optional<ByHand> byHand) {
     var address = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
     var nodes = Map.of("node-1", address, "node-2", address, "node-3", address);
-    return new About(title, "jobs", nodes, Marks.GENERAL, "Lock", byHand);
+    return new About(title, "jobs", nodes, Marks.GENERAL, "Lock", Optional.empty(), byHand);
   }
 
   @AfterEach
@@ -181,33 +184,45 @@ class LivePageBrowserTest {
   }
 
   @Test
-void leaderlessClusterShowsSentencesAndNoLeader() throws Exception {
-page.show(world, new About("A store", "", Map.of(), Marks.GENERAL, "", Optional.empty()));
-browser.until("document.getElementById('title').textContent === 'A store'");
-world.tell("node-1", "leader-elected", "generation", 11L, "group", "coordination");
-world.tell("node-1", "dot-given", "partition", 0);
-world.crash("node-2");
-browser.until(SAID + ".includes('node-2')");
-assertThat(text("say")).isEqualTo("node-2 is down.");
-assertThat(text("news")).matches("[0-9:]+node-2 is killed.");
-}
+  void leaderlessClusterShowsSentencesAndNoLeader() throws Exception {
+    page.show(
+        world,
+        new About("A store", "", Map.of(), Marks.GENERAL, "", Optional.empty(), Optional.empty()));
+    browser.until("document.getElementById('title').textContent === 'A store'");
+    world.tell("node-1", "leader-elected", "generation", 11L, "group", "coordination");
+    world.tell("node-1", "dot-given", "partition", 0);
+    world.crash("node-2");
+    browser.until(SAID + ".includes('node-2')");
+    assertThat(text("say")).isEqualTo("node-2 is down.");
+    assertThat(text("news")).matches("[0-9:]+node-2 is killed.");
+  }
 
-@Test
-void rowsAreMergedAcrossAgesButNotAcrossRoundTrips() throws Exception {
-String peers = "{\"peers\":[{\"since_ms\":%d,\"round_trip_ms\":%d}]}";
-answer("/1/jobs", peers.formatted(100, 16));
-answer("/2/jobs", peers.formatted(200, 16));
-answer("/3/jobs", peers.formatted(100, 228));
-var root = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
-var nodes = Map.of("node-1", root.resolve("/1"), "node-2", root.resolve("/2"), "node-3", root.resolve("/3"));
-page.show(world, new About("Peers", "", nodes, Marks.GENERAL, "Jobs", Optional.empty()));
-browser.open(page.address());
-browser.until("document.getElementById('answers').textContent.includes('round trip')");
-assertThat(browser.value("document.querySelector('#answers tbody').innerText").lines())
-.containsExactly("node-1, node-2\t100 ms\t16 ms", "node-3\t100 ms\t228 ms");
-}
+  @Test
+  void rowsAreMergedAcrossAgesButNotAcrossRoundTrips() throws Exception {
+    String peers = "{\"peers\":[{\"since_ms\":%d,\"round_trip_ms\":%d}]}";
+    answer("/1/jobs", peers.formatted(100, 16));
+    answer("/2/jobs", peers.formatted(200, 16));
+    answer("/3/jobs", peers.formatted(100, 228));
+    var root = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
+    var nodes =
+        Map.of(
+            "node-1",
+            root.resolve("/1"),
+            "node-2",
+            root.resolve("/2"),
+            "node-3",
+            root.resolve("/3"));
+    page.show(
+        world,
+        new About("Peers", "", nodes, Marks.GENERAL, "Jobs", Optional.empty(), Optional.empty()));
+    browser.open(page.address());
+    browser.until("document.getElementById('answers').textContent.includes('round trip')");
+    assertThat(browser.value("document.querySelector('#answers tbody').innerText").lines())
+        .containsExactly("node-1, node-2\t100 ms\t16 ms", "node-3\t100 ms\t228 ms");
+  }
 
-@Test void sagaProgressIsShownStepByStep() throws Exception {
+  @Test
+  void sagaProgressIsShownStepByStep() throws Exception {
     browser.until("document.getElementById('pattern').options.length === 4");
     choose("pattern", "3");
     browser.until("document.querySelectorAll('.parts li').length === 3");

@@ -41,12 +41,15 @@ class LivePageTest {
 
   @BeforeEach
   void show() {
-    show(Optional.of(new ByHand(LivePageTest::script, "troupe run by-hand.conf")));
+    show(
+        Optional.of(new ByHand(LivePageTest::script, "troupe run by-hand.conf", Optional.empty())));
   }
 
   private void show(Optional<ByHand> byHand) {
     var addresses = Map.of("node-1", NOWHERE, "node-2", NOWHERE, "node-3", NOWHERE);
-    page.show(world, new LivePage.About("Toys", "jobs", addresses, Marks.GENERAL, "", byHand));
+    page.show(
+        world,
+        new LivePage.About("Toys", "jobs", addresses, Marks.GENERAL, "", Optional.empty(), byHand));
   }
 
   @AfterEach

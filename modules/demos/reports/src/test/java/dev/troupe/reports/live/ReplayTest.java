@@ -36,7 +36,8 @@ class ReplayTest {
     try (var browser = new Browser(folder.resolve("profile"))) {
       String said = "document.getElementById('say').textContent";
       browser.open(URI.create(file.toUri() + "#side=twin&t=4.5"));
-      browser.until(said + ".includes('node-1 is the leader') && " + said + ".includes('node-1 is paused')");
+      browser.until(
+          said + ".includes('node-1 is the leader') && " + said + ".includes('node-1 is paused')");
       assertThat(browser.faults()).isEmpty();
       browser.value("location.hash = '#t=6'");
       browser.until(said + ".includes('node-2 is the leader')");

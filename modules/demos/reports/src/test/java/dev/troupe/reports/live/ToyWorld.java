@@ -4,13 +4,12 @@ import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.world.FaultEvent;
 import dev.troupe.harness.world.Traffic;
 import dev.troupe.harness.world.World;
-import dev.troupe.harness.world.WorldException;
 import dev.troupe.simulation.fault.FaultAction;
 import dev.troupe.simulation.fault.LinkRule;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +21,8 @@ final class ToyWorld implements World {
 
   private final long begin = System.nanoTime();
   private final ScheduledExecutorService loop = Executors.newSingleThreadScheduledExecutor();
-  private final List<Consumer<TraceEvent>> listeners = new ArrayList<>();
+  private final List<Consumer<TraceEvent>> listeners = new CopyOnWriteArrayList<>();
+  private volatile boolean idle;
 
   void tell(String node, String what, Object... details) {
     tell(traceMicros(), node, what, details);
@@ -49,12 +49,12 @@ final class ToyWorld implements World {
 
   @Override
   public void idle(boolean on) {
-    throw new WorldException("these nodes have no clients");
+    idle = on;
   }
 
   @Override
   public boolean isIdle() {
-    return false;
+    return idle;
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.troupe.scenarios.blackfriday;
 
 import dev.troupe.demos.blackfriday.BlackFridayApplication;
 import dev.troupe.demos.blackfriday.Providers;
+import dev.troupe.harness.recording.Marks;
 import dev.troupe.node.Roles;
 import dev.troupe.node.StoreRole;
 import dev.troupe.scenarios.blackfriday.checkers.EveryReplicaHasTheCart;
@@ -13,9 +14,19 @@ import dev.troupe.scenarios.blackfriday.checkers.SagasFailOver;
 import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.store.StoreWithoutHints;
+import java.util.List;
 
 /** Defines the workload. Its settings only name the nodes and choose the cluster journal. */
 public final class BlackFriday {
+
+  /** The routine of several orders per second would hide the events of a failure. */
+  private static final Marks MARKS =
+      Marks.GENERAL
+          .line("an order ends", "saga-ended")
+          .unlisted("saga-started", "step-decided", "step-done", "step-refused")
+          .unlisted("saga-compensating", "compensation-decided", "compensation-done")
+          .unlisted("reserved", "charged", "shipped", "refunded", "released")
+          .unlisted("homes-settled", "emergent-leader");
 
   private BlackFriday() {}
 
@@ -56,6 +67,8 @@ public final class BlackFriday {
             "hints-stored",
             "hints-replayed",
             "sagas-recovered")
+        .nodeSetting("troupe.node.trace-measurements", List.of("heartbeat-received"))
+        .marks(MARKS)
         .story(Story::of);
   }
 }

@@ -1,6 +1,5 @@
 package dev.troupe.scenarios.stage;
 
-import dev.troupe.harness.cluster.ClusterWorld;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.support.Tooling;
 import dev.troupe.harness.world.WorldException;
@@ -46,14 +45,11 @@ public record ClusterStage(Optional<Path> archiveCache, Duration startLimit) imp
         side.folder()
             .orElseThrow(() -> new IllegalArgumentException("real nodes need a folder for data"));
     side.nodes().forEach(node -> delete(folder.resolve(node.id())));
-    var database = side.job().schema().map(sql -> SharedDatabase.open(sql, true));
-    var settings = database.map(it -> it.addUrl(side.settings())).orElse(side.settings());
     var spec =
-        Clusters.spec(folder, side.cast(), side.nodes(), settings)
+        Clusters.spec(folder, side.cast(), side.nodes(), side.settings())
             .withStartLimit(startLimit)
             .withArchiveCache(archiveCache);
-    var world = ClusterWorld.open(spec, progress, new SplittableRandom(side.seed()));
-    return new Scene(world, new Scene.Access.Http(world::http), Optional::empty, database);
+    return Clusters.open(spec, side.job(), progress, new SplittableRandom(side.seed()));
   }
 
   /**

@@ -3,13 +3,17 @@ package dev.troupe.scenarios.stage;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.harness.cluster.ClusterSpec;
+import dev.troupe.harness.cluster.ClusterWorld;
 import dev.troupe.harness.cluster.NodeSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
-/** Builds the specifications of Troupe's local clusters. */
+/** Specifies and opens Troupe's local clusters. */
 public final class Clusters {
 
   /** Generous, because a node that exits during startup is reported at once anyway. */
@@ -38,5 +42,14 @@ public final class Clusters {
         .withExtra(settings)
         .withJvmFlags(flags)
         .withLauncherLogging();
+  }
+
+  /** Opens a {@link ClusterWorld}, and the shared database if the job has one. Starts no node. */
+  public static Scene open(
+      ClusterSpec spec, Job job, Consumer<String> progress, SplittableRandom random) {
+    var database = job.schema().map(sql -> SharedDatabase.open(sql, true));
+    Config settings = database.map(it -> it.addUrl(spec.extra())).orElse(spec.extra());
+    var world = ClusterWorld.open(spec.withExtra(settings), progress, random);
+    return new Scene(world, new Scene.Access.Http(world::http), Optional::empty, database);
   }
 }

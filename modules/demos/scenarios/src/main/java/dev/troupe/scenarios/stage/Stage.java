@@ -55,7 +55,8 @@ public interface Stage {
       return cast.roles() != job.roles() || !cast.settings().isEmpty();
     }
 
-    Config settings() {
+    /** Returns the settings that every node gets. */
+    public Config settings() {
       return ConfigFactory.parseMap(cast.settings())
           .withFallback(more)
           .withFallback(ConfigFactory.parseMap(job.nodeSettings(nodes())));

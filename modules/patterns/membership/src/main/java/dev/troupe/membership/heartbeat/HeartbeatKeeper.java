@@ -117,7 +117,10 @@ public final class HeartbeatKeeper {
         enact(state.wakeup(now, random));
         sleep();
       }
-      case Beat beat -> enact(state.receive(beat, now));
+      case Beat beat -> {
+        node.trace().measure("heartbeat-received", "peer", beat.from().name());
+        enact(state.receive(beat, now));
+      }
       case Describe(var metadata) -> state.describe(metadata);
       case Subscribe(var subscriber) -> {
         subscribers.add(subscriber);
