@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs each kind of cluster on real JVMs, and injects and undoes faults by clicks in a browser. It
- * leaves a screenshot of each in {@code target/pages}. The one of invoices is the manual's, {@code
- * modules/docs/images/live-page.png}.
+ * leaves a screenshot of each in {@code target/pages}. The manual's {@code live-page.png} shows the
+ * invoices, and {@code black-friday.png} the top of that page after a crash.
  */
 @Tag("cluster")
 @Timeout(300)

@@ -53,12 +53,18 @@ function take({ at, node: name, what, details, sentence }) {
     case 'crashed':
     case 'node-exited':
       leaderStops(name, node, at);
-      for (const kind of ['reign', 'pause']) until(node, kind, at);
+      for (const kind of ['reign', 'pause', 'start']) until(node, kind, at);
       from(node, 'crash', at);
       break;
     case 'restarted':
     case 'node-restarted':
-    case 'node-ready': until(node, 'crash', at); break;
+      until(node, 'crash', at);
+      // A real JVM takes seconds to start, and reports when it is ready.
+      if (cluster.about.addresses[name]) from(node, 'start', at);
+      break;
+    case 'node-ready':
+      for (const kind of ['crash', 'start']) until(node, kind, at);
+      break;
     case 'paused':
       leaderStops(name, node, at);
       from(node, 'pause', at);

@@ -6,8 +6,9 @@ import { counted } from './parts.js';
 
 /** Phi grows with the square of the silence, so its scale is logarithmic, and ends here. */
 const MAX_PHI = 10_000;
+const OUTAGES = { crash: 'down', pause: 'paused', start: 'starting' };
 const GONE = { down: 'failed', left: 'left' };
-const STATUS_TONES = { up: 'good', failed: 'bad', left: 'bad' };
+const STATUS_TONES = { up: 'good', suspected: 'open', failed: 'bad', left: 'bad' };
 
 let readings = [];
 
@@ -62,9 +63,9 @@ function drawBeats(beats, axis) {
 }
 
 function outages(name, x, y, height) {
-  return cluster.nodes.get(name).spans.filter(({ kind }) => kind === 'crash' || kind === 'pause').flatMap(({ kind, from, to }) => {
+  return cluster.nodes.get(name).spans.filter(({ kind }) => OUTAGES[kind]).flatMap(({ kind, from, to }) => {
     const width = x(to) - x(from);
-    const label = el('text', { class: 'fault-label', x: x(from) + 6, y: y + 12 }, kind === 'crash' ? 'down' : 'paused');
+    const label = el('text', { class: 'fault-label', x: x(from) + 6, y: y + 12 }, OUTAGES[kind]);
     return [el('rect', { class: `band faint ${kind}`, x: x(from), y, width, height }), width > 56 ? label : ''];
   });
 }
@@ -113,7 +114,7 @@ function statusIn(view, name) {
 /** A row for each observer. A cell has a member's current status, above a strip of its history. */
 function drawViews(views, { from, to }) {
   const { nodes } = cluster.about;
-  const tone = status => STATUS_TONES[status] ?? 'open';
+  const tone = status => STATUS_TONES[status] ?? '';
   const percent = millis => `${100 * Math.max(0, millis) / (to - from)}%`;
   const strip = (own, member) => el('svg', { 'aria-hidden': 'true' }, ...own.map((view, i) => {
     const end = Math.min(own[i + 1]?.at ?? to, view.at + STALE);

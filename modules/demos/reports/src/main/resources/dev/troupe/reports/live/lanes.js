@@ -14,7 +14,7 @@ const SHAPES = {
   CIRCLE: (x, y) => `M${x - 5} ${y}a5 5 0 0 0 10 0a5 5 0 0 0 -10 0z`,
   LINE: (x, y) => `M${x} ${y - 6}v12`,
 };
-const BANDS = { pause: 'paused', crash: 'down', cut: 'a link from it is broken', disk: 'bad disk' };
+const BANDS = { pause: 'paused', crash: 'down', start: 'starting', cut: 'a link from it is broken', disk: 'bad disk' };
 const STYLES = { SOLID: 'sign solid', HOLLOW: 'sign hollow', ALARM: 'stale' };
 
 export const signAt = ({ symbol, colour }, x, y, ...more) => el('path', { class: STYLES[colour], d: SHAPES[symbol](x, y) }, ...more);

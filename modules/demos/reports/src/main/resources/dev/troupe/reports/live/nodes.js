@@ -6,6 +6,7 @@ const WORDS = { stall: 'held', drop: 'lost', refuse: 'refused', slow: 'slow' };
 /** The headline's sentence for each condition: about one node, and about several. */
 const TROUBLES = {
   crash: ['is down', 'are down'],
+  start: ['is starting', 'are starting'],
   pause: ['is paused', 'are paused'],
   cut: ['has a faulty link', 'have faulty links'],
   disk: ['has a faulty disk', 'have faulty disks'],
@@ -42,7 +43,7 @@ function cards(click) {
     const reign = !down && holds(node, 'reign');
     const stale = reign && reign.value < cluster.newest;
     const state = [
-      down && 'down', paused && 'paused',
+      down && 'down', holds(node, 'start') && 'starting', paused && 'paused',
       reign && `leader of generation ${reign.value}${stale ? ', or believes so' : ''}`,
       disk && 'its disk is bad', node.clock && clock(node.clock),
     ].filter(Boolean).join('; ') || 'running';

@@ -151,6 +151,15 @@ class LivePageBrowserTest {
   }
 
   @Test
+  void restartedNodeIsStartingUntilItIsReady() throws Exception {
+    browser.click("Kill node-2");
+    browser.click("Start node-2");
+    browser.until(SAID + ".includes('node-2 is starting.')");
+    world.tell("node-2", "node-ready");
+    browser.until("!" + SAID + ".includes('node-2')");
+  }
+
+  @Test
   void linksAndClocksAreHealedByClick() throws Exception {
     browser.click("From node-1 to node-2: passes. Break");
     browser.until(SAID + ".includes('node-1 has a faulty link')");
