@@ -154,7 +154,8 @@ class CommandLineTest {
   void upRejectsSeveralApplications() {
     assertThat(troupe("up", "--store", "--registers")).isEqualTo(2);
     assertThat(err.toString())
-        .startsWith("troupe: --shop, --store, --registers and --coordination: give one of them");
+        .startsWith(
+            "troupe: --black-friday, --shop, --store, --registers and --coordination: give one of them");
   }
 
   @Test

@@ -1,7 +1,7 @@
 package dev.troupe.cli.run;
 
 import dev.troupe.cli.catalog.Catalog;
-import dev.troupe.cli.support.Dashboards;
+import dev.troupe.cli.catalog.Dashboards;
 import dev.troupe.harness.script.Script;
 import dev.troupe.reports.live.LivePage;
 import dev.troupe.scenarios.stage.Scene;

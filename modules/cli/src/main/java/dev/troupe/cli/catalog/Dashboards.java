@@ -1,4 +1,4 @@
-package dev.troupe.cli.support;
+package dev.troupe.cli.catalog;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
