@@ -18,7 +18,7 @@
  *       one.
  *   <li>A node detects its own pauses and does not count them against its peers.
  *   <li>An unhealthy node lengthens its timeouts, up to a limit.
- *   <li>If many peers vanish at once, only a few are marked as failed, and none while most are
+ *   <li>If many peers vanish at once, at most half are marked as failed, and none while most are
  *       silent.
  * </ul>
  *

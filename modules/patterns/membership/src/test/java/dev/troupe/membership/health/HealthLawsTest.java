@@ -68,7 +68,7 @@ class HealthLawsTest {
       }
     }
 
-    /** Counts the peers marked as failed within the window. At most two of seven may be. */
+    /** Counts the peers marked as failed within the window. At most three of seven may be. */
     long failedOfLate() {
       long since = story.now - Story.SETTINGS.failureWindow().toNanos();
       return story.peers.stream()
@@ -88,7 +88,7 @@ class HealthLawsTest {
           assertThat(changed.from()).isEqualTo(Level.SUSPECT);
           failedAt.put(changed.peer(), story.now);
           failures++;
-          assertThat(failedOfLate()).isLessThanOrEqualTo(2);
+          assertThat(failedOfLate()).isLessThanOrEqualTo(3);
         }
         case HEALTHY -> {
           int least = changed.from() == Level.UNKNOWN ? 1 : 3;

@@ -2,6 +2,7 @@ package dev.troupe.membership.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -223,8 +224,21 @@ class HealthStateTest {
   // Many at once
 
   @Test
+  void secondCrashAmongFiveNodesIsFailedAsFastAsTheFirst() {
+    assertThat(Story.settled(4).silence(3).run(20_000).silence(2).run(6_000).failed()).isEqualTo(2);
+  }
+
+  private static Story cappedAtThreeOfTen() {
+    String profile = "troupe.heartbeat.profiles.default.";
+    var config =
+        ConfigFactory.parseString(profile + "max-failed-fraction = 0.34")
+            .withFallback(ConfigFactory.load());
+    return new Story(10, HealthSettings.from(config, profile, Duration.ofMillis(500))).run(10_000);
+  }
+
+  @Test
   void noMoreThanTheCapAreFailedWithinTheWindow() {
-    var story = Story.settled(10); // a third of ten: three
+    var story = cappedAtThreeOfTen();
     for (int alive = 9; alive >= 5; alive--) {
       story.silence(alive).run(6_000);
     }
@@ -236,7 +250,7 @@ class HealthStateTest {
 
   @Test
   void afterTheWindowMoreMayBeFailed() {
-    var story = Story.settled(10).silence(6).run(30_000);
+    var story = cappedAtThreeOfTen().silence(6).run(30_000);
     assertThat(story.failed()).isEqualTo(3);
     story.run(40_000);
     assertThat(story.failed()).isEqualTo(4);

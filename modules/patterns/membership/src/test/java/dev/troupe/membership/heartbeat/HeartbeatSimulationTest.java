@@ -191,13 +191,13 @@ class HeartbeatSimulationTest {
   }
 
   @SimulationTest(seeds = 30, mustReach = "cascade-halted")
-  void whenTwoOfFiveAreCutOffNoMoreThanTheCapIsFailed(long seed) {
+  void whenTwoOfFiveAreCutOffTheMajorityFailsBothAndTheyFailNobody(long seed) {
     try (var watchers = Watchers.of(seed, FIVE).settle()) {
       watchers.cutOff(2);
       watchers.sim.runFor(Duration.ofSeconds(30));
-      for (SimulatedNode node : watchers.sim.nodes()) {
-        assertThat(by(node.id().name(), watchers.failures())).hasSizeLessThanOrEqualTo(1);
-      }
+      assertThat(watchers.sim.nodes())
+          .map(node -> by(node.id().name(), watchers.failures()).size())
+          .containsExactlyInAnyOrder(0, 0, 2, 2, 2);
     }
   }
 

@@ -46,7 +46,7 @@ final class DetectorBounds {
 
   /** Returns the eviction cap for this number of peers. */
   static int maxFailures(int peers) {
-    return Math.max(1, (int) (0.34 * peers));
+    return Math.max(1, peers / 2);
   }
 
   static String seconds(long micros) {

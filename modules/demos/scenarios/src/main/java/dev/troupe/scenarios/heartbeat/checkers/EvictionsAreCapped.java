@@ -6,10 +6,10 @@ import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 
 /**
- * Checks that no observer declares more than a third of its peers failed within 60 s, and none
- * while most of them are unreachable at once (suspected or failed by that observer, and really
- * silent for 3 s). In that case the fault is probably the observer's own, and each eviction would
- * add load to the next peer.
+ * Checks that no observer declares more than half of its peers failed within 60 s, and none while
+ * most of them are unreachable at once (suspected or failed by that observer, and really silent for
+ * 3 s). In that case the fault is probably the observer's own, and each eviction would add load to
+ * the next peer.
  *
  * <p>Unknown if no node was queried.
  */
@@ -28,7 +28,7 @@ public final class EvictionsAreCapped extends NamedChecker {
     for (Change change : watched.changes()) {
       if (change.isFailure()) {
         failures++;
-        evaluate(change, watched, levels, cap, findings);
+        evaluate(change, watched, levels, findings);
       }
       levels.take(change);
     }
@@ -40,8 +40,7 @@ public final class EvictionsAreCapped extends NamedChecker {
   }
 
   private static void evaluate(
-      Change failure, WatchHistory watched, Levels levels, int cap, Findings findings) {
-    int failed = 0;
+      Change failure, WatchHistory watched, Levels levels, Findings findings) {
     int vanished = 1; // the peer being failed
     int of = 1;
     for (String peer : watched.others(failure.node())) {
@@ -54,13 +53,10 @@ public final class EvictionsAreCapped extends NamedChecker {
       boolean there = held.level() == Level.HEALTHY || held.level() == Level.SUSPECT;
       boolean mute =
           watched.hearing(peer, failure.node()).muteFor(failure.at()) >= DetectorBounds.SUSPECTED;
-      failed += recent ? 1 : 0;
       vanished += recent || held.level() == Level.SUSPECT && mute ? 1 : 0;
       of += recent || there ? 1 : 0;
     }
-    if (failed >= cap) {
-      findings.add("%s, after %d others within 60 s", failure, failed);
-    } else if (vanished >= 2 && 2 * vanished > of) {
+    if (vanished >= 2 && 2 * vanished > of) {
       findings.add("%s, when %d of %d had vanished", failure, vanished, of);
     }
   }

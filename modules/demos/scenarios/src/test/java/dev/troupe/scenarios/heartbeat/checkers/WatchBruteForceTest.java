@@ -47,31 +47,27 @@ class WatchBruteForceTest {
           }
           return story;
         },
-        WatchBruteForceTest::oneFailsTwoWithinAMinute);
+        WatchBruteForceTest::oneFailsMostWithinAMinute);
   }
 
-  private static boolean oneFailsTwoWithinAMinute(List<Event> events) {
+  private static boolean oneFailsMostWithinAMinute(List<Event> events) {
     for (int i = 0; i < events.size(); i++) {
-      for (int j = 0; j < i; j++) {
-        Event one = events.get(j);
-        Event other = events.get(i);
-        boolean both =
-            one.to() == Level.FAILED
-                && other.to() == Level.FAILED
-                && one.node() == other.node()
-                && one.peer() != other.peer()
-                && other.at() - one.at() < 60;
-        for (Event between : events.subList(j + 1, i)) {
-          both &=
-              between.node() != one.node()
-                  || between.peer() != 0 && between.peer() != one.peer()
-                  || between.peer() == one.peer()
-                      && between.to() == Level.FAILED
-                      && other.at() - between.at() < 60;
+      Event last = events.get(i);
+      int failed = 0;
+      int present = 0;
+      for (int peer = 1; peer <= 5; peer++) {
+        var held = new Event(0, last.node(), peer, Level.HEALTHY);
+        for (Event event : events.subList(0, i + 1)) {
+          if (event.node() == last.node() && (event.peer() == peer || event.peer() == 0)) {
+            held = event;
+          }
         }
-        if (both) {
-          return true;
-        }
+        boolean isRecent = held.to() == Level.FAILED && last.at() - held.at() < 60;
+        failed += isRecent ? 1 : 0;
+        present += isRecent || peer != last.node() && held.to() == Level.HEALTHY ? 1 : 0;
+      }
+      if (last.to() == Level.FAILED && failed >= 2 && 2 * failed > present) {
+        return true;
       }
     }
     return false;

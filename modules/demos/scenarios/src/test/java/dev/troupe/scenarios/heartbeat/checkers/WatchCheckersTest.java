@@ -252,23 +252,21 @@ class WatchCheckersTest {
   private static final Checker CAPPED = new EvictionsAreCapped();
 
   @Test
-  void oneOfFourMayBeFailedAtOnceAndASecondMayNot() {
-    checked(CAPPED, Story.calm().fails(10, 1, 2), HOLDS);
-    checked(CAPPED, Story.calm().fails(10, 1, 2).fails(69, 1, 3), BROKEN);
-    checked(CAPPED, Story.calm().fails(10, 1, 2).fails(71, 1, 3), HOLDS);
-    checked(CAPPED, Story.calm().fails(10, 1, 2).fails(10, 2, 1), HOLDS);
+  void twoOfFourMayBeFailedAtOnceAndAThirdMayNot() {
+    checked(CAPPED, twoFailed(), HOLDS);
+    checked(CAPPED, twoFailed().fails(69, 1, 3), BROKEN);
+    checked(CAPPED, twoFailed().fails(71, 1, 3), HOLDS);
+    checked(CAPPED, twoFailed().fails(10, 2, 1), HOLDS);
+  }
+
+  private static Story twoFailed() {
+    return Story.calm().fails(10, 1, 2).fails(10, 1, 4);
   }
 
   @Test
   void recoveredPeersAndEarlierIncarnationsDoNotCountAsEvictions() {
-    checked(
-        CAPPED,
-        Story.calm().fails(10, 1, 2).verdict(20, 1, 2, "failed", "healthy").fails(30, 1, 3),
-        HOLDS);
-    checked(
-        CAPPED,
-        Story.calm().fails(10, 1, 2).fault(20, "crashed", 1).fault(21, "up", 1).fails(30, 1, 3),
-        HOLDS);
+    checked(CAPPED, twoFailed().verdict(20, 1, 2, "failed", "healthy").fails(30, 1, 3), HOLDS);
+    checked(CAPPED, twoFailed().fault(20, "crashed", 1).fault(21, "up", 1).fails(30, 1, 3), HOLDS);
   }
 
   @Test
