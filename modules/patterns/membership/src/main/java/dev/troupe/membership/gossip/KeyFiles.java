@@ -8,6 +8,7 @@ import dev.troupe.core.settings.Keys;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.text.Utf8;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -104,7 +105,7 @@ record KeyFiles(Config config, Keys keys) {
 
   private String content(String key, String remedy) {
     try {
-      return Utf8.read(Path.of(keys.text(key)));
+      return Utf8.decode(Files.readAllBytes(Path.of(keys.text(key))));
     } catch (IOException | InvalidPathException e) {
       String reason = e.getClass().getSimpleName();
       throw keys.refuse(key, "it cannot be read (%s): %s".formatted(reason, remedy));

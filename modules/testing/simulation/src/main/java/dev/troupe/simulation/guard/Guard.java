@@ -46,6 +46,7 @@ public final class Guard implements ClassFileTransformer {
           "dev/troupe/pekko/",
           "dev/troupe/journal/",
           "dev/troupe/clusterjournal/",
+          "dev/troupe/membership/gossip/KeyFiles", // Keys are settings, the same in every run.
           "dev/troupe/simulation/pekko/",
           "dev/troupe/simulation/network/",
           "dev/troupe/simulation/disk/");
