@@ -89,6 +89,7 @@ final class Committer extends AbstractActorWithTimers {
   private final LoggingAdapter log = Logging.getLogger(getContext().getSystem(), this);
   private final Callable<JournalStore> opener;
   private final FsyncPolicy fsync;
+  private final boolean isEssential;
   private final JournalMetrics metrics;
   private final Consumer<Throwable> onFailure;
   private final List<Runnable> completions = new ArrayList<>();
@@ -105,7 +106,9 @@ final class Committer extends AbstractActorWithTimers {
       Callable<JournalStore> opener,
       FsyncPolicy fsync,
       Consumer<Throwable> onFailure) {
-    this.metrics = JournalMetrics.of(getContext().getSystem(), plugin);
+    this.isEssential = JournalSettings.isEssential(plugin);
+    this.metrics =
+        isEssential ? JournalMetrics.of(getContext().getSystem(), plugin) : new JournalMetrics() {};
     this.opener = opener;
     this.fsync = fsync;
     this.onFailure = onFailure;
@@ -333,7 +336,9 @@ final class Committer extends AbstractActorWithTimers {
 
   /** Stops all further writes and notifies the application. */
   private void fail(Throwable cause) {
-    if (failure == null) {
+    if (failure == null && !isEssential) {
+      refuseFromNowOn(cause);
+    } else if (failure == null) {
       log.error(
           cause,
           "The journal has failed and accepts no more writes. Stop this process, fix the cause and restart. {}",

@@ -16,7 +16,7 @@ public final class DataFolders {
   private static final String DIRECTORY = "troupe.data-directory";
   private static final String RESOLVED = "troupe.persistence.resolved-data-directory";
   private static final List<String> NAMES =
-      List.of("journal", "snapshots", "states", "cluster-journal");
+      List.of("journal", "snapshots", "states", "cluster-journal", "gossip");
 
   private DataFolders() {}
 

@@ -78,6 +78,11 @@ public record JournalSettings(
         section.text("replay-dispatcher"));
   }
 
+  /** Returns whether the node needs this journal. Gossip reports the failure of its own. */
+  static boolean isEssential(String plugin) {
+    return !plugin.equals("troupe.gossip-journal");
+  }
+
   /** Returns whether a full disk fails a write instead of rejecting it. */
   static boolean failsWhenDiskIsFull(Config all) {
     Section shared = new Section(all.getConfig("troupe.persistence"), "troupe.persistence");

@@ -14,6 +14,7 @@ public final class JournalStorageSetup extends Setup {
   private final Function<String, Storage> journals;
   private final Function<String, Storage> snapshots;
   private final LongSupplier nanoClock;
+  private final boolean hasOneJournal;
 
   /**
    * For a system with one journal and one snapshot store.
@@ -25,6 +26,7 @@ public final class JournalStorageSetup extends Setup {
   public JournalStorageSetup(Storage journal, Storage snapshots, LongSupplier nanoClock) {
     this.journals = plugin -> journal;
     this.snapshots = plugin -> snapshots;
+    this.hasOneJournal = true;
     this.nanoClock = nanoClock;
   }
 
@@ -38,7 +40,13 @@ public final class JournalStorageSetup extends Setup {
   public JournalStorageSetup(Function<String, Storage> folders, LongSupplier nanoClock) {
     this.journals = folders;
     this.snapshots = folders;
+    this.hasOneJournal = false;
     this.nanoClock = nanoClock;
+  }
+
+  /** Gossip must not lock the folder of a system's only journal, so it keeps its configured one. */
+  boolean covers(String plugin) {
+    return !hasOneJournal || JournalSettings.isEssential(plugin);
   }
 
   /** The folder of {@code troupe.journal}. */

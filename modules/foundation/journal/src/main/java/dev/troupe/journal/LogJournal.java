@@ -76,7 +76,9 @@ public final class LogJournal extends JournalPlugin {
           path,
           "pekko.persistence." + fallback);
     } catch (IllegalArgumentException refused) {
-      JournalFailureSetup.of(system).accept(refused);
+      if (JournalSettings.isEssential(path)) {
+        JournalFailureSetup.of(system).accept(refused);
+      }
       throw refused;
     }
   }
@@ -99,7 +101,8 @@ public final class LogJournal extends JournalPlugin {
       String path,
       Consumer<String> warnings)
       throws IOException {
-    Optional<JournalStorageSetup> given = system.settings().setup().get(JournalStorageSetup.class);
+    Optional<JournalStorageSetup> given =
+        system.settings().setup().get(JournalStorageSetup.class).filter(it -> it.covers(path));
     LongSupplier clock = given.map(JournalStorageSetup::nanoClock).orElse(System::nanoTime);
     try {
       JournalStore store =

@@ -133,7 +133,7 @@ public final class Membership implements Extension {
                 ? config.withValue(CONTACTS, ConfigValueFactory.fromIterable(List.of()))
                 : config);
     this.maxBytes = settings.messageLimit() / 4;
-    gossip.start(Gossip.KEY, GossipKeeper.create(node, settings, Profile.BLANK));
+    gossip.start(Gossip.KEY, GossipKeeper.persistent(node, settings, Profile.BLANK));
   }
 
   private static boolean isConfigured(Config config) {

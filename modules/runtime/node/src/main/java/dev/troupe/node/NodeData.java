@@ -69,6 +69,7 @@ record NodeData(Path folder) {
     return switch (plugin) {
       case "troupe.journal" -> JOURNAL;
       case "troupe.snapshot-store" -> SNAPSHOTS;
+      case "troupe.gossip-journal" -> "gossip";
       default -> CLUSTER_JOURNAL + plugin.substring(plugin.lastIndexOf('.')).replace('.', '/');
     };
   }

@@ -83,7 +83,7 @@ public record Roles(SortedMap<String, Role> byName, Health.Start health, Member 
     roles.put("watcher", Roles::nothing);
     roles.put("member", Roles::nothing);
     Application.installed().forEach(application -> roles.putAll(application.roles()));
-    return new Roles(roles, HealthState::new, GossipKeeper::create);
+    return new Roles(roles, HealthState::new, GossipKeeper::persistent);
   }
 
   /**

@@ -88,6 +88,20 @@ class MembershipTest {
   }
 
   @Test
+  void votersRejoinWithoutTheirContactAfterAPowerFailure() {
+    try (var sim = start(3, "troupe.gossip.contacts = [n1]", system -> {})) {
+      sim.nodes().forEach(it -> it.crash());
+      sim.node("n2").restart();
+      sim.node("n3").restart();
+      sim.runFor(ofSeconds(60));
+
+      assertThat(view(sim, "n2").members())
+          .map(Membership.Member::node)
+          .containsExactly("n2", "n3");
+    }
+  }
+
+  @Test
   void settingAloneStartsTheHeartbeatsAndPhiRisesWithAPeersSilence() {
     try (var sim = start(3, "troupe.heartbeat.nodes = [n1, n2, n3]", system -> {})) {
       assertThat(Calls.await(sim, "n1", it -> Membership.get(it).phi("n3")).orElseThrow())

@@ -118,6 +118,6 @@ public final class Gossiping {
             Duration.ZERO,
             settings.clockTolerance(),
             settings.keys());
-    return GossipKeeper.create(node, forgetful, profile);
+    return GossipKeeper.persistent(node, forgetful, profile);
   }
 }

@@ -93,7 +93,7 @@ final class Liar {
                   NodeContext node, GossipSettings settings, Profile profile) {
                 return node.id().name().equals(Gossiping.LIAR)
                     ? lying(node, settings, profile)
-                    : GossipKeeper.create(node, settings, profile);
+                    : GossipKeeper.persistent(node, settings, profile);
               }
             });
   }

@@ -31,7 +31,7 @@ final class PushOnly {
   /** Creates a member that does not compare views. */
   static Behavior<Gossip.Command> create(
       NodeContext node, GossipSettings settings, Profile profile) {
-    return GossipKeeper.create(new Tapped(node, new PushOnly(node)::send), settings, profile);
+    return GossipKeeper.persistent(new Tapped(node, new PushOnly(node)::send), settings, profile);
   }
 
   private Optional<Object> send(Object message) {

@@ -45,6 +45,7 @@ public final class KnownKeys {
           "durable-state-store",
           "file-dispatcher",
           "gossip",
+          "gossip-journal",
           "heartbeat",
           "hints",
           "invoicing",
@@ -155,7 +156,7 @@ public final class KnownKeys {
     Config reference = ConfigFactory.defaultReference(KnownKeys.class.getClassLoader());
     Config all = reference;
     for (String section : SECTIONS) {
-      if (section.matches("(cluster-)?journal(-read-only)?")) {
+      if (section.matches("(cluster-|gossip-)?journal(-read-only)?")) {
         all = withPekkos(all, section, "journal-plugin-fallback");
       } else if (section.contains("snapshot-store")) {
         all = withPekkos(all, section, "snapshot-store-plugin-fallback");

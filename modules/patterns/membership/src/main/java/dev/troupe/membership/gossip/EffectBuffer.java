@@ -121,8 +121,11 @@ final class EffectBuffer {
       metrics.addAll(List.of("bytes", bytes - reported.bytes()));
       metrics.addAll(List.of("withheld", withheld - reported.withheld()));
       for (Refusal reason : refused.keySet()) {
-        long before = reported.refused().getOrDefault(reason, 0L);
-        metrics.addAll(List.of(name(reason), refused.get(reason) - before));
+        long count = refused.get(reason) - reported.refused().getOrDefault(reason, 0L);
+        metrics.addAll(List.of(name(reason), count));
+        if (count > 0) {
+          add(new Report("gossip-rejections", "reason", name(reason), "count", count));
+        }
       }
       add(new Report("gossip-traffic", metrics.toArray()));
       reported = traffic();

@@ -15,8 +15,8 @@ import java.util.Objects;
  *
  * @param incarnation the origin's incarnation; it increases at each start and each refutation
  * @param version counts the updates within an incarnation, from 1
- * @param joined the position in the join order, from 1; 0 while {@link Status#JOINING}. A
- *     refutation does not change it
+ * @param joined the position in the join order, from 1 and with gaps; 0 while {@link
+ *     Status#JOINING}. A refutation does not change it
  * @param accusations the origin's accusations of others; in a {@link Status#DOWN} entry, the
  *     accusations against the origin
  * @param signature the origin's signature; {@link Signature#NONE} if members do not sign, and in a

@@ -184,6 +184,9 @@ public final class Gossip {
     static final String TIMER = "wakeup";
   }
 
+  /** What the previous incarnations have stored, and the actor that stores this one's changes. */
+  record Recovered(Remembered stored, ActorRef<Remembered> replyTo) implements Command {}
+
   /** A subscriber has stopped. */
   record Unsubscribe(ActorRef<Event> subscriber) implements Command {}
 

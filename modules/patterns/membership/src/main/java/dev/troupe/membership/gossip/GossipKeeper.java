@@ -18,6 +18,7 @@ import dev.troupe.membership.gossip.Gossip.KeysRefused;
 import dev.troupe.membership.gossip.Gossip.Leave;
 import dev.troupe.membership.gossip.Gossip.Membership;
 import dev.troupe.membership.gossip.Gossip.PeerMessage;
+import dev.troupe.membership.gossip.Gossip.Recovered;
 import dev.troupe.membership.gossip.Gossip.Subscribe;
 import dev.troupe.membership.gossip.Gossip.Unsubscribe;
 import dev.troupe.membership.gossip.Gossip.UseKeys;
@@ -26,6 +27,7 @@ import dev.troupe.membership.live.StartedActors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -46,11 +48,13 @@ public final class GossipKeeper {
   private final GossipState state;
   private final List<ActorRef<Event>> subscribers = new ArrayList<>();
   private final List<ActorRef<Gone>> leaving = new ArrayList<>();
+  private Optional<ActorRef<Remembered>> journal = Optional.empty();
+  private Remembered remembered = Remembered.NOTHING;
   private boolean hasDeparted;
 
   /**
    * Creates this node's member, which announces itself under {@link Gossip#KEY} and joins through
-   * the contacts. It leaves in a planned coordinated shutdown.
+   * the contacts. It leaves in a planned coordinated shutdown, and stores nothing.
    *
    * @param profile the member's initial profile
    */
@@ -71,6 +75,24 @@ public final class GossipKeeper {
             new GossipKeeper(node, settings, profile, known, context, timers).start());
   }
 
+  /**
+   * Creates a member that also stores its incarnation and the members that it knows, and rejoins
+   * through those after a restart. It never waits for the disk. It stores nothing if {@code
+   * troupe.gossip.persistence} is off, or {@code troupe-journal} is not on the class path.
+   */
+  public static Behavior<Command> persistent(
+      NodeContext node, GossipSettings settings, Profile profile) {
+    return Behaviors.setup(
+        context -> {
+          var config = context.getSystem().settings().config();
+          if (config.getBoolean("troupe.gossip.persistence")
+              && config.hasPath(GossipJournal.PLUGIN + ".class")) {
+            context.spawn(GossipJournal.create(node, context.getSelf()), "journal");
+          }
+          return create(node, settings, profile);
+        });
+  }
+
   private GossipKeeper(
       NodeContext node,
       GossipSettings settings,
@@ -84,8 +106,8 @@ public final class GossipKeeper {
     this.random = node.random("gossip");
     this.peers = node.discovery().peers(Gossip.KEY);
     settings.contacts().forEach(peers::find); // or else the first message to each is dropped
-    // As in Cassandra, the wall clock makes each start newer than all earlier incarnations. If the
-    // clock went back, the member finds its old entry in other views and raises its incarnation.
+    // The wall clock lets the member start without its disk. If the clock went back, it raises the
+    // incarnation when it recovers the stored one, or finds its old entry in another view.
     long incarnation = node.wall().now().toEpochMilli();
     var signer = Signer.of(settings.keys(), node.id(), node.wall());
     long now = node.monotonic().nanos();
@@ -127,6 +149,12 @@ public final class GossipKeeper {
     switch (command) {
       case Wakeup wakeup -> enact(state.wakeup(now, random));
       case PeerMessage message -> enact(state.receive(message, now));
+      case Recovered(var stored, var replyTo) -> {
+        journal = Optional.of(replyTo);
+        stored.members().forEach(peers::find);
+        enact(state.recover(stored, now));
+        store(replyTo);
+      }
       case Describe(var profile) -> enact(state.describe(profile, now));
       case Leave(var replyTo) -> {
         leaving.add(replyTo);
@@ -168,7 +196,18 @@ public final class GossipKeeper {
         case Effect.Depart departure -> depart();
       }
     }
+    if (effects.stream().anyMatch(Effect.Tell.class::isInstance)) {
+      journal.ifPresent(this::store);
+    }
     sleep();
+  }
+
+  private void store(ActorRef<Remembered> in) {
+    Remembered next = state.remembered();
+    if (!next.equals(remembered)) {
+      remembered = next;
+      in.tell(next);
+    }
   }
 
   private void depart() {

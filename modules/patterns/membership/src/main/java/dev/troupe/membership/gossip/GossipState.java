@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -29,6 +31,8 @@ public final class GossipState {
   private final Prober prober;
   private final EffectBuffer output;
   private final long startedAt;
+  private final FormerMembers former = new FormerMembers();
+  private long formerPosition;
   private Signer signer;
   private long gossipAt;
   private long leftAt;
@@ -98,6 +102,7 @@ public final class GossipState {
       double early = settings.jitter() * (2 * random.nextDouble() - 1);
       gossipAt = now + (long) (settings.period().toNanos() * (1 + early));
       members.sweep(now);
+      former.purge(it -> members.find(it).isPresent(), now);
       output.report(now);
       live(now);
       List<NodeId> partners = partners(random);
@@ -180,6 +185,52 @@ public final class GossipState {
 
   // Lifecycle
 
+  /** Applies what earlier incarnations have stored. With a slow disk, that is after joining. */
+  List<Effect> recover(Remembered stored, long now) {
+    former.add(stored.members(), now + settings.tombstoneTime().toNanos());
+    formerPosition = stored.lastPosition();
+    if (me().incarnation() <= stored.incarnation()) {
+      members.write(me().refuting(stored.incarnation()), now);
+    }
+    if (me().status() == Status.UP && me().joined() <= formerPosition) {
+      members.write(me().with(Status.UP, members.positionAfter(formerPosition)), now);
+    }
+    return output.take();
+  }
+
+  /**
+   * Returns what to store. Failed members count, because this one may be the one that is cut off.
+   */
+  Remembered remembered() {
+    Stream<NodeId> present =
+        IntStream.range(0, view().size()).mapToObj(i -> view().get(i).origin());
+    Stream<NodeId> lost =
+        Stream.concat(members.failed().stream(), former.missing().stream().sorted());
+    return new Remembered(
+        me().incarnation(),
+        Math.max(formerPosition, members.lastPosition()),
+        Stream.concat(present, lost)
+            .filter(it -> !it.equals(self))
+            .distinct()
+            .limit(Remembered.MAX_MEMBERS)
+            .sorted()
+            .toList());
+  }
+
+  /**
+   * Returns this member's position in the join order. If it starts a cluster while others do not
+   * respond, they may have one already, with positions that it has never seen. It then counts from
+   * its incarnation, which is at least its start time, so as not to displace their leader.
+   */
+  private long position(boolean isAnyUp) {
+    boolean mayBeCutOff =
+        !isAnyUp
+            && Stream.concat(settings.contacts().stream(), former.missing().stream())
+                .anyMatch(it -> view().find(it).isEmpty());
+    long next = members.positionAfter(formerPosition);
+    return mayBeCutOff ? Math.max(next, me().incarnation()) : next;
+  }
+
   private void live(long now) {
     switch (me().status()) {
       case JOINING -> {
@@ -191,7 +242,7 @@ public final class GossipState {
         boolean some = view().entries().stream().anyMatch(e -> e.status() == Status.UP);
         boolean alone = now - startedAt >= settings.aloneAfter().toNanos();
         if (all || some || alone) {
-          members.write(me().with(Status.UP, members.nextPlace()), now);
+          members.write(me().with(Status.UP, position(some)), now);
         }
       }
       case LEAVING -> {
@@ -228,6 +279,9 @@ public final class GossipState {
     if (!lost.isEmpty() && (random.nextInt(view().size() + lost.size()) < lost.size() || isAlone)) {
       partners.add(lost.get(random.nextInt(lost.size())));
     }
+    former.next(view().size() == 1, settings.fanOut()).stream()
+        .filter(it -> !lost.contains(it))
+        .forEach(partners::add);
     return partners;
   }
 

@@ -31,6 +31,7 @@ final class Members {
 
   private Entry me;
   private View view;
+  private long lastPosition;
 
   Members(
       Entry me, View known, GossipSettings settings, Signer signer, EffectBuffer output, long now) {
@@ -82,9 +83,14 @@ final class Members {
         .toList();
   }
 
-  /** Returns a join position after all known members, saturating at the maximum. */
-  long nextPlace() {
-    long last = view.entries().stream().mapToLong(Entry::joined).max().orElse(0);
+  /** Returns the highest join position that this incarnation has seen. */
+  long lastPosition() {
+    return lastPosition;
+  }
+
+  /** Returns a join position after this one and all known members, saturating at the maximum. */
+  long positionAfter(long position) {
+    long last = view.entries().stream().mapToLong(Entry::joined).reduce(position, Math::max);
     return Math.min(last, Long.MAX_VALUE - 1) + 1;
   }
 
@@ -106,6 +112,7 @@ final class Members {
 
   private void put(Entry entry) {
     view = entry.status().isGone() ? view.without(entry.origin()) : view.with(entry);
+    lastPosition = Math.max(lastPosition, entry.joined());
     output.add(new Tell(entry));
   }
 

@@ -40,9 +40,9 @@
  * can be verified. Accusations that {@code accusers} honest members made at about the same time
  * fail a member even if some were withdrawn and a malicious member replays them; the victim then
  * rejoins. A message that was delayed but not replayed is accepted as current. A member that
- * restarts with a clock behind its previous incarnation's is ignored until it has been marked as
- * failed and learns of that. Clocks that differ by more than {@code clock-tolerance} keep new
- * members from accepting each other, and accusations from adding up.
+ * restarts without its journal and with a clock behind its previous incarnation's is ignored until
+ * it has been marked as failed and learns of that. Clocks that differ by more than {@code
+ * clock-tolerance} keep new members from accepting each other, and accusations from adding up.
  *
  * <p><b>How it works.</b> In every period, a node opens an exchange with {@code fan-out} random
  * members, sending the fingerprint of its view and its recent updates (rumours). If the peer's view
@@ -86,11 +86,14 @@
  * that concludes a failure itself; {@code refuted} on the accused; {@code gossip-traffic} every ten
  * seconds, with messages and bytes sent, messages withheld, and rejections by reason; {@code
  * gossip-refused} with reason, sender and origin, for the first eight rejections in every ten
- * seconds.
+ * seconds, and {@code gossip-rejections} with their number by reason; {@code gossip-not-stored}
+ * when the journal starts to fail.
  *
- * <p><b>Persisted.</b> Nothing. A starting member uses the wall-clock time in milliseconds as its
- * incarnation. If the clock went back, the member finds its old entry in other views and raises its
- * incarnation above it.
+ * <p><b>Persisted.</b> With {@code GossipKeeper.persistent}, an event in {@code
+ * troupe.gossip-journal} for each change of the incarnation, the highest join position, or the
+ * names of up to 32 members. Entries would be stale after a restart. A member starts without
+ * waiting for the disk, with the wall-clock time in milliseconds as its incarnation, and raises
+ * that above the stored one, and above its old entry in other views.
  *
  * <p><b>Settings.</b> {@code troupe.gossip} in {@code reference.conf}.
  *

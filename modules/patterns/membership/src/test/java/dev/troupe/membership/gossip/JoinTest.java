@@ -58,6 +58,23 @@ class JoinTest {
     assertThat(told[0]).isLessThan(MEMBERS);
   }
 
+  @Test
+  void memberOfALargeClusterRemembersOnlySome() {
+    assertThat(network.add(1, settings, Entries.view(MEMBERS)).remembered().members()).hasSize(32);
+  }
+
+  @Test
+  void lateRecoveryRaisesIncarnationAndPositionAndItsMembersExpire() {
+    var member = network.add(1, Entries.settings("tombstone-ttl = 10m"), View.EMPTY);
+    network.run(Duration.ofSeconds(15));
+    network.enact(member.recover(new Remembered(7, 4, List.of(Entries.node(9))), network.now));
+
+    assertThat(member.view().entries()).singleElement().matches(it -> it.joined() == 5);
+    assertThat(member.remembered()).isEqualTo(new Remembered(8, 5, List.of(Entries.node(9))));
+    network.run(Duration.ofMinutes(11));
+    assertThat(member.remembered().members()).isEmpty();
+  }
+
   /** Their first exchanges may be with each other, which must not give them the first positions. */
   @Test
   void membersThatRestartTogetherJoinAfterAllThatStayed() {
