@@ -67,6 +67,12 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
   /** The number of page actors spawned, which makes their names unique. */
   private long children;
 
+  /**
+   * A restarted node sends heartbeats before its replica responds. Until then, retries do not
+   * pause.
+   */
+  private long startingUntil = Long.MIN_VALUE;
+
   static Behavior<Command> create(HintsContext shared, NodeId target) {
     return Actors.withTimers((context, timers) -> new TargetActor(shared, target, context, timers));
   }
@@ -134,6 +140,7 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
       }
       case Target.Back back -> {
         away = false;
+        startingUntil = now() + settings.retry().toNanos();
         silent = false;
         notBefore = now();
       }
@@ -275,7 +282,8 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
     }
     if (replay.hasTimedOut(now())) {
       replay.restart();
-      notBefore = delivery.nextRecipient() ? now() : now() + settings.retry().toNanos();
+      boolean retriesAtOnce = delivery.nextRecipient() || now() < startingUntil;
+      notBefore = retriesAtOnce ? now() : now() + settings.retry().toNanos();
       silent = true;
     }
   }

@@ -98,6 +98,18 @@ class TargetActorTest {
     expectReplay();
   }
 
+  /** A restarted node sends heartbeats before its replica can be found. */
+  @Test
+  void hintThatIsLostJustAfterTheReturnIsSentAgainWithoutAPause() {
+    hints.runCommand(new Target.Back());
+    secondsPass(1);
+    expectReplay();
+
+    secondsPass(3); // the timeout
+    secondsPass(1);
+    expectReplay();
+  }
+
   @Test
   void hintSurvivesARestart() {
     hints.restart(); // The new actor assumes that the replica is healthy.
