@@ -45,7 +45,7 @@ public enum DemoCluster {
               curl %1$s/carts/ada
               curl -d '{"address":"1 Main Street"}' %1$s/carts/ada/checkout     # Atlantis is refused, and refunded
               curl %1$s/carts/ada/order
-              crash node-2    (here, and back by: restart node-2)
+              kill node-2     (here, and back by: restart node-2)
       """),
   SHOP("A shop", "Saga, orchestrated", "order-saga", Ordering::job, Hints.SHOP),
   MOVING_SHOP(

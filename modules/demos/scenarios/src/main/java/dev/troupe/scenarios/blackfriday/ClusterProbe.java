@@ -6,6 +6,8 @@ import dev.troupe.scenarios.stage.NodeApi.Question;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -16,6 +18,7 @@ final class ClusterProbe {
 
   private final ClientContext context;
   private final List<Query> queries = new ArrayList<>();
+  private final Set<String> holdersOfHints = new TreeSet<>();
 
   ClusterProbe(ClientContext context) {
     this.context = context;
@@ -28,19 +31,22 @@ final class ClusterProbe {
               it -> count(it, "peers", "level", "healthy") == it.path("peers").size()));
       queries.add(
           new Query(node, "/gossip", it -> count(it, "members", "status", "up") == nodes.size()));
-      queries.add(
-          new Query(
-              node,
-              "/hints",
-              it -> count(it, "targets", "waiting", "0") == it.path("targets").size()));
       queries.add(new Query(node, "/carts/nobody", it -> true));
       queries.add(new Query(node, "/sagas?limit=1", ClusterProbe::runsNoSaga));
     }
+    context
+        .faults()
+        .listen(
+            event -> {
+              if (event.what().equals("hints-stored") && holdersOfHints.add(event.node())) {
+                queries.add(new Query(event.node(), "/hints", ClusterProbe::holdsNoHint));
+              }
+            });
   }
 
   /** Asks each node once. A node that does not respond counts as busy. */
   void isIdle(Consumer<Boolean> then) {
-    ask(queries.iterator(), then);
+    ask(List.copyOf(queries).iterator(), then);
   }
 
   private void ask(Iterator<Query> remaining, Consumer<Boolean> then) {
@@ -67,6 +73,10 @@ final class ClusterProbe {
         .valueStream()
         .filter(it -> it.required(field).asText().equals(value))
         .count();
+  }
+
+  private static boolean holdsNoHint(JsonNode response) {
+    return count(response, "targets", "waiting", "0") == response.path("targets").size();
   }
 
   private static boolean runsNoSaga(JsonNode response) {

@@ -3,6 +3,7 @@ package dev.troupe.scenarios.blackfriday;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.scenarios.stage.NodeApi;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.NodeProgram;
@@ -12,7 +13,6 @@ import dev.troupe.scenarios.stage.Stage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +30,13 @@ class CartRoutesTest {
   void openShop() {
     var side =
         new Stage.Side(
-            BlackFriday.job(), NodeProgram.STANDARD, 3, 1, Optional.empty(), Map.of(), List.of());
+            BlackFriday.job(),
+            NodeProgram.STANDARD,
+            3,
+            1,
+            Optional.empty(),
+            ConfigFactory.empty(),
+            List.of());
     scene = SimulatedStage.fast().open(side, line -> {});
     api = NodeApi.of(scene, 1);
     scene.world().start();
