@@ -106,6 +106,15 @@ final class ManualFaults {
     }
   }
 
+  /** Records whether the traffic is off, for which there is no trace event. */
+  void recordTraffic() {
+    if (world.isIdle()) {
+      begin("idle", new Fault.Idle());
+    } else {
+      end("idle");
+    }
+  }
+
   private String known(String node) {
     if (node == null || !world.nodes().contains(node)) {
       throw new IllegalArgumentException(
@@ -150,6 +159,7 @@ final class ManualFaults {
 
   /** Returns the faults so far as those of a script. Active ones end now. */
   List<Fault> faults() {
+    recordTraffic();
     var all = new ArrayList<>(over);
     holding.values().forEach(done -> all.add(ended(done)));
     all.sort((one, other) -> one.at().compareTo(other.at()));

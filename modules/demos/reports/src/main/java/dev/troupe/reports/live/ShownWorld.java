@@ -38,6 +38,7 @@ final class ShownWorld {
   private void tick() {
     if (!over) {
       feed.idle(world.isIdle());
+      hand.recordTraffic();
       feed.tell(world.traceMicros());
       world.after(TICK, this::tick);
     }

@@ -101,6 +101,13 @@ class LivePageTest {
   }
 
   @Test
+  void stoppedTrafficIsSavedAsIdleClients() throws Exception {
+    world.idle(true);
+
+    assertThat(send(request("/script")).body()).contains("idle");
+  }
+
+  @Test
   void crossOriginRequestIsRejected() throws Exception {
     assertThat(send(request("/events").header("Origin", "http://evil.example")).statusCode())
         .isEqualTo(403);
