@@ -4,6 +4,7 @@ import dev.troupe.log.storage.Storage;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.setup.Setup;
+import org.apiguardian.api.API;
 
 /**
  * Replaces the configured folders and {@code System.nanoTime} for an ActorSystem's journals and
@@ -14,7 +15,7 @@ public final class JournalStorageSetup extends Setup {
   private final Function<String, Storage> journals;
   private final Function<String, Storage> snapshots;
   private final LongSupplier nanoClock;
-  private final boolean hasOneJournal;
+  private final boolean coversGossip;
 
   /**
    * For a system with one journal and one snapshot store.
@@ -26,7 +27,7 @@ public final class JournalStorageSetup extends Setup {
   public JournalStorageSetup(Storage journal, Storage snapshots, LongSupplier nanoClock) {
     this.journals = plugin -> journal;
     this.snapshots = plugin -> snapshots;
-    this.hasOneJournal = true;
+    this.coversGossip = false;
     this.nanoClock = nanoClock;
   }
 
@@ -38,15 +39,32 @@ public final class JournalStorageSetup extends Setup {
    * @param nanoClock a monotonic clock in nanoseconds
    */
   public JournalStorageSetup(Function<String, Storage> folders, LongSupplier nanoClock) {
+    this(folders, nanoClock, false);
+  }
+
+  /**
+   * Like that constructor, for a function that also has a folder for {@code troupe.gossip-journal}.
+   */
+  @API(status = API.Status.INTERNAL)
+  public static JournalStorageSetup withGossip(
+      Function<String, Storage> folders, LongSupplier nanoClock) {
+    return new JournalStorageSetup(folders, nanoClock, true);
+  }
+
+  private JournalStorageSetup(
+      Function<String, Storage> folders, LongSupplier nanoClock, boolean coversGossip) {
     this.journals = folders;
     this.snapshots = folders;
-    this.hasOneJournal = false;
+    this.coversGossip = coversGossip;
     this.nanoClock = nanoClock;
   }
 
-  /** Gossip must not lock the folder of a system's only journal, so it keeps its configured one. */
+  /**
+   * Gossip must not lock a folder that is meant for another journal, so it keeps its configured
+   * one.
+   */
   boolean covers(String plugin) {
-    return !hasOneJournal || JournalSettings.isEssential(plugin);
+    return coversGossip || JournalSettings.isEssential(plugin);
   }
 
   /** The folder of {@code troupe.journal}. */

@@ -92,7 +92,11 @@ public record PluginAccess(String id, ActorRef self, ActorRef journal, ActorRef 
   }
 
   public PluginAccess replyingTo(ActorContext<?> other) {
-    return new PluginAccess(id, Adapter.toClassic(other.getSelf()), journal, snapshots);
+    return replyingTo(other.getSelf());
+  }
+
+  public PluginAccess replyingTo(org.apache.pekko.actor.typed.ActorRef<?> other) {
+    return new PluginAccess(id, Adapter.toClassic(other), journal, snapshots);
   }
 
   /** The actor must await the replies before its next write. */

@@ -61,7 +61,7 @@ record NodeData(Path folder) {
    * @param instrumentation may wrap the folders
    */
   JournalStorageSetup storage(Metrics metrics, Instrumentation instrumentation) {
-    return new JournalStorageSetup(
+    return JournalStorageSetup.withGossip(
         plugin -> storage(folderOf(plugin), metrics, instrumentation), System::nanoTime);
   }
 

@@ -4,6 +4,11 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.membership.gossip.Gossip;
+import dev.troupe.membership.gossip.GossipKeeper;
+import dev.troupe.membership.gossip.GossipSettings;
+import dev.troupe.membership.gossip.Profile;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -14,6 +19,30 @@ import org.junit.jupiter.api.Test;
 
 class ProtocolTestKitTest {
   @AutoClose private final ProtocolTestKit kit = ProtocolTestKit.create();
+
+  @Test
+  void gossipRemembersMembersWithinOneKitOnly() {
+    assertThat(membersAfterStartingTwo(kit, "[n1]")).isEqualTo(2);
+    assertThat(membersAfterStartingTwo(kit, "[]")).isEqualTo(2);
+
+    try (var fresh = ProtocolTestKit.create()) {
+      assertThat(membersAfterStartingTwo(fresh, "[]")).isEqualTo(1);
+    }
+  }
+
+  private static int membersAfterStartingTwo(ProtocolTestKit kit, String contacts) {
+    var settings =
+        GossipSettings.from(
+            ConfigFactory.parseString("troupe.gossip.contacts = " + contacts)
+                .withFallback(kit.config()));
+    var n1 = kit.spawn(GossipKeeper.persistent(kit.node("n1"), settings, Profile.BLANK));
+    var n2 = kit.spawn(GossipKeeper.persistent(kit.node("n2"), settings, Profile.BLANK));
+    kit.timePasses(ofSeconds(15));
+    Gossip.Membership view = kit.ask(n1, Gossip.GetMembership::new);
+    kit.stop(n1);
+    kit.stop(n2);
+    return view.members().size();
+  }
 
   @Test
   void messagesOfATimerAreHandledBeforeTimeMovesOn() {

@@ -27,11 +27,16 @@ final class GossipJournal {
   private static final int DELETE_EVERY = 32;
   private static final Duration RETRY_AFTER = Duration.ofMinutes(1);
 
-  private record Retry() {}
+  sealed interface Command permits Remembered, Retry, JournalReply {}
+
+  private record Retry() implements Command {}
+
+  /** The journal is a classic actor, so its replies have no common type. */
+  private record JournalReply(Object reply) implements Command {}
 
   private final NodeContext node;
   private final ActorRef<Gossip.Command> member;
-  private final TimerScheduler<Object> timers;
+  private final TimerScheduler<Command> timers;
   private final PluginAccess journal;
   private Remembered stored = Remembered.NOTHING;
   private Optional<Remembered> latest = Optional.empty();
@@ -40,7 +45,7 @@ final class GossipJournal {
   private boolean isFailing;
 
   /** Sends the member a {@link Gossip.Recovered}, whose {@code replyTo} takes its changes. */
-  static Behavior<Object> create(NodeContext node, ActorRef<Gossip.Command> member) {
+  static Behavior<Command> create(NodeContext node, ActorRef<Gossip.Command> member) {
     return Actors.resuming(
         Actors.withTimers(
             (context, timers) ->
@@ -50,19 +55,30 @@ final class GossipJournal {
   private GossipJournal(
       NodeContext node,
       ActorRef<Gossip.Command> member,
-      ActorContext<Object> context,
-      TimerScheduler<Object> timers) {
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers) {
     this.node = node;
     this.member = member;
     this.timers = timers;
     // The name in the id makes a copy of another node's disk count as empty.
-    this.journal = PluginAccess.of(context, "gossip|" + node.id(), PLUGIN, NO_SNAPSHOTS);
+    this.journal =
+        PluginAccess.of(context, "gossip|" + node.id(), PLUGIN, NO_SNAPSHOTS)
+            .replyingTo(context.messageAdapter(Object.class, JournalReply::new));
     journal.replay(1, Long.MAX_VALUE);
   }
 
-  private Behavior<Object> receive(ActorContext<Object> context, Object message) {
-    switch (PluginAccess.translate(message)) {
+  private Behavior<Command> receive(ActorContext<Command> context, Command command) {
+    switch (command) {
       case Remembered changed -> latest = Optional.of(changed);
+      case Retry() -> journal.replay(1, Long.MAX_VALUE); // The write may have succeeded late.
+      case JournalReply it -> onReply(context, it);
+    }
+    latest.filter(it -> isIdle && !it.equals(stored)).ifPresent(this::write);
+    return Behaviors.same();
+  }
+
+  private void onReply(ActorContext<Command> context, JournalReply message) {
+    switch (PluginAccess.translate(message.reply())) {
       case PluginAccess.Replayed(var event) -> stored = (Remembered) event.payload();
       case PluginAccess.ReplayCompleted(var highest) -> {
         sequenceNr = highest;
@@ -74,11 +90,8 @@ final class GossipJournal {
       case PluginAccess.Written(var event) -> written(event);
       case PluginAccess.Rejected rejected -> retryLater(rejected.cause());
       case PluginAccess.Failed failed -> retryLater(failed.cause());
-      case Retry() -> journal.replay(1, Long.MAX_VALUE); // The write may have succeeded late.
       default -> {} // The result of a deletion. The next one makes up for a failure.
     }
-    latest.filter(it -> isIdle && !it.equals(stored)).ifPresent(this::write);
-    return Behaviors.same();
   }
 
   private void write(Remembered event) {

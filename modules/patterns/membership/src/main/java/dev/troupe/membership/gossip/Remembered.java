@@ -10,7 +10,8 @@ import java.util.List;
  * @param lastPosition the highest position in the join order that the member has seen
  * @param members other members that have not left, sorted
  */
-record Remembered(long incarnation, long lastPosition, List<NodeId> members) implements Wire {
+record Remembered(long incarnation, long lastPosition, List<NodeId> members)
+    implements Wire, GossipJournal.Command {
   /** One running member is enough to rejoin, so a large cluster is not stored in full. */
   static final int MAX_MEMBERS = 32;
 

@@ -54,7 +54,9 @@ final class SystemSetup {
             .and(
                 own.get(JacksonObjectMapperProviderSetup.class)
                     .orElse(JacksonObjectMapperProviderSetup.create(mappers)))
-            .and(new JournalStorageSetup(plugin -> folder(folderOf(plugin)), node::monotonicNanos))
+            .and(
+                JournalStorageSetup.withGossip(
+                    plugin -> folder(folderOf(plugin)), node::monotonicNanos))
             .and(new ClockSetup(node::monotonicNanos))
             .and(new NodeSetup(made -> isInCluster ? withClusterDiscovery(made) : node.context()))
             .and(new LogSetup((level, event, line, failure) -> node.log(level.name(), line)))
