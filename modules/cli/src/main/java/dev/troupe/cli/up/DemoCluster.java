@@ -45,7 +45,7 @@ public enum DemoCluster {
               curl %1$s/carts/ada
               curl -d '{"address":"1 Main Street"}' %1$s/carts/ada/checkout     # Atlantis is refused, and refunded
               curl %1$s/carts/ada/order
-              kill node-2     (here, and back by: restart node-2)
+              kill node-2     (type this here; undo it with: restart node-2)
       """),
   SHOP("A shop", "Saga, orchestrated", "order-saga", Ordering::job, Hints.SHOP),
   MOVING_SHOP(
@@ -68,7 +68,7 @@ public enum DemoCluster {
               %2$s store put cart bread     # knows of no other: now they are siblings
               %2$s store get cart
               %2$s store put cart 'ale, bread' --context CONTEXT
-              kill node-2    (here, and back by: restart node-2)
+              kill node-2     (type this here; undo it with: restart node-2)
               %2$s store hints
               %2$s store ring     # then Ctrl-C, and the same with --data FOLDER and more --nodes
               curl '%1$s/store/cart?level=one'
@@ -86,7 +86,7 @@ public enum DemoCluster {
               curl -d '{"to":"node-2"}' %1$s/groups/registers/leader
               curl -X DELETE %1$s/groups/registers/members/node-3
               curl -X PUT '%1$s/groups/registers/members/node-3?as=learner'      # then as=voter
-              kill node-2    (here, and back by: restart node-2)
+              kill node-2     (type this here; undo it with: restart node-2)
       """),
   COORDINATION(
       "Coordination",
@@ -109,7 +109,7 @@ public enum DemoCluster {
               curl -d '{"payload":"mail Ada"}' %1$s/jobs/mails
               curl '%1$s/jobs/mails'
               curl -X POST '%1$s/limits/mails/permits?per_second=1'     # a few times, quickly
-              kill node-2    (here, and back by: restart node-2)
+              kill node-2     (type this here; undo it with: restart node-2)
       """);
 
   /** Suggestions that several applications share. */

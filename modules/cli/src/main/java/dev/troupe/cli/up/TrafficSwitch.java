@@ -24,7 +24,7 @@ final class TrafficSwitch {
 
   /** Starts the clients as soon as the cluster is ready for them. */
   void start(Clients clients) {
-    status.accept("Traffic starts when all nodes are healthy.");
+    status.accept("The shop is opening. Wait for its first orders.");
     beginWhenReady(clients);
   }
 

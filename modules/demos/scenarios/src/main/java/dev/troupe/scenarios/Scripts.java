@@ -9,6 +9,7 @@ import dev.troupe.harness.script.ScriptWriter;
 import dev.troupe.journal.JournalSettings;
 import dev.troupe.node.NodeConfig;
 import dev.troupe.node.endpoints.EndpointSettings;
+import dev.troupe.scenarios.stage.SharedDatabase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -77,6 +78,9 @@ public final class Scripts {
     var config =
         NodeConfig.over(
             script.settings().withFallback(ConfigFactory.parseMap(job.nodeSettings(nodes))));
+    if (job.schema().isPresent()) {
+      config = SharedDatabase.withUrl(config, "jdbc:h2:mem:not-opened");
+    }
     try {
       JournalSettings.from(config, "troupe.journal");
     } catch (IllegalArgumentException e) {

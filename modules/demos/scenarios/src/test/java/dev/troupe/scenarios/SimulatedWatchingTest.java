@@ -21,6 +21,6 @@ class SimulatedWatchingTest {
     var outcome =
         ScenarioRunner.play(script, SimulatedStage.fast(), 1, folder, "again", line -> {});
     assertThat(Files.readString(Path.of(outcome.report())))
-        .contains("node-2 level-changed (peer node-1, from HEALTHY, to SUSPECT");
+        .contains("node-2 suspects node-1, whose heartbeats are missing");
   }
 }

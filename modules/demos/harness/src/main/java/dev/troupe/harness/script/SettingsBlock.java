@@ -28,6 +28,10 @@ record SettingsBlock(Section section) {
           "pekko.remote.artery.bind",
           "pekko.cluster.seed-nodes");
 
+  /** Sections of Pekko in which the user chooses the keys. */
+  private static final List<String> OPEN_MAPS =
+      List.of("deployment", "serializers", "serialization-bindings", "mailbox", "phases");
+
   /** Reports the keys that a node rejects, or that the launcher would override. */
   void checkKeys() {
     Config settings = section.values().toConfig();
@@ -57,7 +61,8 @@ record SettingsBlock(Section section) {
             .unknown(given.get(key).origin(), "key in " + path, key, new TreeSet<>(known.keySet()));
       } else if (given.get(key) instanceof ConfigObject block
           && known.get(key) instanceof ConfigObject defaults
-          && !defaults.isEmpty()) {
+          && !defaults.isEmpty()
+          && !OPEN_MAPS.contains(key)) {
         checkKnown(path + "." + key, block, defaults);
       }
     }

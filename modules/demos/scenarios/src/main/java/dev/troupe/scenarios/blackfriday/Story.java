@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells what followed the last crash of a run. Each line comes from an event of the trace, and is
- * omitted if that event did not occur.
+ * Describes what followed the last crash of a run. Each line comes from an event of the trace, and
+ * is omitted if that event did not occur. A run without a crash has no story.
  */
 final class Story {
 
@@ -30,10 +30,14 @@ final class Story {
 
   static List<String> of(Recording run) {
     var story = new Story(run);
+    Optional<TraceEvent> crash = last(story.events("crashed"));
+    if (crash.isEmpty()) {
+      return List.of();
+    }
     story.lines.add(
         new Line(
             0, "Customers fill carts and check out on %d nodes.".formatted(run.nodes().size())));
-    last(story.events("crashed")).ifPresent(story::tellCrash);
+    story.tellCrash(crash.get());
     story.tellAudit();
     return story.lines.stream()
         .sorted(Comparator.comparingDouble(Line::seconds))
@@ -125,7 +129,8 @@ final class Story {
   }
 
   private void tellAudit() {
-    List<AuditedCart> carts = AuditedCart.all(run.history());
+    List<AuditedCart> carts =
+        AuditedCart.all(run.history()).stream().filter(it -> !it.added().isEmpty()).toList();
     long payments = carts.stream().filter(it -> it.effects().contains("charged")).count();
     if (!carts.isEmpty()) {
       lines.add(

@@ -237,7 +237,7 @@ public final class Job {
     return this;
   }
 
-  /** Sets the plain lines that tell what happened in a run; by default there are none. */
+  /** Sets the plain lines that describe what happened in a run; by default there are none. */
   public Job story(Function<Recording, List<String>> lines) {
     story = lines;
     return this;

@@ -15,7 +15,7 @@ import org.h2.tools.Server;
  * A database outside the cluster, in this process's memory. All nodes of a run can reach it,
  * whatever the network faults between them.
  */
-final class SharedDatabase implements AutoCloseable {
+public final class SharedDatabase implements AutoCloseable {
 
   /** The settings that give its URL to the scenarios' own roles, and to the shops. */
   private static final List<String> URLS =
@@ -66,7 +66,12 @@ final class SharedDatabase implements AutoCloseable {
   /** Returns the settings with the database's URL. */
   Config addUrl(Config settings) {
     var remote = server.map(it -> "jdbc:h2:tcp://%s:%d/%s".formatted(LOOPBACK, it.getPort(), name));
-    var url = ConfigValueFactory.fromAnyRef(remote.orElseGet(this::local));
+    return withUrl(settings, remote.orElseGet(this::local));
+  }
+
+  /** Returns the settings with this URL for the database. */
+  public static Config withUrl(Config settings, String jdbcUrl) {
+    var url = ConfigValueFactory.fromAnyRef(jdbcUrl);
     return URLS.stream().map(url::atPath).reduce(settings, (rest, it) -> it.withFallback(rest));
   }
 

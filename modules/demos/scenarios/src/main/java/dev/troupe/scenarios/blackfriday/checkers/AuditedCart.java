@@ -3,14 +3,14 @@ package dev.troupe.scenarios.blackfriday.checkers;
 import dev.troupe.checkers.form.Fields;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.History;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
- * What a customer was told, beside what the audit found.
+ * A customer's acknowledged requests, beside what the audit found.
  *
  * @param added the price of each item whose addition was acknowledged
  * @param isOrdered whether the checkout was acknowledged
@@ -46,9 +46,11 @@ public record AuditedCart(
   }
 
   private static Map<String, List<Fields>> acknowledged(History history, String function) {
-    return Values.byCompletion(history, function)
+    var byCart = new TreeMap<String, List<Fields>>();
+    Values.byCompletion(history, function)
         .map(Fields::argument)
-        .collect(Collectors.groupingBy(it -> it.text("cart"), TreeMap::new, Collectors.toList()));
+        .forEach(it -> byCart.computeIfAbsent(it.text("cart"), any -> new ArrayList<>()).add(it));
+    return byCart;
   }
 
   private static AuditedCart of(Fields audited, List<Fields> additions, boolean isOrdered) {
@@ -62,7 +64,7 @@ public record AuditedCart(
         audited.text("state"),
         ledger.stream().map(it -> it.text("effect")).toList(),
         ledger.stream().map(it -> it.number("cents")).toList(),
-        audited.list("replicas").stream().map(AuditedCart::replica).toList());
+        audited.list("replicas").stream().map(AuditedCart::replica).distinct().toList());
   }
 
   private static Replica replica(Fields read) {

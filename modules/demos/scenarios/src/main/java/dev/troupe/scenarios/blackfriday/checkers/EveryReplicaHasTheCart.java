@@ -10,6 +10,9 @@ import dev.troupe.checkers.history.History;
  */
 public final class EveryReplicaHasTheCart extends NamedChecker {
 
+  /** The default replication factor. */
+  private static final long REPLICAS = 3;
+
   @Override
   public CheckResult check(History history) {
     var findings = findings();
@@ -29,6 +32,7 @@ public final class EveryReplicaHasTheCart extends NamedChecker {
                 it -> it.replicas().stream().map(AuditedCart.Replica::node).distinct().count())
             .sum();
     return findings
+        .skip(REPLICAS * carts.size() - copies, "replicas whose read another one answered")
         .ifBroken("%d replicas of a cart lack an acknowledged item", findings.count())
         .elseHolds(
             copies, "%d replicas of %d carts, each with all its items", copies, carts.size());
