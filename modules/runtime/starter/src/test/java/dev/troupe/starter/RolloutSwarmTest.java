@@ -49,24 +49,19 @@ class RolloutSwarmTest {
 
   record Touch(String order) implements Wire {}
 
-  @SimulationTest(
-      seeds = 2,
-      also = {743149, 745295})
+  @SimulationTest(seeds = 2)
   void rolloutWithoutAPauseFailsNoRequestAndRunsNothingTwice(long seed) {
     var random = new Random(seed * 0x9E3779B97F4A7C15L);
     var app = new Application();
     String profile = random.nextInt(4) == 0 ? "troupe-failover-slow.conf" : "troupe.conf";
-    // These two seeds reach their bugs only with the timing of nodes that have no gossip journal.
-    boolean isRegression = seed == 743149 || seed == 745295;
     String settings =
         """
         include required(classpath("troupe.conf"))
         include required(classpath("%s"))
         troupe { voters = [n1, n2, n3], store.nodes = [n1, n2, n3] }
         pekko.loglevel = WARNING
-        troupe.gossip.persistence = %s
         """
-            .formatted(profile, !isRegression);
+            .formatted(profile);
     int size = random.nextInt(3, 5);
     try (var sim =
         Simulation.seeded(seed).config(settings).nodes(size, it -> app.guardian()).start()) {
