@@ -206,8 +206,12 @@ class LauncherTest {
   void outdatedBuildIsRebuiltOnce() throws Exception {
     outdated();
     maven("0");
-    assertThat(troupe("list").out()).contains("<prepare>").endsWith("<list>\n");
-    assertThat(troupe("list").out()).doesNotContain("<prepare>").endsWith("<list>\n");
+    var first = troupe("list");
+    assertThat(first.err()).contains("Building");
+    assertThat(first.out()).doesNotContain("<prepare>").endsWith("<list>\n");
+    var second = troupe("list");
+    assertThat(second.err()).doesNotContain("Building");
+    assertThat(second.out()).isEqualTo(first.out());
   }
 
   @Test

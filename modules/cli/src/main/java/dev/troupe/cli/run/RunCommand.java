@@ -1,6 +1,7 @@
 package dev.troupe.cli.run;
 
 import dev.troupe.cli.catalog.Catalog;
+import dev.troupe.cli.support.ClassData;
 import dev.troupe.cli.support.DurationConverter;
 import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.OutputPaths;
@@ -235,8 +236,9 @@ public final class RunCommand implements Callable<Integer> {
   private Outcome playSeen(Script script, long drawn, Path folder, PrintWriter terminal) {
     try (var page = LivePage.open(Catalog.told())) {
       terminal.println("see it: " + page.address().resolve("/"));
-      var cluster = new ClusterStage(Installation.archives(), startLimit.limit);
       Consumer<String> progress = new Progress(terminal);
+      var archives = Installation.archives().flatMap(it -> ClassData.unlessFirstUse(it, progress));
+      var cluster = new ClusterStage(archives, startLimit.limit);
       Outcome outcome =
           play(
               script,

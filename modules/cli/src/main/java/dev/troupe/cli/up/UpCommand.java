@@ -3,6 +3,7 @@ package dev.troupe.cli.up;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.cli.catalog.Catalog;
 import dev.troupe.cli.catalog.Dashboards;
+import dev.troupe.cli.support.ClassData;
 import dev.troupe.cli.support.DurationConverter;
 import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.OutputPaths;
@@ -139,8 +140,10 @@ public final class UpCommand implements Callable<Integer> {
     Path folder =
         data == null ? Installation.newRun("up") : OutputPaths.folder(spec, "--data", data);
     PrintWriter out = spec.commandLine().getOut();
-    ClusterSpec cluster = together(Clusters.spec(folder, job, nodes));
-    try (Scene scene = Clusters.open(cluster, job, new Progress(out), new SplittableRandom());
+    var progress = new Progress(out);
+    var archives = Installation.archives().flatMap(it -> ClassData.unlessFirstUse(it, progress));
+    ClusterSpec cluster = together(Clusters.spec(folder, job, nodes)).withArchiveCache(archives);
+    try (Scene scene = Clusters.open(cluster, job, progress, new SplittableRandom());
         LivePage page = LivePage.open(Catalog.told())) {
       var world = (ClusterWorld) scene.world();
       Optional<TrafficSwitch> traffic = traffic(world, page, out);
@@ -219,8 +222,7 @@ public final class UpCommand implements Callable<Integer> {
                         "troupe.gossip.contacts",
                         ids.stream().limit(CONTACTS).toList()))
                 .withFallback(spec.extra()))
-        .withStartLimit(startLimit.limit)
-        .withArchiveCache(Installation.archives());
+        .withStartLimit(startLimit.limit);
   }
 
   private LivePage.About about(

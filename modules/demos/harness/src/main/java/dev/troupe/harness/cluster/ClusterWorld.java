@@ -113,9 +113,8 @@ public final class ClusterWorld implements World {
    * has no cache. This starts the nodes once.
    */
   public static void prepare(ClusterSpec spec, Consumer<String> progress, RandomGenerator random) {
-    try (var world = new ClusterWorld(spec, progress, random)) {
-      world.archive();
-    }
+    spec.archiveCache()
+        .ifPresent(cache -> Training.archive(spec, cache, ClassPath.ofThisJvm(), progress, random));
   }
 
   private Optional<Path> archive() {
