@@ -77,9 +77,8 @@ class ReleasedDataTest {
     Order.at(SHIPPED, PARKED, WAITING, INSURING, CHARGING).forEach(this::assertShipped);
     Order.at(PARKED, WAITING, INSURING, CHARGING).forEach(this::assertReceipt);
     // Without rows, 0.5.0 lost the result of an evicted saga whose repeated wait got a signal.
-    if (fixture != Fixture.PAGES) {
-      Order.at(SHIPPED).forEach(this::assertReceipt);
-    }
+    Order.at(SHIPPED)
+        .forEach(fixture == Fixture.PAGES ? this::assertNoReceipt : this::assertReceipt);
     Order.at(DECLINED, REFUNDING).forEach(this::assertDeclined);
     assertThat(ran("delayed")).as("jobs that are not due").isEmpty();
 
@@ -94,6 +93,9 @@ class ReleasedDataTest {
   @EnumSource(names = {"ROWS", "PAGES"})
   void overdueWorkContinuesTenYearsLater(Fixture fixture) throws IOException {
     open(fixture, ofDays(3_653));
+    // Without rows, a shard looks for expired sagas only when it exceeds this limit.
+    node.process.configure("troupe.saga.max-finished = 2");
+    node.restartAfter(ofSeconds(1));
     shop = node.startShop();
 
     Order.at(WAITING, UNANSWERED, REMINDING).forEach(this::assertTimedOut);
@@ -102,9 +104,7 @@ class ReleasedDataTest {
 
     Order.at(PARKED, INSURING, CHARGING).forEach(this::assertShipped);
     Order.at(REFUNDING).forEach(this::assertDeclined);
-    if (fixture == Fixture.ROWS) { // Without rows, finished sagas expire during an outage too.
-      assertRetriesOfSagasAreRecognized();
-    }
+    assertRetriesOfSagasAreRecognized();
     assertEachJobRanOnce();
   }
 
@@ -223,6 +223,10 @@ class ReleasedDataTest {
   private void assertReceipt(Order order) {
     assertThat(shop.orders.result(outcome(order), shop.receipt))
         .contains(new Shop.Receipt(order.lines().stream().map(this::payment).toList()));
+  }
+
+  private void assertNoReceipt(Order order) {
+    assertThat(shop.orders.result(outcome(order), shop.receipt)).as(order.id()).isEmpty();
   }
 
   private void assertTimedOut(Order order) {

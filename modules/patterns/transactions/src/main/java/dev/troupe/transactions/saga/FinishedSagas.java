@@ -16,14 +16,15 @@ import java.util.SequencedMap;
 
 /**
  * One small entry for each finished saga with a key that the {@link SagaTable} has evicted. Entries
- * expire when later sagas finish, so a replay gives the same state.
+ * expire when later sagas finish, so a replay gives the same state. As in rows, only {@link
+ * RunningTime} counts towards the TTL.
  */
 final class FinishedSagas {
 
   private final Optional<SagaHost> host;
   private final int capacity;
   private final Duration window;
-  private final long ttlMillis;
+  private final RunningTime running;
 
   /** By client name, in the order in which the sagas finished. */
   private final SequencedMap<String, Outcome> outcomes = new LinkedHashMap<>();
@@ -34,7 +35,7 @@ final class FinishedSagas {
     this.host = host;
     this.capacity = sessions.maxClients();
     this.window = sessions.window();
-    this.ttlMillis = ttlMillis(sessions, host);
+    this.running = new RunningTime(ttlMillis(sessions, host));
   }
 
   /** Returns whether this class deduplicates the id. The sessions deduplicate all others. */
@@ -56,10 +57,21 @@ final class FinishedSagas {
         .forEach(it -> outcomes.putLast(it, outcomes.get(it)));
   }
 
+  void countRunningTime(Saga.StepDecided event) {
+    if (host.isPresent()) {
+      running.requested(event.request().key().client(), event.at().toEpochMilli());
+    }
+  }
+
   void expire(Instant now) {
-    while (!outcomes.isEmpty() && oldestAge(now) > ttlMillis || weight > capacity && !isFull(now)) {
+    while (isOldestExpired() || weight > capacity && !isFull(now)) {
       weight -= outcomes.pollFirstEntry().getValue().weight();
     }
+  }
+
+  private boolean isOldestExpired() {
+    return !outcomes.isEmpty()
+        && running.exceedsTtlSince(outcomes.firstEntry().getValue().finished());
   }
 
   static Outcome outcomeOf(Progress saga) {
@@ -162,11 +174,13 @@ final class FinishedSagas {
         table.ended(),
         starts.entries(),
         floors,
-        List.copyOf(outcomes.values()));
+        List.copyOf(outcomes.values()),
+        running.snapshot());
   }
 
   /** A key that an earlier build stored has no outcome, and gets the latest possible time. */
   void restore(SagaSnapshot snapshot, SagaTable table) {
+    running.restore(snapshot.running());
     long newest =
         snapshot.sagas().stream().mapToLong(it -> it.since().toEpochMilli()).max().orElse(0);
     var unknown = new Outcome(0, null, "", newest, newest, null, DataDigest.NONE);

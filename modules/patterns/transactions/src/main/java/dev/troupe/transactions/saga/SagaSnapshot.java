@@ -14,6 +14,7 @@ import org.apiguardian.api.API;
  * @param ended the ids of the finished sagas, in the order in which they finished
  * @param starts the cached replies to starts: the version of each saga
  * @param outcomes one for each of the first {@code startFloors}; earlier builds ignore them
+ * @param running version 0.5 ignores and omits them, so the TTL of its outcomes starts again
  */
 @API(status = API.Status.INTERNAL)
 public record SagaSnapshot(
@@ -22,7 +23,8 @@ public record SagaSnapshot(
     List<RequestKey> ended,
     List<Sessions.Entry<Integer>> starts,
     List<RequestKey> startFloors,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Outcome> outcomes)
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Outcome> outcomes,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RunningTime.Period> running)
     implements Wire {
 
   /**
@@ -52,5 +54,6 @@ public record SagaSnapshot(
 
   public SagaSnapshot {
     outcomes = outcomes == null ? List.of() : outcomes;
+    running = running == null ? List.of() : running;
   }
 }

@@ -492,6 +492,9 @@ final class SagaState {
     if (event instanceof SagaStarted started && !finished.covers(started.saga())) {
       starts.answered(started.saga(), started.version(), started.at());
     }
+    if (event instanceof Saga.StepDecided decided) {
+      finished.countRunningTime(decided);
+    }
     return this;
   }
 

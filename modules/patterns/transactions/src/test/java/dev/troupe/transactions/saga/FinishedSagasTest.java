@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drives the states of shards without actors, with the default settings. */
 @Isolated
@@ -122,6 +124,24 @@ class FinishedSagasTest {
         assertThat(run(state, i, ofMinutes(6L * started))).isNotInstanceOf(Saga.Started.class);
       }
     }
+  }
+
+  /** The TTL is a day, and each incarnation runs for 10 hours. */
+  @ParameterizedTest
+  @ValueSource(ints = {10, 1_000})
+  void onlyRunningTimeCountsTowardsTheTtl(int hoursBetweenStarts) {
+    var settings = ShardDriver.settings("max-finished = 1");
+    var first = RequestKey.of("order:" + new UUID(0, 0));
+    SagaSnapshot snapshot = empty("", HOST).snapshot();
+    for (int i = 0; i < 10; i++) {
+      var state = new SagaState(settings, ORDER, "incarnation-" + i, HOST).restore(snapshot);
+      Duration start = Duration.ofHours(hoursBetweenStarts).multipliedBy(i);
+      run(state, 2 * i, start);
+      run(state, 2 * i + 1, start.plusHours(10));
+      assertThat(state.table().outcomes().contains(first)).as("incarnation %d", i).isEqualTo(i < 2);
+      snapshot = state.snapshot();
+    }
+    assertThat(snapshot.running()).hasSize(4);
   }
 
   @Test

@@ -73,6 +73,7 @@ class StoredFormTest {
                 List.of(),
                 List.of(new Sessions.Entry<>(ID, 1, AT)),
                 List.of(new RequestKey("web", 3)),
+                List.of(),
                 List.of()),
             new ShardsSet(16, false, List.of()));
     assertThat(StoredForms.read(getClass(), "version-1.txt", expected)).isEqualTo(expected);

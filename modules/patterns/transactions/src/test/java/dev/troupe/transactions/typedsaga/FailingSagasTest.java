@@ -212,7 +212,8 @@ class FailingSagasTest {
       restart(sim);
       assertThat(run(sim, 0)).isEqualTo(SagaStatus.COMPENSATED);
       assertThat(call(sim, it -> sagas.find("k0"))).asString().contains("no address");
-      run(sim.runFor(ofMinutes(11)), 9);
+      run(sim, 9); // A restarted shard counts from its first step.
+      run(sim.runFor(ofMinutes(11)), 10);
       assertThat(call(sim, it -> sagas.find("k0"))).isEqualTo(Optional.empty());
     }
   }
