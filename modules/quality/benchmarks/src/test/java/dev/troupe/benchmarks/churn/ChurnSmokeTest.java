@@ -21,7 +21,11 @@ class ChurnSmokeTest {
   private static final long SECOND = 1_000_000_000L;
 
   private static ChurnResult churn(Way way, End end) {
-    try (var run = new ChurnRun(new Case(way, 40, 4, 2, end, 0.02), 1, line -> {})) {
+    return churn(way, end, 4);
+  }
+
+  private static ChurnResult churn(Way way, End end, int batch) {
+    try (var run = new ChurnRun(new Case(way, 40, batch, 2, end, 0.02), 1, line -> {})) {
       return run.churn();
     }
   }
@@ -38,8 +42,16 @@ class ChurnSmokeTest {
   }
 
   @Test
-  void oldestMemberReplacesALeaderThatLeaves() {
+  void viewsConvergeAfterBatchesLeave() {
     ChurnResult left = churn(Way.PATTERN, End.LEAVE);
+    assertThat(left.agreed()).isPresent();
+    assertThat(left.oneLeader()).isTrue();
+  }
+
+  /** In a larger batch, another member that is leaving can lead until its own leave has spread. */
+  @Test
+  void oldestMemberReplacesALeaderThatLeaves() {
+    ChurnResult left = churn(Way.PATTERN, End.LEAVE, 1);
     assertThat(left.handovers()).isEqualTo(2);
     assertThat(left.agreed()).isPresent();
   }

@@ -56,15 +56,15 @@ class AgreementTest {
   /**
    * Covers short and long pauses of one and two nodes, both watched and watching; a crash; a node
    * that receives but cannot send, and so lengthens its timeouts, with a pause in that time; and
-   * two nodes that vanish, of which one may be marked as failed.
+   * three nodes that vanish, of which two may be marked as failed.
    */
   private static final FaultSchedule STORY =
       new FaultSchedule(
-          190 * SECOND,
+          215 * SECOND,
           List.of(
-              List.of(span(15, 17.5), span(55, 55.4), span(140, 142.5), span(170, 177)),
-              List.of(span(23, 29), span(55.1, 58.1), span(171.5, 177.5)),
-              List.of(span(75, 77.7)),
+              List.of(span(15, 17.5), span(55, 55.4), span(140, 142.5), span(170, 200)),
+              List.of(span(23, 29), span(55.1, 58.1), span(171.5, 200.5)),
+              List.of(span(75, 77.7), span(178, 195)),
               List.of(span(56, 58.9)),
               List.of()),
           List.of(List.of(), List.of(), List.of(), List.of(), List.of(span(95, 115))),
