@@ -2,7 +2,7 @@ package dev.troupe.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.cli.support.ClassData;
+import dev.troupe.cli.install.ClassData;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Tag;

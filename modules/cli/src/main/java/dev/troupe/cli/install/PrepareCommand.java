@@ -1,6 +1,5 @@
 package dev.troupe.cli.install;
 
-import dev.troupe.cli.support.ClassData;
 import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.Progress;
 import picocli.CommandLine.Command;

@@ -1,7 +1,7 @@
 package dev.troupe.cli.run;
 
 import dev.troupe.cli.catalog.Catalog;
-import dev.troupe.cli.support.ClassData;
+import dev.troupe.cli.install.ClassData;
 import dev.troupe.cli.support.DurationConverter;
 import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.OutputPaths;

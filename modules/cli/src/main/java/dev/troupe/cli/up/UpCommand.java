@@ -3,7 +3,7 @@ package dev.troupe.cli.up;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.cli.catalog.Catalog;
 import dev.troupe.cli.catalog.Dashboards;
-import dev.troupe.cli.support.ClassData;
+import dev.troupe.cli.install.ClassData;
 import dev.troupe.cli.support.DurationConverter;
 import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.OutputPaths;

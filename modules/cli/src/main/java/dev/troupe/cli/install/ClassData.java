@@ -1,4 +1,4 @@
-package dev.troupe.cli.support;
+package dev.troupe.cli.install;
 
 import dev.troupe.harness.cluster.ClusterWorld;
 import dev.troupe.scenarios.fencing.Invoicing;
