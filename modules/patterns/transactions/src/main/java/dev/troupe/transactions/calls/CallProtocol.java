@@ -28,6 +28,7 @@ final class CallProtocol {
 
   /**
    * @param isResent whether another node may have the call
+   * @param isFirst whether nothing of this request can have run before
    * @param call makes the call on this node
    * @param store passes a success to its saga, wherever that runs, and completes when it is stored
    * @param remote present for a request from another node
@@ -36,6 +37,7 @@ final class CallProtocol {
       RequestKey request,
       String step,
       boolean isResent,
+      boolean isFirst,
       Supplier<Call<CallOutcome>> call,
       Function<CallOutcome, CompletionStage<Done>> store,
       Consumer<CallOutcome> listener,

@@ -166,7 +166,11 @@ final class CallTracker {
     if (start.remote().isPresent()) {
       remoteCallsByStep.put(start.step(), start.request());
     }
-    StepRunners.observe(call, outcome -> self.tell(new Reported(start.request(), call, outcome)));
+    StepRunners.observe(
+        call,
+        it ->
+            self.tell(
+                new Reported(start.request(), call, start.isFirst() ? it.asConclusive() : it)));
     call.onSuccessAfterAbandonment(it -> self.tell(new SucceededAfterAbandonment(start, it)));
   }
 

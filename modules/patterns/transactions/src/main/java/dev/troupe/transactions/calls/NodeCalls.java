@@ -97,6 +97,7 @@ public final class NodeCalls implements StepCalls {
             invocation.request().key(),
             invocation.stepId(),
             invocation.isResent(),
+            invocation.isFirst(),
             () -> runners.call(invocation),
             outcome -> storeLateSuccess.apply(invocation.succeededLate(outcome)),
             listener,

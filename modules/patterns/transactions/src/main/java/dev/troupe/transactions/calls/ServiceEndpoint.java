@@ -9,6 +9,7 @@ import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.ServiceReply;
 import dev.troupe.transactions.saga.Setback;
 import dev.troupe.transactions.saga.StartTime;
+import dev.troupe.transactions.saga.StepCalls;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -49,6 +50,7 @@ record ServiceEndpoint(
             request.key(),
             request.saga() + "/" + request.step(),
             true,
+            request.facts().has(StepCalls.FIRST),
             () -> runners.call(service, request),
             outcome -> succeededLate(request, outcome),
             outcome -> reply(request, outcome),
@@ -68,7 +70,7 @@ record ServiceEndpoint(
       case FAILED -> new Setback(Setback.Kind.FAILED, outcome.reason()).sendFor(request);
       case UNREADABLE ->
           Setback.unreadable(service, request.what(), outcome.reason()).sendFor(request);
-      case OPEN, NOT_STARTED -> {}
+      default -> {} // The shard resends the request.
     }
     if (outcome.settlesRequest()) {
       tracker.tell(new CallProtocol.Stored(request.key()));

@@ -5,13 +5,17 @@ import dev.troupe.core.extension.FailureKind;
 import dev.troupe.core.extension.FailureReporter;
 import org.apiguardian.api.API;
 
-/** What has become of one call of a function or a service. */
+/**
+ * What has become of one attempt of a request.
+ *
+ * @param isConclusive whether a refusal speaks for all attempts: it is a participant's stored
+ *     reply, or that of the request's first call
+ */
 @API(status = API.Status.INTERNAL)
-public record CallOutcome(Kind kind, Facts result, String reason) {
-  /**
-   * Only {@link #OPEN} is followed by another outcome, and only {@link #FAILED} uses an attempt.
-   */
+public record CallOutcome(Kind kind, Facts result, String reason, boolean isConclusive) {
+  /** Only {@link #FAILED} uses an attempt. The last three are never sent to another node. */
   public enum Kind {
+    /** It has timed out, and is still running. */
     OPEN,
     DONE,
     REFUSED,
@@ -21,7 +25,13 @@ public record CallOutcome(Kind kind, Facts result, String reason) {
     /** This build cannot read its input. */
     UNREADABLE,
     /** It was withdrawn, or its node is shutting down. */
-    NOT_STARTED
+    NOT_STARTED,
+    /** A service on another node has received it. */
+    ACKNOWLEDGED,
+    /** The receiver of its message lacks the action, or cannot read the request. */
+    NOT_DEPLOYED,
+    /** A participant no longer knows its reply. */
+    EXPIRED
   }
 
   public CallOutcome {
@@ -29,11 +39,11 @@ public record CallOutcome(Kind kind, Facts result, String reason) {
   }
 
   public static CallOutcome done(Facts result) {
-    return new CallOutcome(Kind.DONE, result, "");
+    return new CallOutcome(Kind.DONE, result, "", false);
   }
 
   public static CallOutcome of(Kind kind, String reason) {
-    return new CallOutcome(kind, Facts.NONE, reason);
+    return new CallOutcome(kind, Facts.NONE, reason, false);
   }
 
   public static CallOutcome of(Throwable failure) {
@@ -42,6 +52,19 @@ public record CallOutcome(Kind kind, Facts result, String reason) {
       case UNREADABLE -> of(Kind.UNREADABLE, "" + Callbacks.cause(failure).getMessage());
       case REJECTED_BY_TROUPE, BUG, OTHER -> of(Kind.FAILED, FailureReporter.reason(failure));
     };
+  }
+
+  static CallOutcome of(Participant.Reply reply) {
+    return switch (reply) {
+      case Participant.Done it -> done(it.results());
+      case Participant.Refused it -> of(Kind.REFUSED, it.reason()).asConclusive();
+      case Participant.Expired it -> of(Kind.EXPIRED, "");
+      case Participant.Overloaded it -> of(Kind.FAILED, "its participant is overloaded");
+    };
+  }
+
+  public CallOutcome asConclusive() {
+    return new CallOutcome(kind, result, reason, true);
   }
 
   public boolean isSuccess() {

@@ -4,35 +4,25 @@ import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.transactions.passivation.ItemStore;
 import dev.troupe.transactions.saga.SagaShard.Message;
-import dev.troupe.transactions.saga.scheduling.SagaTimers;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Tells a test that skips time what a shard is doing, and when its next saga is due. */
 final class DueSagas {
   private final SkippedTime skipped;
-  private final SagaTimers<Message> timers;
+
   private final ItemStore<SagaState> store;
-  private final SagaEffects effects;
 
   private Duration skippedAtRestart = Duration.ZERO;
   private long messages;
-  private boolean isPaused = true;
 
-  DueSagas(
-      SkippedTime skipped,
-      SagaTimers<Message> timers,
-      ItemStore<SagaState> store,
-      SagaEffects effects) {
+  DueSagas(SkippedTime skipped, ItemStore<SagaState> store) {
+
     this.skipped = skipped;
-    this.timers = timers;
-    this.store = store;
-    this.effects = effects;
-  }
 
-  void sagasContinue() {
-    isPaused = false;
+    this.store = store;
   }
 
   void count(Message message) {
@@ -40,28 +30,58 @@ final class DueSagas {
   }
 
   /** Sets the timers to the calendar, if that has moved. The store's next maintenance does too. */
-  void followCalendar() {
+  void followCalendar(Runnable restartTimers) {
     if (!skippedAtRestart.equals(skipped.total())) {
       skippedAtRestart = skipped.total();
-      timers.restart(DueSagas::isDueTime);
+      restartTimers.run();
       store.clockJumped();
     }
   }
 
-  Outlook outlook(SagaState state, Instant now) {
-    if (isPaused) {
+  Outlook outlook(SagaState state, SagaMachine machine, Instant now) {
+    if (machine.isPaused()) {
       return Outlook.busyWith("the end of the node's pause");
     }
     Outlook due =
-        Stream.concat(
-                timers.first(DueSagas::isDueTime).stream(), store.nextDue(state, now).stream())
+        Stream.concat(machine.nextDueTime().stream(), store.nextDue(state, now).stream())
             .map(it -> Outlook.due("the sagas that are due", Duration.between(now, it)))
             .reduce(Outlook.IDLE, Outlook::plus);
-    return effects.openStep(state).map(Outlook::busyWith).orElse(due).plusProgress(messages);
+    return openStep(state, machine).map(Outlook::busyWith).orElse(due).plusProgress(messages);
   }
 
-  /** Sleeps, waits, backoffs and deadlines are due times. The other timers are timeouts. */
-  private static boolean isDueTime(Message timer) {
-    return timer instanceof SagaShard.RetryDue || timer instanceof SagaShard.DeadlineDue;
+  /** Describes a step that will end, or be sent again, without any time being skipped. */
+  private static Optional<String> openStep(SagaState state, SagaMachine machine) {
+    return machine
+        .attempts()
+        .flatMap(
+            row ->
+                state
+                    .table()
+                    .asked(row.request())
+                    .filter(
+                        it ->
+                            row.isOpen()
+                                || (row.phase() == Attempt.Phase.AWAITING_RESEND
+                                    && mayBeAnswered(state, it)))
+                    .stream())
+        .filter(
+            it ->
+                !(state.environment() instanceof HostedEnvironment node
+                    && node.lacksReceiver(it.request())))
+        .findFirst()
+        .map(it -> "the step '%s' of the saga %s".formatted(it.name(), it.id().client()));
+  }
+
+  /** A participant that has refused to read a request would do so again. */
+  private static boolean mayBeAnswered(SagaState state, PendingRequest asked) {
+    return state
+        .table()
+        .setbacks()
+        .of(asked.id())
+        .filter(
+            it ->
+                it.kind() == Setback.Kind.DRAINING
+                    || it.equals(HostedEnvironment.absent(asked.request())))
+        .isPresent();
   }
 }

@@ -2,10 +2,14 @@ package dev.troupe.transactions.saga;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
+import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apiguardian.api.API;
 
-/** A command that changes the course of a running saga. Idempotent. */
+/**
+ * A command that changes the course of a saga. All but {@link Stop} and {@link Settle} may be
+ * resent.
+ */
 @API(status = API.Status.INTERNAL)
 public sealed interface Intervention extends Saga.Input {
 
@@ -16,9 +20,41 @@ public sealed interface Intervention extends Saga.Input {
   /**
    * Completes a step that waits for a signal, also before the saga has reached it.
    *
-   * @param fingerprint of the value, the same in every build; 0 from version 0.4
+   * @param fingerprint of the value's id, or else a number that is new for each call
+   * @param holdMillis how long the shard may hold it for the next round; 0 from version 0.5
    */
-  record Signal(RequestKey id, String step, Facts value, long fingerprint, ActorRef<Reply> replyTo)
+  record Signal(
+      RequestKey id,
+      String step,
+      Facts value,
+      long fingerprint,
+      long holdMillis,
+      ActorRef<Reply> replyTo)
+      implements Intervention {
+    public Signal heldFor(Duration time) {
+      return new Signal(id, step, value, fingerprint, Math.max(0, time.toMillis()), replyTo);
+    }
+  }
+
+  /** Parks an unfinished saga. An attempt that is open goes on, and its outcome is stored. */
+  record Stop(RequestKey id, String by, String reason, ActorRef<Reply> replyTo)
+      implements Intervention {}
+
+  /**
+   * Records what an operator knows about a step of a parked saga, which stays parked.
+   *
+   * @param isDone true if the step's effect stands; false if it never had one, or was undone by
+   *     hand
+   * @param result of a step that is done
+   */
+  record Settle(
+      RequestKey id,
+      String step,
+      boolean isDone,
+      Facts result,
+      String by,
+      String reason,
+      ActorRef<Reply> replyTo)
       implements Intervention {}
 
   /** Compensates a saga that has not requested its pivot. */
@@ -43,6 +79,12 @@ public sealed interface Intervention extends Saga.Input {
     NO_SUCH_SIGNAL,
     NEEDS_DEPLOY,
     /** The current round has another value of this signal, and a next one may follow. */
-    TOO_EARLY
+    TOO_EARLY,
+    NOT_PARKED,
+    /** The saga has no such step, or the step's state does not allow that. */
+    CANNOT_SETTLE,
+    /** An attempt of the step may still change its outcome. */
+    ATTEMPT_OPEN,
+    NEEDS_RESULT
   }
 }

@@ -109,9 +109,10 @@ record LateSuccesses(SagaState state, Instant now) {
 
   /** The saga still awaits this request, of a step or of a compensation. */
   private List<Event> awaited(LateSuccess success) {
+    PendingRequest asked = state.table().asked(success.request()).orElseThrow();
     return isUnstorable(success)
         ? parkedForItsResult(success)
-        : state.answered(new Participant.Done(success.request(), success.result()), now);
+        : state.followed(asked.done(success.result(), now), asked.saga(), now);
   }
 
   private static boolean isUnstorable(LateSuccess success) {

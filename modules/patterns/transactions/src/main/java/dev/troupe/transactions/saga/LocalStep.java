@@ -1,6 +1,5 @@
 package dev.troupe.transactions.saga;
 
-import dev.troupe.transactions.saga.scheduling.SagaTimers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -87,13 +86,17 @@ public sealed interface LocalStep extends Function<Known, Facts> {
     /** Returns the end of a wait that begins now. A time that has passed ends it at once. */
     Instant end(Instant now, Supplier<Facts> computed) {
       Duration left = time.orElseGet(() -> timeIn(computed.get(), now));
-      return left.isNegative() ? now : now.plus(SagaTimers.bounded(left));
+      return left.isNegative() ? now : now.plus(Timers.bounded(left));
+    }
+
+    /** Returns empty if the computed time is a duration. */
+    static Optional<Instant> instantIn(Facts computed) {
+      return computed.find("until").map(Instant::parse);
     }
 
     private static Duration timeIn(Facts computed, Instant now) {
-      return computed
-          .find("until")
-          .map(end -> Duration.between(now, Instant.parse(end)))
+      return instantIn(computed)
+          .map(end -> Duration.between(now, end))
           .orElseGet(() -> Duration.parse(computed.text("for")));
     }
   }

@@ -32,6 +32,28 @@ record PendingRequest(Progress saga, StepProgress step) {
     return step.status() == StepStatus.DOING || step.status() == StepStatus.UNKNOWN;
   }
 
+  /** Returns whether it is stored as not called yet, with no attempt. */
+  boolean isPostponed() {
+    return step.attempts() == 0;
+  }
+
+  StepCalls.Invocation invocation(Step definition, boolean isResent) {
+    return new StepCalls.Invocation(
+        saga, definition, !isAction(), request(), Math.max(1, step.attempts()), isResent);
+  }
+
+  Setback unreadable(String reason) {
+    return Setback.unreadable(request().participant(), request().what(), reason);
+  }
+
+  Event postponed(Instant now) {
+    return new Saga.StepRetried(id(), name(), 0, now);
+  }
+
+  Event nextAttempt(Instant now) {
+    return new Saga.StepRetried(id(), name(), step.attempts() + 1, now);
+  }
+
   Event done(Facts results, Instant now) {
     return isAction()
         ? new StepDone(id(), name(), results, now)
@@ -43,6 +65,20 @@ record PendingRequest(Progress saga, StepProgress step) {
         ? new StepRefused(id(), name(), Saga.cut(reason), now)
         : new CompensationFailed(
             id(), name(), reason.isEmpty() ? "refused" : Saga.cut(reason), false, now);
+  }
+
+  Event refusedInDoubt(String reason, Instant now) {
+    return lost(
+        Saga.cut("an attempt had an unknown outcome, and its retry was refused: " + reason),
+        true,
+        now);
+  }
+
+  /** The saga is compensated before the first attempt has started. */
+  Event neverCalled(Instant now) {
+    String other = saga.turned() ? "the saga was cancelled" : "a parallel step failed";
+    return refused(
+        (saga.pastDeadline() ? "the deadline passed" : other) + " before it was called", now);
   }
 
   /** The reply has expired, and the request can no longer take effect. */

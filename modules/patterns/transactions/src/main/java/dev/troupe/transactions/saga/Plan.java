@@ -145,8 +145,9 @@ final class Plan {
     return saga.steps().subList(first, first + stage.steps().size());
   }
 
-  boolean hasLocalSteps() {
-    return positions.values().stream().anyMatch(it -> LocalStep.isLocal(it.step().participant()));
+  /** Returns whether this is a wait whose timeout refuses it. */
+  boolean requiresSignal(String step) {
+    return step(step).action().request() instanceof LocalStep.Wait it && it.isRequired();
   }
 
   private Position position(String step) {

@@ -21,4 +21,8 @@ public record Request(RequestKey key, String participant, String what, Facts fac
         ? Optional.of(Instant.ofEpochMilli(facts.number("until")))
         : Optional.empty();
   }
+
+  String describeTimeout() {
+    return "'%s' did not reply to '%s' in time".formatted(participant, what);
+  }
 }

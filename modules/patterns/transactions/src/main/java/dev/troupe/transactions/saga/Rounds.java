@@ -13,9 +13,9 @@ import org.apiguardian.api.API;
  * Repetition. A last step decides whether there is another round, and its result replaces the steps
  * of this round with those of the next. So a saga has the same size in every round.
  *
- * <p>Two things about a signal outlast a round, as results after the last step: a value that
- * arrives after its wait has timed out, and the fingerprints of the latest values, by which a retry
- * is recognized.
+ * <p>Three things outlast a round, as results after the last step: the results of its steps, for
+ * one more round; a signal that arrives after its wait has timed out; and the fingerprints of the
+ * latest signals, by which a retry is recognized.
  */
 @API(status = API.Status.INTERNAL)
 public final class Rounds {
@@ -24,6 +24,8 @@ public final class Rounds {
   private static final int MAX_FINGERPRINTS = 100;
   private static final String NEXT = "next:";
   private static final String PREVIOUS = "previous:";
+
+  private static final String KEPT_RESULT = PREVIOUS + LocalStep.SIGNAL + "#";
 
   private Rounds() {}
 
@@ -45,7 +47,7 @@ public final class Rounds {
     return event instanceof StepDone it && it.step().startsWith(PREVIOUS + LocalStep.SIGNAL);
   }
 
-  /** Returns whether this is a value of a signal, and no step of the definition. */
+  /** Returns whether this has outlasted its round, and is no step of the definition. */
   static boolean isKeptSignal(StepProgress step) {
     return step.status() == StepStatus.DONE
         && step.request().isEmpty()
@@ -60,7 +62,7 @@ public final class Rounds {
 
   /** Returns the event that records the fingerprint of a value, if the wait is repeated. */
   static Optional<StepDone> received(Progress saga, String wait, long fingerprint, Instant now) {
-    if (fingerprint == 0 || !mayWaitAgain(saga, wait)) {
+    if (!mayWaitAgain(saga, wait)) {
       return Optional.empty();
     }
     String latest =
@@ -78,22 +80,58 @@ public final class Rounds {
 
   /** Returns whether the wait belongs to a round after which there may be another. */
   static boolean mayWaitAgain(Progress saga, String wait) {
-    List<String> names = saga.stepNames();
-    int at = names.indexOf(wait);
-    return saga.steps().stream()
-        .skip(at)
-        .filter(it -> it.name().startsWith(LocalStep.REPEAT) && it.status() != StepStatus.DONE)
-        .anyMatch(it -> names.subList(0, at + 1).contains(firstOfRound(it.name())));
+    return endOfRound(saga.stepNames(), wait)
+        .filter(it -> saga.step(it).status() != StepStatus.DONE)
+        .isPresent();
+  }
+
+  /** Returns whether a step is among the repeated ones of a saga that has these steps. */
+  public static boolean isRepeated(List<String> steps, String step) {
+    return endOfRound(steps, step).isPresent();
+  }
+
+  private static Optional<String> endOfRound(List<String> steps, String step) {
+    int at = steps.indexOf(step);
+    return steps.stream()
+        .skip(at + 1L)
+        .filter(
+            it ->
+                it.startsWith(LocalStep.REPEAT)
+                    && steps.subList(0, at + 1).contains(firstOfRound(it)))
+        .findFirst();
   }
 
   /**
-   * Returns the event that keeps a signal for the next round. Only one that finds the wait without
-   * a value is kept, because it can then be delivered even if there is no next round.
+   * Returns the event that keeps a signal for the next round. Its wait must have no value, so that
+   * it can be delivered even if there is no next round.
    */
-  static Optional<StepDone> keep(Progress saga, String wait, Facts value, Instant now) {
-    return saga.step(wait).results().has(LocalStep.JSON) || saga.findStep(NEXT + wait).isPresent()
-        ? Optional.empty()
-        : Optional.of(new StepDone(saga.id(), NEXT + wait, value, now));
+  static StepDone keep(Progress saga, String wait, Facts value, Instant arrival) {
+    return new StepDone(saga.id(), NEXT + wait, value, arrival);
+  }
+
+  static Optional<Facts> keptValue(Progress saga, String wait) {
+    return saga.findStep(NEXT + wait)
+        .map(StepProgress::results)
+        .filter(it -> it.has(LocalStep.JSON));
+  }
+
+  /**
+   * Version 0.5 also kept a signal for a wait that had parked its saga. These events deliver it.
+   */
+  static List<StepDone> deliverKeptValue(Progress saga, String wait, Instant now) {
+    return keptValue(saga, wait)
+        .map(
+            it ->
+                List.of(keep(saga, wait, Facts.NONE, now), new StepDone(saga.id(), wait, it, now)))
+        .orElse(List.of());
+  }
+
+  /**
+   * Returns the name under which a step's result outlasts its round. Version 0.5 tolerates this
+   * prefix.
+   */
+  public static String keptResult(String declared, long round) {
+    return KEPT_RESULT + round + ":" + declared;
   }
 
   /** Returns whether the step has succeeded, and was dropped with its round. */
@@ -125,16 +163,21 @@ public final class Rounds {
     boolean repeats = end.results().equals(result(true));
     var all = new ArrayList<>(steps.subList(0, from));
     var rest = new ArrayList<>(steps.subList(to, steps.size()));
+    rest.removeIf(it -> it.name().startsWith(KEPT_RESULT));
+    long round = StepNames.round(end.step());
     for (StepProgress step : steps.subList(from, to)) {
+      boolean hasValue = step.results().has(LocalStep.JSON);
+      boolean isUnseen =
+          hasValue && step.name().startsWith(LocalStep.SIGNAL) && wasSkipped(step, steps, round);
+      if (repeats && hasValue && !isUnseen && StepNames.element(step.name()).isEmpty()) {
+        rest.add(
+            StepProgress.done(
+                keptResult(StepNames.declared(step.name()), round), step.results(), end.at()));
+      }
       if (step.name().startsWith(LocalStep.SIGNAL)) {
-        String condition =
-            StepNames.inRound(LocalStep.CONDITION + step.name(), StepNames.round(end.step()));
-        boolean isSkipped =
-            steps.stream()
-                .anyMatch(
-                    it -> it.name().equals(condition) && it.results().equals(LocalStep.SKIPPED));
+
         // A value that no step has seen stays for the next round.
-        boolean keepsValue = step.results().has(LocalStep.JSON) && (isSkipped || !repeats);
+        boolean keepsValue = isUnseen || (hasValue && !repeats);
         all.add(keepsValue ? step : waitAfterRound(step, repeats, rest, end.at()));
       } else if (!repeats) {
         all.add(step);
@@ -145,6 +188,12 @@ public final class Rounds {
     }
     all.addAll(rest);
     return List.copyOf(all);
+  }
+
+  private static boolean wasSkipped(StepProgress wait, List<StepProgress> steps, long round) {
+    String condition = StepNames.inRound(LocalStep.CONDITION + wait.name(), round);
+    return steps.stream()
+        .anyMatch(it -> it.name().equals(condition) && it.results().equals(LocalStep.SKIPPED));
   }
 
   /** The step for the elements of a list returns with the one that lists them. */
@@ -164,7 +213,8 @@ public final class Rounds {
     Optional<StepProgress> next =
         rest.stream().filter(it -> it.name().equals(NEXT + name)).findAny();
     next.ifPresent(rest::remove);
-    return next.map(it -> StepProgress.done(name, it.results(), at))
+    return next.filter(it -> it.results().has(LocalStep.JSON))
+        .map(it -> StepProgress.done(name, it.results(), it.since()))
         .orElse(repeats ? StepProgress.pending(name, at) : wait);
   }
 }

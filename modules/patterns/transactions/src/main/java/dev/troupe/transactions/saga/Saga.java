@@ -45,7 +45,7 @@ public final class Saga {
    */
   @API(status = API.Status.INTERNAL)
   public sealed interface Input extends Wire
-      permits Command, Intervention, SpreadOrchestrator.Run {}
+      permits Command, Intervention, SpreadOrchestrator.Run, Remedies.GetRemedies {}
 
   public sealed interface Command extends Wire, Input {}
 
@@ -278,7 +278,8 @@ public final class Saga {
   /**
    * The action or its compensation is retried.
    *
-   * @param attempt the number of this attempt, from 2
+   * @param attempt the number of this attempt, from 2. The {@code Transactions} extension also
+   *     stores 0 for a pivot whose first call it postpones, and 1 when it makes that call
    */
   public record StepRetried(RequestKey saga, String step, int attempt, Instant at)
       implements StepEvent {}

@@ -48,6 +48,8 @@ public record SagaHistory(boolean complete, List<Line> events) {
           line(it, "waiting", "");
       case Saga.StepDecided it ->
           line(it, "requested", SagaLabels.participant(it.request().participant()));
+      case Saga.StepRetried it when it.attempt() < 2 ->
+          line(it, it.attempt() == 0 ? "postponed" : "requested", "");
       case Saga.StepRetried it -> line(it, "retried", "attempt " + it.attempt());
       case Saga.StepDone it ->
           line(

@@ -22,14 +22,13 @@ import dev.troupe.transactions.saga.Saga.Get;
 import dev.troupe.transactions.saga.Saga.ListSagas;
 import dev.troupe.transactions.saga.Saga.Resume;
 import dev.troupe.transactions.saga.Saga.Start;
-import dev.troupe.transactions.saga.SagaState.Decision;
-import dev.troupe.transactions.saga.scheduling.Recovery;
-import dev.troupe.transactions.saga.scheduling.SagaTimers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -40,14 +39,14 @@ import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 import org.apache.pekko.serialization.SerializationExtension;
 
 /**
- * One shard of an orchestrator: an event-sourced actor that holds many sagas. {@link SagaState}
- * decides, this actor persists, and {@link SagaEffects} sends.
+ * One shard of an orchestrator: an event-sourced actor that holds many sagas. Its {@link
+ * SagaMachine} decides. This actor finds the saga of a command, persists the events, and then
+ * passes the actions to its {@link ActionRunner}.
  */
 final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState> {
 
@@ -69,18 +68,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
           Offered,
           Drain,
           Continue,
-          Replied,
-          Called,
-          ServiceReplied,
-          AttemptTimedOut,
-          RetryDue,
-          DeliveryDue,
-          SetBack,
-          ResendDue,
-          DeadlineDue,
-          Recovered,
-          PermitExpired,
-          TimerElapsed,
+          Handle,
           ShardVersions.Request,
           ShardSurvey.Request,
           ShardOutlook.Request {}
@@ -105,6 +93,9 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
             @Type(Saga.Abandon.class),
             @Type(Intervention.Signal.class),
             @Type(Intervention.Cancel.class),
+            @Type(Intervention.Stop.class),
+            @Type(Intervention.Settle.class),
+            @Type(Remedies.GetRemedies.class),
             @Type(Intervention.RecordSuccess.class)
           })
           Saga.Input content,
@@ -132,50 +123,16 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   private record Continue(Passivation.Continuation<SagaState> next) implements Message {}
 
-  /** A participant's reply. */
-  record Replied(Participant.Reply reply) implements Message {}
-
-  record Called(RequestKey key, CallOutcome outcome) implements Message {}
-
-  record ServiceReplied(ServiceReply reply) implements Message {}
-
-  /** An attempt has timed out. */
-  record AttemptTimedOut(RequestKey key, int attempt) implements Message {}
-
-  record RetryDue(RequestKey key) implements Message {}
-
-  /**
-   * A request to one of the host's participants has had no reply for a part of its timeout.
-   *
-   * @param service the service on another node to which it went, if that is known
-   * @param left the rest of the timeout
-   */
-  record DeliveryDue(AttemptTimedOut attempt, Optional<ActorRef<?>> service, Duration left)
-      implements Message {}
-
-  record SetBack(Setback.Of failure) implements Message {}
-
-  /** A request that used up no attempt is to be sent again. */
-  record ResendDue(RequestKey key) implements Message {}
-
-  record DeadlineDue(RequestKey saga) implements Message {}
-
-  /** A recovered saga has received a recovery permit. */
-  record Recovered(RequestKey saga) implements Message {}
-
-  /** A recovered saga has held its recovery permit for as long as it may. */
-  record PermitExpired(RequestKey saga) implements Message {}
-
-  /** Carries the message of each timer; see {@link SagaTimers}. */
-  record TimerElapsed(SagaTimers.Elapsed<Message> timer) implements Message {}
+  /** An outcome, a timer, or another input that needs no lookup. */
+  record Handle(Input input) implements Message {}
 
   private final Spec spec;
   private final Optional<SagaHost> host;
   private final String client;
-  private final Recovery recovery;
+  private final RandomGenerator jitter;
   private final ActorRef<Message> self;
-  private final SagaEffects effects;
-  private final SagaTimers<Message> timers;
+  private final Waiters waiters;
+  private final ActionRunner actions;
   private final Duration permitTimeout;
   private final Pause pause;
 
@@ -190,6 +147,10 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   private final long beganNanos;
   private final SkippedTime skipped;
   private final DueSagas due;
+  private long timersStarted;
+
+  /** Empty until the state is recovered. */
+  private Optional<SagaMachine> machine = Optional.empty();
 
   /**
    * Creates the actor of one shard.
@@ -213,31 +174,28 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     super(spec.id(), context, spec.settings().snapshotEvery());
     this.spec = spec;
     this.host = spec.host();
-    // These share the address of the replies.
-    context.messageAdapter(Setback.Of.class, SetBack::new);
-    context.messageAdapter(ServiceReply.class, ServiceReplied::new);
 
-    this.timers = new SagaTimers<>(scheduler, TimerElapsed::new, this::now);
     this.permitTimeout = permitTimeout;
     this.pause = Pause.of(context.getSystem());
     // Participants remember request keys, but the counter in them goes back if the journal is lost
     // or restored from a backup. So new requests use a client name that is new at every start.
     long incarnation = spec.node().random("saga-client-" + spec.shard()).nextLong();
     this.client = "%s@%016x".formatted(persistenceId().id(), incarnation);
-    this.recovery = new Recovery(spec.settings().mostRecovering());
+    this.jitter = spec.node().random("saga-" + spec.shard());
     this.self = context.getSelf();
-    var replies = context.messageAdapter(Participant.Reply.class, Replied::new);
-    this.effects = new SagaEffects(spec, self, replies, timers);
+    this.waiters = new Waiters(spec.settings().mostWaiting());
+    this.actions = new ActionRunner(spec, context, scheduler, waiters);
     this.group =
         host.map(
             it ->
                 new GroupCommit<>(
-                    context, Effect(), SagaState::apply, new EventBatch.Format(context)));
+                    context, Effect(), this::applyOnce, new EventBatch.Format(context)));
     this.layout = host.map(it -> it.partitions().layout()).orElse(List.of());
     this.waiting =
         new WaitingSagas(
             SerializationExtension.get(context.getSystem()),
-            effects,
+            this::setTimers,
+            waiters,
             this::now,
             host,
             FinishedSagas.ttlMillis(spec.settings().sessions(), host));
@@ -254,7 +212,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     this.began = spec.node().wall().now();
     this.beganNanos = spec.node().monotonic().nanos();
     this.skipped = SkippedTime.of(context.getSystem());
-    this.due = new DueSagas(skipped, timers, store, effects);
+    this.due = new DueSagas(skipped, store);
   }
 
   /** Follows the monotonic clock, so a jump of the wall clock moves no deadline until a restart. */
@@ -274,7 +232,16 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   @Override
   protected EventHandler<SagaState, Wire> applyEvent() {
-    return group.map(GroupCommit::eventHandler).orElse(SagaState::apply);
+    return group.map(GroupCommit::eventHandler).orElse(this::applyOnce);
+  }
+
+  /**
+   * The machine has applied its own events. That leaves those of a replay, and those of the store.
+   */
+  private SagaState applyOnce(SagaState state, Wire event) {
+    return event instanceof Event && machine.filter(it -> it.owns(state)).isPresent()
+        ? state
+        : state.apply(event);
   }
 
   @Override
@@ -286,34 +253,45 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
                 state -> {
                   it.deadLetters(spec.shard(), 0);
                   it.versions(spec.shard(), List.of());
-                  effects.withdrawCalls();
+                  machine.stream()
+                      .flatMap(SagaMachine::attempts)
+                      .forEach(row -> actions.perform(new Action.Withdraw(row.request())));
                 }));
     return onChildTerminated(signals, state -> {}, this::failWithChild)
-        .onSignal(
-            RecoveryCompleted.instance(),
-            state -> {
-              effects.measure(state);
-              if (host.filter(SagaHost::isPaused).isPresent()) {
-                maintain(state);
-                pause
-                    .whenOver()
-                    .thenRun(
-                        () ->
-                            self.tell(
-                                new Continue(
-                                    later -> Effect().none().thenRun(this::continueSagas))));
-              } else {
-                continueSagas(state);
-              }
-            });
+        .onSignal(RecoveryCompleted.instance(), this::recovered);
   }
 
-  private void continueSagas(SagaState state) {
-    effects.awaitFutureDeadlines(state, now());
-    recover(state);
+  private void recovered(SagaState state) {
+    machine = Optional.of(machineOf(state));
+    actions.measure(state);
     maintain(state);
-    grantPermits();
-    due.sagasContinue();
+    if (host.filter(SagaHost::isPaused).isPresent()) {
+      var unused =
+          pause
+              .whenOver()
+              .thenRun(() -> self.tell(new Continue(later -> Effect().none().thenRun(this::open))));
+    } else {
+      open(state);
+    }
+  }
+
+  private void open(SagaState state) {
+    new SagaTrace(spec.node().trace()).recovered(state.table().live().size());
+    setTimers(state, new Input.Open());
+    maintain(state);
+  }
+
+  /** A finished saga that is read from its row has a state, and so a machine, of its own. */
+  private SagaMachine machineOf(SagaState state) {
+    return machine
+        .filter(it -> it.owns(state))
+        .orElseGet(
+            () ->
+                new SagaMachine(
+                    state,
+                    new Timers(() -> ++timersStarted),
+                    new Recovery(spec.settings().mostRecovering(), permitTimeout),
+                    jitter::nextDouble));
   }
 
   @Override
@@ -328,11 +306,10 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   }
 
   private Effect<Wire, SagaState> handle(SagaState state, Message message) {
-    Instant now = now();
     due.count(message);
     return switch (message) {
       case ShardOutlook.Request it -> Effect().none().thenRun(s -> report(s, it));
-      case Routed(var command) -> handleCommand(state, command, now);
+      case Routed(var command) -> handleCommand(state, command, Optional.empty());
       case ToShard it -> it.layouts() == layout.size() ? receive(state, it) : Effect().none();
       case Continue(var next) -> next.apply(state);
       case ShardVersions.Request it ->
@@ -342,57 +319,14 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
                   new ShardVersions(Collections.max(layout), reporter.versions(state)));
       case ShardSurvey.Request it -> survey(state, it);
       case Drain(var drained) -> {
-        effects.drain(drained);
-        yield persistAndRun(List.of());
+        actions.whenDrained(drained);
+        yield run(state, new Input.Drain());
       }
       case Offered(var command, var otherwise) ->
           state.knows(command)
-              ? handleCommand(state, command, now)
+              ? handleCommand(state, command, Optional.empty())
               : Effect().none().thenRun(otherwise::run);
-      case Replied(Participant.Overloaded(var key)) ->
-          endAttempt(state, key, effects.overloaded(state, key, now));
-      case Replied(var reply) -> endAttempt(state, reply.key(), effects.replied(state, reply, now));
-      case Called(var key, var outcome) ->
-          collect(
-              state,
-              key,
-              outcome,
-              effects.called(state, key, outcome, now),
-              () -> host.orElseThrow().calls().discard(key));
-      case ServiceReplied(var it) ->
-          collect(
-              state,
-              it.request(),
-              it.outcome(),
-              effects.replied(state, it.reply(), now),
-              () -> it.replyTo().tell(new ServiceReply.Confirmed(it.request())));
-      case AttemptTimedOut(var key, var attempt) ->
-          endAttempt(state, key, effects.attemptTimedOut(state, key, attempt, now));
-      case DeliveryDue it ->
-          effects.keepsWaiting(state, it) ? Effect().none() : handle(state, it.attempt());
-      case SetBack(Setback.Of(var key, var setback)) ->
-          endAttempt(state, key, effects.setBack(state, key, setback, now));
-      case ResendDue(var key) -> Effect().none().thenRun(s -> effects.sendAgain(s, key, now));
-      case RetryDue(var key) -> persistAndRun(state.retry(key, now));
-      case DeadlineDue(var saga) ->
-          persistAndRun(state.deadline(saga, now))
-              .thenRun(s -> effects.awaitDeadline(s, saga, now))
-              .thenRun(s -> releasePermit(Optional.of(saga)));
-      case Recovered(var saga) ->
-          persistAndRun(state.recovered(saga, now))
-              .thenRun(
-                  s -> {
-                    boolean waits = effects.resend(s, saga, now);
-                    if (waits) {
-                      var expired = new PermitExpired(saga);
-                      timers.start(expired, expired, permitTimeout);
-                    }
-                    releasePermit(Optional.of(saga).filter(it -> !waits));
-                  });
-      case PermitExpired(var saga) ->
-          Effect().none().thenRun(s -> releasePermit(Optional.of(saga)));
-      case TimerElapsed(var timer) ->
-          timers.take(timer).map(it -> handle(state, it)).orElseGet(Effect()::none);
+      case Handle(var input) -> run(state, input);
     };
   }
 
@@ -425,16 +359,8 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
           Optional<ToShard> next = isKnown ? Optional.empty() : message.next(layout);
           return next.isPresent()
               ? Effect().none().thenRun(() -> host.orElseThrow().partitions().tell(next.get()))
-              : handleHere(state, message);
+              : handleCommand(state, message.content(), message.choice());
         });
-  }
-
-  private Effect<Wire, SagaState> handleHere(SagaState state, ToShard message) {
-    return switch (message.content()) {
-      case Start it -> start(state, it, message.choice());
-      case SpreadOrchestrator.Run it -> startAndAwait(state, it.start(), message.choice());
-      default -> handleCommand(state, message.content(), now());
-    };
   }
 
   /** Only a command that can change a stored saga brings it back into the heap. */
@@ -446,7 +372,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     if (saga.isFinished() && !(command instanceof Intervention.RecordSuccess)) {
       SagaState alone = emptyState();
       alone.table().add(saga.item());
-      return handleCommand(alone, command, now());
+      return handleCommand(alone, command, Optional.empty());
     }
     return command instanceof Get it
         ? Effect()
@@ -455,9 +381,12 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   }
 
   private void report(SagaState state, ShardOutlook.Request request) {
-    due.followCalendar();
+    due.followCalendar(() -> setTimers(state, new Input.ClockJumped()));
     maintain(state);
-    request.replyTo().tell(new ShardOutlook(Collections.max(layout), due.outlook(state, now())));
+    request
+        .replyTo()
+        .tell(
+            new ShardOutlook(Collections.max(layout), due.outlook(state, machineOf(state), now())));
   }
 
   private Effect<Wire, SagaState> survey(SagaState state, ShardSurvey.Request request) {
@@ -478,38 +407,6 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
                         waiting.decode(later, found))));
   }
 
-  private Effect<Wire, SagaState> start(SagaState state, Start command, Optional<Choice> choice) {
-    effects.stopAwaiting(command);
-    return answer(state.start(command, choice, now()), command.replyTo());
-  }
-
-  private Effect<Wire, SagaState> startAndAwait(
-      SagaState state, Start command, Optional<Choice> choice) {
-    var decision = state.start(command, choice, now());
-    var await = new AwaitEnd(command.id(), command.replyTo().unsafeUpcast());
-    return decision.events().isEmpty()
-        ? answer(decision, command.replyTo())
-        : persistAndRun(decision.events()).thenRun(s -> effects.await(s, await));
-  }
-
-  /**
-   * Waiting sagas need no permit: their timers must start, before they can be passivated. Nor do
-   * calls, which have their own limits, and which a leaving node may be waiting to hand over.
-   */
-  private void recover(SagaState state) {
-    new SagaTrace(spec.node().trace()).recovered(state.table().live().size());
-    for (RequestKey saga : state.table().live()) {
-      Progress progress = state.table().find(saga).orElseThrow();
-      if (progress.isWaiting()
-          || progress.inFlight().stream()
-              .anyMatch(it -> state.isCall(it.request().orElseThrow()))) {
-        self.tell(new Recovered(saga));
-      } else {
-        recovery.enqueue(List.of(saga));
-      }
-    }
-  }
-
   /** Pages are a format that version 0.3 cannot read. */
   private void maintain(SagaState state) {
     reporter.changed();
@@ -520,62 +417,59 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     }
   }
 
-  /**
-   * Persists the outcome of a call, and confirms that. A success that is no longer awaited is not
-   * confirmed, so that it returns as a {@link LateSuccess}.
-   */
-  private Effect<Wire, SagaState> collect(
-      SagaState state, RequestKey key, CallOutcome outcome, List<Event> events, Runnable confirm) {
-    boolean confirms =
-        outcome.isSuccess() ? state.table().asked(key).isPresent() : outcome.settlesRequest();
-    return endAttempt(state, key, events).thenRun(confirms ? confirm::run : () -> {});
-  }
-
-  /** Persists the outcome of an attempt, after which its saga needs no recovery permit. */
-  private EffectBuilder<Wire, SagaState> endAttempt(
-      SagaState state, RequestKey key, List<Event> events) {
-    Optional<RequestKey> saga = state.table().asked(key).map(PendingRequest::id);
-    return persistAndRun(events).thenRun(s -> releasePermit(saga));
-  }
-
-  /** Releases the recovery permit of a saga, if it holds one. */
-  private void releasePermit(Optional<RequestKey> saga) {
-    saga.ifPresent(recovery::release);
-    grantPermits();
-  }
-
-  private void grantPermits() {
-    recovery.next().forEach(saga -> self.tell(new Recovered(saga)));
-  }
-
-  private Effect<Wire, SagaState> handleCommand(SagaState state, Saga.Input command, Instant now) {
+  private Effect<Wire, SagaState> handleCommand(
+      SagaState state, Saga.Input command, Optional<Choice> choice) {
     return switch (command) {
-      case Start c -> start(state, c, Optional.empty());
-      case SpreadOrchestrator.Run c -> startAndAwait(state, c.start(), Optional.empty());
-      case Intervention c ->
-          answer(
-              new Interventions(state, now).decide(c, host.orElseThrow().partitions().isUpgraded()),
-              c.replyTo());
-      case Resume c -> answer(state.resume(c, now), c.replyTo());
-      case Abandon c -> answer(state.abandon(c, now), c.replyTo());
+      case Start c -> {
+        // A caller resends a Run as a start, and then waits at another address.
+        waiters.remove(c.id(), c.replyTo());
+        yield run(state, new Input.Start(c, choice, c.replyTo()::tell));
+      }
+      case SpreadOrchestrator.Run c -> startAndAwait(state, c.start(), choice);
+      case Intervention c -> run(state, new Input.Intervene(c, c.replyTo()::tell));
+      case Resume c -> run(state, new Input.Resume(c, c.replyTo()::tell));
+      case Abandon c -> run(state, new Input.Abandon(c, c.replyTo()::tell));
+      case Remedies.GetRemedies c ->
+          Effect().reply(c.replyTo(), machineOf(state).interventions(now()).remedies(c.id()));
       // The replies are built now, because the rest of the batch may move the saga out of the heap.
       case Get c -> Effect().reply(c.replyTo(), state.table().get(c.id()));
       case AwaitEnd c when state.table().find(c.id()).filter(Progress::isActive).isEmpty() ->
           Effect().reply(c.replyTo(), state.table().get(c.id()));
-      case AwaitEnd c -> Effect().none().thenRun(s -> effects.await(s, c));
+      case AwaitEnd c -> Effect().none().thenRun(s -> waiters.add(s.table(), c));
       case ListSagas c -> Effect().none().thenRun(s -> c.replyTo().tell(s.table().list(c)));
     };
   }
 
-  private <R> Effect<Wire, SagaState> answer(Decision<R> decision, ActorRef<R> replyTo) {
-    return persistAndRun(decision.events()).thenRun(state -> replyTo.tell(decision.reply()));
+  /** A new saga is answered when it has an outcome, and any other start at once. */
+  private Effect<Wire, SagaState> startAndAwait(
+      SagaState state, Start command, Optional<Choice> choice) {
+    Consumer<Saga.StartReply> caller =
+        reply -> {
+          if (reply instanceof Saga.Started) {
+            waiters.add(
+                state.table(), new AwaitEnd(command.id(), command.replyTo().unsafeUpcast()));
+          } else {
+            command.replyTo().tell(reply);
+          }
+        };
+    return run(state, new Input.Start(command, choice, caller));
   }
 
   /** Nothing is sent before its decision is persisted. */
-  private EffectBuilder<Wire, SagaState> persistAndRun(List<Event> events) {
+  private Effect<Wire, SagaState> run(SagaState state, Input input) {
+    Output output = machineOf(state).handle(input, now());
     return Effect()
-        .persist(List.<Wire>copyOf(events))
-        .thenRun(state -> effects.run(state, events, now()))
+        .persist(List.<Wire>copyOf(output.events()))
+        .thenRun(later -> actions.run(later, output))
         .thenRun(this::maintain);
+  }
+
+  /** Handles an input that has no events, outside a command. */
+  private void setTimers(SagaState state, Input input) {
+    Output output = machineOf(state).handle(input, now());
+    if (!output.events().isEmpty()) {
+      throw new IllegalStateException("%s has led to %s".formatted(input, output.events()));
+    }
+    actions.run(state, output);
   }
 }

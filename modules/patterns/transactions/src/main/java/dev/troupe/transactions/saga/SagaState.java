@@ -1,41 +1,27 @@
 package dev.troupe.transactions.saga;
 
 import dev.troupe.core.Wire;
-import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.idempotent.Sessions;
 import dev.troupe.journal.rows.WithRows;
 import dev.troupe.transactions.passivation.ItemsMoved;
 import dev.troupe.transactions.passivation.Pages;
-import dev.troupe.transactions.saga.Saga.Abandon;
-import dev.troupe.transactions.saga.Saga.Accepted;
 import dev.troupe.transactions.saga.Saga.AlreadyStarted;
 import dev.troupe.transactions.saga.Saga.Conflict;
 import dev.troupe.transactions.saga.Saga.DeadlinePassed;
 import dev.troupe.transactions.saga.Saga.Event;
 import dev.troupe.transactions.saga.Saga.NoSuchDefinition;
-import dev.troupe.transactions.saga.Saga.NoSuchSaga;
-import dev.troupe.transactions.saga.Saga.NotParked;
-import dev.troupe.transactions.saga.Saga.NotRegistered;
-import dev.troupe.transactions.saga.Saga.OperatorReply;
 import dev.troupe.transactions.saga.Saga.Overloaded;
-import dev.troupe.transactions.saga.Saga.Resume;
-import dev.troupe.transactions.saga.Saga.SagaAbandoned;
 import dev.troupe.transactions.saga.Saga.SagaParked;
-import dev.troupe.transactions.saga.Saga.SagaResumed;
 import dev.troupe.transactions.saga.Saga.SagaStarted;
 import dev.troupe.transactions.saga.Saga.Start;
 import dev.troupe.transactions.saga.Saga.StartExpired;
 import dev.troupe.transactions.saga.Saga.StartReply;
 import dev.troupe.transactions.saga.Saga.Started;
-import dev.troupe.transactions.saga.Saga.StepRetried;
-import dev.troupe.transactions.saga.scheduling.SagaTimers;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * The state of a shard. The deciding methods change nothing; {@link #apply} does, so an instance
@@ -50,23 +36,12 @@ final class SagaState {
     }
   }
 
-  /** What to do after an attempt has timed out. */
-  sealed interface RetryDecision {
-    /** Retry after this delay. */
-    record RetryAfterDelay(Duration delay) implements RetryDecision {}
-
-    /** That was the last attempt: persist these events. */
-    record Exhausted(List<Event> events) implements RetryDecision {}
-
-    /** Nothing: the reply has arrived, or a later attempt is in flight. */
-    record Obsolete() implements RetryDecision {}
-  }
-
   private final SagaSettings settings;
   private final Definitions definitions;
   private final PlanCache plans;
   private final String client;
   private final Optional<SagaHost> host;
+  private final ShardEnvironment environment;
   private final FinishedSagas finished;
   private final SagaTable table;
   private Sessions<Integer> starts;
@@ -78,6 +53,22 @@ final class SagaState {
    */
   SagaState(
       SagaSettings settings, Definitions definitions, String client, Optional<SagaHost> host) {
+    this(
+        settings,
+        definitions,
+        client,
+        host,
+        host.<ShardEnvironment>map(it -> new HostedEnvironment(it, settings))
+            .orElse(ShardEnvironment.LOW_LEVEL));
+  }
+
+  SagaState(
+      SagaSettings settings,
+      Definitions definitions,
+      String client,
+      Optional<SagaHost> host,
+      ShardEnvironment environment) {
+    this.environment = environment;
     this.settings = settings;
     this.definitions = definitions;
     this.plans = new PlanCache(definitions);
@@ -86,6 +77,10 @@ final class SagaState {
     this.finished = new FinishedSagas(settings.sessions(), host);
     this.table = new SagaTable(settings.mostEnded(), finished);
     this.starts = new Sessions<>(settings.sessions());
+  }
+
+  ShardEnvironment environment() {
+    return environment;
   }
 
   SagaTable table() {
@@ -168,7 +163,7 @@ final class SagaState {
             definition.version(),
             command.facts(),
             definition.steps(),
-            definition.deadline().map(SagaTimers::bounded).map(now::plus),
+            definition.deadline().map(Timers::bounded).map(now::plus),
             now);
     List<Event> events =
         choice
@@ -179,11 +174,11 @@ final class SagaState {
   }
 
   private List<Event> withSignal(SagaStarted started, Choice.FirstSignal signal, Instant now) {
-    var done = new Saga.StepDone(started.saga(), signal.step(), signal.value(), now);
+
     var events = new ArrayList<Event>(List.of(started));
     events.addAll(
-        new Interventions(this, now)
-            .signalled(Progress.of(started), signal.step(), signal.fingerprint(), done));
+        new Signals(this, now)
+            .stored(Progress.of(started), signal.step(), signal.value(), signal.fingerprint()));
     return events;
   }
 
@@ -220,95 +215,48 @@ final class SagaState {
     return new Overloaded(id, "troupe.saga.%s = %d".formatted(key, limit));
   }
 
-  /** Handles a participant's reply. Returns no events for a duplicate or for {@code Overloaded}. */
-  List<Event> answered(Participant.Reply reply, Instant now) {
-    Optional<PendingRequest> awaited = table.asked(reply.key());
-    if (awaited.isEmpty()) {
-      return List.of();
+  /** Returns the events of a sleep or a wait whose time has passed. */
+  List<Event> endOfWait(PendingRequest wait, Instant now) {
+    boolean isRequired = definition(wait.saga()).orElseThrow().requiresSignal(wait.name());
+    return followed(
+        isRequired ? wait.refused("it did not arrive in time", now) : wait.done(Facts.NONE, now),
+        wait.saga(),
+        now);
+  }
+
+  Step stepOf(PendingRequest asked) {
+    return definition(asked.saga()).orElseThrow().step(asked.name());
+  }
+
+  /** Returns the action or compensation that has a request's retry policy and timeout. */
+  Step.Action actionOf(PendingRequest asked) {
+    Step step = stepOf(asked);
+    if (asked.isAction()) {
+      return step.action();
     }
-    PendingRequest asked = awaited.get();
-    return switch (reply) {
-      case Participant.Done(var key, var results) -> follow(asked, asked.done(results, now));
-      case Participant.Refused(var key, var reason) -> follow(asked, asked.refused(reason, now));
-      case Participant.Expired(var key) -> follow(asked, asked.expired(now));
-      case Participant.Overloaded(var key) -> List.of();
+    return switch (environment.receiverOf(asked.request())) {
+      case LOCAL_CALL, REMOTE_SERVICE -> step.inheritingCompensation();
+      case HOSTED_PARTICIPANT, EXTERNAL_PARTICIPANT -> step.undo().orElseThrow();
     };
   }
 
-  /**
-   * Handles an attempt that timed out or got {@code Overloaded}.
-   *
-   * @param attempt its number
-   * @param jitter the jitter, a random number in [0, 1)
-   */
-  RetryDecision attemptTimedOut(RequestKey key, int attempt, double jitter, Instant now) {
-    Optional<PendingRequest> awaited =
-        table.asked(key).filter(asked -> asked.step().attempts() == attempt);
-    Optional<RetryPolicy> policy = awaited.flatMap(this::action).map(Step.Action::policy);
-    if (policy.isEmpty()) {
-      return new RetryDecision.Obsolete();
-    }
-    return attempt < policy.get().maxAttempts() && !isCompensatedAnyway(awaited.get())
-        ? new RetryDecision.RetryAfterDelay(policy.get().delay(attempt, jitter))
-        : new RetryDecision.Exhausted(giveUp(awaited.get(), now));
+  boolean isPivot(PendingRequest asked) {
+    return definition(asked.saga()).orElseThrow().place(asked.name()) == 0;
   }
 
-  List<Event> giveUp(PendingRequest asked, Instant now) {
-    boolean isOverdue = asked.saga().pastDeadline() && isCompensatedAnyway(asked);
-    return follow(
-        asked,
-        isOverdue ? asked.overdue(now) : asked.unanswered(table.setbacks().of(asked.id()), now));
+  /** Returns false for a compensation, and for a step that is declared to leave nothing. */
+  boolean mayLeaveEffect(PendingRequest asked) {
+    return asked.isAction()
+        && definition(asked.saga()).filter(it -> it.step(asked.name()).leavesNothing()).isEmpty();
   }
 
-  /** Handles the end of a backoff, or of a wait. */
-  List<Event> retry(RequestKey key, Instant now) {
-    Optional<PendingRequest> awaited = table.asked(key).filter(asked -> action(asked).isPresent());
-    if (awaited.isEmpty()) {
-      return List.of();
-    }
-    PendingRequest asked = awaited.get();
-    if (action(asked).orElseThrow().request() instanceof LocalStep.Wait it) {
-      return follow(
-          asked,
-          it.isRequired()
-              ? asked.refused("it did not arrive in time", now)
-              : asked.done(Facts.NONE, now));
-    }
-    return isCompensatedAnyway(asked)
-        ? giveUp(asked, now)
-        : List.of(new StepRetried(asked.id(), asked.name(), asked.step().attempts() + 1, now));
-  }
-
-  /**
-   * Returns the definition of a request; empty if its saga is parked, so that it must not be sent.
-   */
-  Optional<Step.Action> action(PendingRequest asked) {
-    return definition(asked.saga())
-        .filter(definition -> asked.saga().status() != SagaStatus.PARKED)
-        .map(definition -> definition.step(asked.name()))
-        .map(step -> asked.isAction() ? step.action() : compensation(step, asked));
-  }
-
-  private Step.Action compensation(Step step, PendingRequest asked) {
-    return isCall(asked.request()) || isRemoteService(asked.request().participant())
-        ? step.inheritingCompensation()
-        : step.undo().orElseThrow();
-  }
-
-  private boolean isRemoteService(String name) {
-    return hostOf(name)
-        .filter(it -> it.placement().hadRemoteInstance(Participant.key(name).name()))
-        .isPresent();
-  }
-
-  private Optional<SagaHost> hostOf(String participant) {
-    return host.filter(it -> it.id().equals(settings.homes().get(participant)));
+  boolean isOverdue(PendingRequest asked) {
+    return asked.saga().pastDeadline() && isCompensatedAnyway(asked);
   }
 
   /** Returns whether the request goes to a function or a service of this node. */
   boolean isCall(Request request) {
-    String to = request.participant();
-    return hostOf(to).filter(it -> it.calls().serves(to)).isPresent();
+    return environment.receiverOf(request) == Receiver.LOCAL_CALL;
   }
 
   /**
@@ -366,62 +314,31 @@ final class SagaState {
     return problem.formatted(saga.version(), saga.definition());
   }
 
-  Decision<OperatorReply> resume(Resume command, Instant now) {
-    return parked(command.id(), saga -> resumed(saga, command, now));
-  }
-
-  private Decision<OperatorReply> resumed(Progress saga, Resume command, Instant now) {
-    Optional<Plan> definition = definition(saga);
-    if (definition.isEmpty()) {
-      return Decision.of(new NotRegistered(saga.id(), saga.definition(), saga.version()));
-    }
-    List<String> again =
-        saga.steps().stream()
-            .filter(
-                step ->
-                    saga.turned()
-                        ? step.status() == StepStatus.COMPENSATION_FAILED
-                        : step.failed() && definition.get().place(step.name()) >= 0)
-            .map(StepProgress::name)
-            .toList();
-    var event = new SagaResumed(saga.id(), command.by(), again, now);
-    return new Decision<>(followed(event, saga, now), new Accepted(saga.id()));
-  }
-
-  Decision<OperatorReply> abandon(Abandon command, Instant now) {
-    var event = new SagaAbandoned(command.id(), command.by(), command.reason(), now);
-    return parked(command.id(), saga -> new Decision<>(List.of(event), new Accepted(saga.id())));
-  }
-
-  private Decision<OperatorReply> parked(
-      RequestKey id, Function<Progress, Decision<OperatorReply>> decide) {
-    Optional<Progress> saga = table.find(id);
-    if (saga.isEmpty()) {
-      return Decision.of(new NoSuchSaga(id));
-    }
-    SagaStatus status = saga.get().status();
-    return table.setbacks().isDeadLetter(id)
-        ? decide.apply(saga.get())
-        : Decision.of(new NotParked(id, status));
-  }
-
-  private List<Event> follow(PendingRequest asked, Event event) {
-    return followed(event, asked.saga(), event.at());
-  }
-
-  /** Returns the event and its consequences. A parked saga only records the event. */
   List<Event> followed(Event event, Progress before, Instant now) {
-    var events = new ArrayList<>(List.of(event));
-    Progress after = before.apply(event);
+    return followed(List.of(event), before, now);
+  }
+
+  /** Returns the events and their consequences. A parked saga only records them. */
+  List<Event> followed(List<Event> decided, Progress before, Instant now) {
+    var events = new ArrayList<>(decided);
+    events.addAll(new Signals(this, now).afterComputedTime(before, decided.getLast()));
+    Progress after = before;
+    for (Event event : events) {
+      after = after.apply(event);
+    }
     // After an outage, other timers and replies can come before the timer of the deadline.
     if (after.status() == SagaStatus.RUNNING
         && !after.pastDeadline()
         && after.deadline().filter(it -> !now.isBefore(it)).isPresent()) {
       events.addAll(followed(new DeadlinePassed(after.id(), now), after, now));
     } else {
-      definition(after).ifPresent(d -> events.addAll(planner(d, now).from(after)));
+      events.addAll(planned(after, now));
     }
     return events;
+  }
+
+  private List<Event> planned(Progress saga, Instant now) {
+    return definition(saga).map(it -> planner(it, now).from(saga)).orElse(List.of());
   }
 
   private Planner planner(Plan definition, Instant now) {

@@ -269,13 +269,6 @@ final class SagaTable {
         .filter(asked -> asked.request().key().equals(key));
   }
 
-  /** Returns the latest request of the event's step. */
-  Optional<Request> requestOf(Saga.StepEvent event) {
-    return find(event.saga())
-        .flatMap(it -> it.findStep(event.step()))
-        .flatMap(StepProgress::request);
-  }
-
   /** Returns the keys of the pending requests of a saga. */
   List<RequestKey> awaited(RequestKey saga) {
     return find(saga).stream()

@@ -31,6 +31,7 @@ record SagaTrace(Trace trace) {
       case SagaEnded e -> saga("saga-ended", e, "outcome", e.outcome().name());
       case DeadlinePassed e -> saga("saga-past-deadline", e, "at", e.at().toString());
       case StepDecided e -> step("step-decided", e, "key", e.request().key().toString());
+      case StepRetried e when e.attempt() < 2 -> {} // A postponed call is no retry.
       case StepRetried e -> step("step-retried", e, "attempt", e.attempt());
       case StepDone e -> step("step-done", e, "results", e.results().entries().toString());
       case StepRefused e -> step("step-refused", e, "reason", e.reason());

@@ -11,10 +11,4 @@ public record ServiceReply(RequestKey request, CallOutcome outcome, ActorRef<Con
     implements Wire {
   /** The shard has stored the outcome. It confirms no success that it no longer awaited. */
   public record Confirmed(RequestKey request) implements Wire {}
-
-  Participant.Reply reply() {
-    return outcome.isSuccess()
-        ? new Participant.Done(request, outcome.result())
-        : new Participant.Refused(request, outcome.reason());
-  }
 }

@@ -45,4 +45,20 @@ public record Setback(Kind kind, String reason) {
   boolean needsDeploy() {
     return kind == Kind.NOT_DEPLOYED || kind == Kind.NO_DEFINITION;
   }
+
+  static Setback noDefinition(int version) {
+    return new Setback(
+        Kind.NO_DEFINITION,
+        "version %d of its definition is missing in this build, or has other steps"
+            .formatted(version));
+  }
+
+  /** Returns what this means as the reply to a request. */
+  CallOutcome outcome() {
+    return switch (kind) {
+      case FAILED -> CallOutcome.of(CallOutcome.Kind.FAILED, reason);
+      case DRAINING -> CallOutcome.of(CallOutcome.Kind.ACKNOWLEDGED, reason);
+      case NOT_DEPLOYED, NO_DEFINITION -> CallOutcome.of(CallOutcome.Kind.NOT_DEPLOYED, reason);
+    };
+  }
 }

@@ -32,6 +32,7 @@ public record SpreadOrchestrator(SagaHost host, SagaSettings settings, Definitio
     return switch (command) {
       case Intervention it -> it.id();
       case Run it -> it.start().id();
+      case Remedies.GetRemedies it -> it.id();
       case Saga.OfOne it -> it.id();
       case Saga.ListSagas it -> throw new IllegalArgumentException("a list has no saga id");
     };

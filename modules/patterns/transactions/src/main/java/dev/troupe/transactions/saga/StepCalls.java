@@ -12,6 +12,9 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public interface StepCalls {
+  /** The entry that marks the data of a message as {@link Invocation#isFirst}. */
+  String FIRST = "@first";
+
   /**
    * One attempt of a step or of its compensation.
    *
@@ -26,6 +29,11 @@ public interface StepCalls {
       boolean isResent) {
     public Known input() {
       return saga.known();
+    }
+
+    /** Returns whether nothing of this request can have run before. */
+    public boolean isFirst() {
+      return attempt == 1 && !isResent;
     }
 
     public String stepId() {

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.serialization.Serialization;
@@ -17,7 +18,8 @@ import org.apache.pekko.serialization.Serialization;
 /** The sagas of a shard as stored items. One that sleeps or waits for a signal is idle. */
 record WaitingSagas(
     Serialization serialization,
-    SagaEffects effects,
+    BiConsumer<SagaState, Input> machine,
+    Waiters waiters,
     Supplier<Instant> clock,
     Optional<SagaHost> host,
     long ttlMillis)
@@ -70,15 +72,13 @@ record WaitingSagas(
 
   @Override
   public void activated(SagaState state, String key) {
-    if (host.filter(SagaHost::isPaused).isPresent()) {
-      return;
-    }
-    effects.resend(state, RequestKey.of(key), now());
+    machine.accept(state, new Input.Activated(RequestKey.of(key)));
   }
 
   @Override
   public void passivating(SagaState state, String key) {
-    effects.release(state, RequestKey.of(key));
+    machine.accept(state, new Input.Passivated(RequestKey.of(key)));
+    waiters.notifyOf(state.table(), RequestKey.of(key)); // They ask again.
   }
 
   @Override

@@ -20,25 +20,11 @@ record Repetition<T>(List<FlowStep<T, ?>> steps, Predicate<SagaContext<T>> condi
         "begin with the first of the steps that run together");
     require(steps.stream().anyMatch(FlowStep::waits), "include a sleep or a wait for a signal");
     require(steps.stream().noneMatch(FlowStep::isPivot), "put the pivot before or after it");
-    steps.stream()
-        .filter(it -> it.name().startsWith(LocalStep.SIGNAL))
-        .forEach(
-            it ->
-                require(
-                    hasStableIdentity(it.type()),
-                    "let %s implement Signal.Identified, so that a signal that is sent twice counts once"
-                        .formatted(it.type().getSimpleName())));
+
     return flow.hidden(
         LocalStep.REPEAT + steps.getFirst().firstName(),
         Void.class,
         it -> Rounds.result(condition.test(it)));
-  }
-
-  /** Other values are compared as a whole, which fails once a deploy has added a field. */
-  private static boolean hasStableIdentity(Class<?> signal) {
-    return Signal.Identified.class.isAssignableFrom(signal)
-        || signal.isEnum()
-        || signal.getClassLoader() == null;
   }
 
   void require(boolean holds, String remedy) {

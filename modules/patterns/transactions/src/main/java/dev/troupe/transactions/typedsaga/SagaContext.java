@@ -9,12 +9,15 @@ import dev.troupe.transactions.saga.Elements;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Known;
 import dev.troupe.transactions.saga.LocalStep;
+import dev.troupe.transactions.saga.Rounds;
 import dev.troupe.transactions.saga.StepCalls;
 import dev.troupe.transactions.saga.StepNames;
+import dev.troupe.transactions.saga.StepStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
@@ -70,11 +73,45 @@ public final class SagaContext<T> {
   }
 
   /**
-   * Returns the result of an earlier step; empty if it was skipped, or its signal did not arrive.
-   * That of a repeated step is from the current round, or from the last.
+   * Returns the result of an earlier step; empty if it was skipped, or its signal did not arrive. A
+   * repeated step that has not yet run in this round has its {@link #previous} result, except for a
+   * compensation.
    */
   public <R> Optional<R> find(FlowStep<T, R> step) {
-    return results().of(readable(step));
+    return results()
+        .of(readable(step))
+        .or(() -> isYetToRun(step) ? previous(step.name(), step.type()) : Optional.empty());
+  }
+
+  /**
+   * Returns a step's result from the previous {@linkplain #round round}, such as a cursor or a sum.
+   * It takes a name, so that a step can read its own.
+   *
+   * @return empty in the first round, outside a repetition, for a step that was skipped, and for
+   *     one with {@link FlowStep#forEach}
+   * @throws IllegalArgumentException if the flow has no such step or signal
+   */
+  public <R> Optional<R> previous(String step, Class<R> type) {
+    String name =
+        Stream.of(step, LocalStep.SIGNAL + step, LocalStep.EACH + step)
+            .filter(it -> StepNames.find(it, known.results().keySet()).isPresent())
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "The flow has no step or signal '%s': check the name".formatted(step)));
+    return results().named(Rounds.keptResult(name, round() - 1), type);
+  }
+
+  private boolean isYetToRun(FlowStep<T, ?> step) {
+    return round() > 1
+        && !invocation.isCompensation()
+        && invocation.saga().steps().stream()
+            .anyMatch(
+                it ->
+                    it.status() != StepStatus.DONE
+                        && it.name().startsWith(step.name())
+                        && StepNames.declared(it.name()).equals(step.name()));
   }
 
   /** Returns the results of an earlier step with {@link FlowStep#forEach}, in order. */

@@ -207,13 +207,13 @@ public final class SagaFlow<T> {
   /**
    * Runs the steps from this one to the latest again while a condition holds, which is evaluated
    * after each round. A step has another idempotency key in each {@linkplain SagaContext#round
-   * round}. A saga keeps only its current round, so <b>earlier rounds are never compensated</b>.
+   * round}. A saga keeps only its current round, and the {@linkplain SagaContext#previous results
+   * of the previous one}, so <b>earlier rounds are never compensated</b>.
    *
    * <p>A wait takes one signal per round. One that arrives after the wait has timed out counts for
    * the next round, or after the last for the steps that follow. A further one is not accepted
-   * before the next round, for which {@link Sagas#signal} waits up to a minute. A signal with the
-   * id of one of the last 100 is taken for its retry. Its class must implement {@link
-   * Signal.Identified}, unless it is an enum or a class of the JDK, whose value is its id.
+   * before the next round, for which {@link Sagas#signal} waits up to a minute. Each call counts,
+   * unless its value is {@link Signal.Identified}, and has the id of one of the last 100.
    *
    * @param first an earlier step that is in no other repetition. The steps must include a sleep or
    *     a wait, and not the pivot

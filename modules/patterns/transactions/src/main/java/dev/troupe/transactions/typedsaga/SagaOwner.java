@@ -16,7 +16,7 @@ import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.SagaHost;
 import dev.troupe.transactions.saga.ShardVersions;
 import dev.troupe.transactions.saga.StepCalls;
-import dev.troupe.transactions.saga.scheduling.SagaTimers;
+import dev.troupe.transactions.saga.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ record SagaOwner(
         partitions,
         calls,
         FailureReporter.of(system, FailureReporter.Kind.SAGA, definition),
-        SagaTimers.bounded(keys.idempotencyTtl("troupe.saga.finished-ttl", Duration.ZERO)),
+        Timers.bounded(keys.idempotencyTtl("troupe.saga.finished-ttl", Duration.ZERO)),
         keys.integer("troupe.saga.max-failing", 0, 1_000_000),
         keys.integer("troupe.saga.max-resident-sagas", 2, 100_000_000),
         check,

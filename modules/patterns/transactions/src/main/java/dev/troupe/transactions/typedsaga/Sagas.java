@@ -3,7 +3,6 @@ package dev.troupe.transactions.typedsaga;
 import dev.troupe.core.Wire;
 import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.calendar.OpenRequests;
-import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.OutcomeUnknownException;
@@ -27,7 +26,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.pattern.Patterns;
@@ -35,14 +33,17 @@ import org.apiguardian.api.API;
 
 /**
  * The sagas of one definition, with data of type {@code T}. A key identifies one saga on all nodes,
- * so every method is safe to retry with the same key and data. Cancelling a stage withdraws a
- * request that has not been sent, but stops no saga. Thread-safe.
+ * so every method is safe to retry with the same key and data; a signal to a repeated wait also
+ * needs an {@linkplain Signal.Identified id}. Cancelling a stage withdraws a request that has not
+ * been sent, but stops no saga. Thread-safe.
  */
 @API(status = API.Status.STABLE)
 public final class Sagas<T> {
 
   /** The entry of a saga's {@link Facts} that holds its data. */
   static final String DATA = LocalStep.JSON;
+
+  static final String NOT_FOUND = "has not started, or has outlived troupe.saga.finished-ttl";
 
   private static final Duration VERSIONS_TIMEOUT = Duration.ofSeconds(5);
 
@@ -107,12 +108,11 @@ public final class Sagas<T> {
       String key, T data, Signal<V> signal, V value) {
     return call(
         actor -> {
-          var json = JsonValues.of(placement.system(), signal.type());
-          var first =
-              new Choice.FirstSignal(
-                  signal.step(), facts(json, value), signal.fingerprint(placement.system(), value));
-          return start(actor, key, data, Optional.of(first))
-              .thenCompose(reply -> signal(actor, key, signal, value));
+          var sender = sender(actor, key, signal, value);
+          return sender.inTurn(
+              () ->
+                  start(actor, key, data, Optional.of(sender.asFirstSignal()))
+                      .thenCompose(reply -> sender.send()));
         });
   }
 
@@ -183,52 +183,22 @@ public final class Sagas<T> {
 
   /**
    * Sends a signal to a saga, which stores it until it reaches its wait. Only the first value
-   * counts, but see {@link SagaFlow#repeatFrom}.
+   * counts, but see {@link SagaFlow#repeatFrom}. The values that one node sends for one signal of a
+   * saga arrive in the order of the calls.
    *
    * @return fails with {@link RejectedException} if there is no such saga or its version has no
    *     such signal, and with {@link OutcomeUnknownException} after a minute
    */
   public <V> CompletionStage<Signal.Delivery> signal(String key, Signal<V> signal, V value) {
-    return call(it -> signal(it, key, signal, value));
+    return call(
+        actor -> {
+          var sender = sender(actor, key, signal, value);
+          return sender.inTurn(sender::send);
+        });
   }
 
-  private <V> CompletionStage<Signal.Delivery> signal(
-      Resender actor, String key, Signal<V> signal, V value) {
-    var id = id(key);
-    var json = JsonValues.of(placement.system(), signal.type());
-    var facts = facts(json, value);
-    long fingerprint = signal.fingerprint(placement.system(), value);
-    return intervene(
-            actor,
-            key,
-            "the signal '%s'".formatted(signal.name()),
-            it -> new Intervention.Signal(id, signal.step(), facts, fingerprint, it))
-        .thenCompose(
-            reply ->
-                reply != Signal.Delivery.IGNORED
-                    ? CompletableFuture.completedStage(reply)
-                    // A shard compares texts, but another build writes the same value differently.
-                    : find(actor, id)
-                        .thenApply(
-                            saga ->
-                                saga.flatMap(it -> resultOf(signal.step(), it))
-                                    .filter(first -> json.isSame(first, value))
-                                    .map(any -> Signal.Delivery.ACCEPTED)
-                                    .orElse(reply))
-                        .exceptionallyCompose(
-                            failure ->
-                                CompletableFuture.failedStage(
-                                    unknown(
-                                        key,
-                                        "may have accepted this signal earlier: "
-                                            + Callbacks.cause(failure).getMessage()))));
-  }
-
-  private static Optional<String> resultOf(String step, Saga.Standing saga) {
-    return saga.steps().stream()
-        .filter(it -> it.name().equals(step))
-        .findFirst()
-        .flatMap(it -> it.results().find(DATA));
+  private <V> SignalSender<V> sender(Resender actor, String key, Signal<V> signal, V value) {
+    return new SignalSender<>(actor, id(key), about(key, ""), signal, value);
   }
 
   /**
@@ -243,66 +213,27 @@ public final class Sagas<T> {
         actor -> {
           var id = id(key);
           String text = Texts.cut("" + reason, Saga.LONGEST_REASON);
-          return intervene(
-                  actor, key, "its cancellation", it -> new Intervention.Cancel(id, text, it))
-              .thenApply(Signal.Delivery.ACCEPTED::equals);
+          var firstAttempt = Deadline.in(placement.system(), Resender.INTERVAL);
+          return actor
+              .<Intervention.Reply>ask(
+                  it -> new Intervention.Cancel(id, text, it),
+                  Resender.TIMEOUT,
+                  () ->
+                      unknown(
+                          key,
+                          "may have received its cancellation: its orchestrator did not reply in time"))
+              .thenApply(it -> isCancelled(key, it.verdict(), firstAttempt.hasPassed()));
         });
   }
 
-  private CompletionStage<Signal.Delivery> intervene(
-      Resender actor,
-      String key,
-      String what,
-      Function<ActorRef<Intervention.Reply>, Intervention> command) {
-    var firstAttempt = Deadline.in(placement.system(), Resender.INTERVAL);
-    String late = "may have received %s: its orchestrator did not reply in time".formatted(what);
-    var deadline = Deadline.in(placement.system(), Resender.TIMEOUT);
-    return askUntilItsTurn(actor, command, deadline, () -> unknown(key, late))
-        .thenApply(
-            reply ->
-                switch (reply.verdict()) {
-                  case ACCEPTED -> Signal.Delivery.ACCEPTED;
-                  case TOO_LATE -> Signal.Delivery.IGNORED;
-                  case EVICTED -> Signal.Delivery.FINISHED;
-                  case NO_SUCH_SAGA ->
-                      throw RejectedException.byTroupe(
-                          about(key, "has not started, or has outlived troupe.saga.finished-ttl"));
-                  case NO_SUCH_SIGNAL ->
-                      throw RejectedException.byTroupe(
-                          about(key, "has a version that does not wait for " + what));
-                  case TOO_EARLY ->
-                      throw unknown(
-                          key,
-                          "has not yet accepted %s, because its current round has another value. Send it again later"
-                              .formatted(what));
-                  case NEEDS_DEPLOY -> {
-                    String text =
-                        about(
-                            key,
-                            "cannot be cancelled until its version is deployed, and all nodes have feature level 3");
-                    throw firstAttempt.hasPassed()
-                        ? new OutcomeUnknownException(text)
-                        : new UnavailableException(text);
-                  }
-                });
-  }
-
-  private CompletionStage<Intervention.Reply> askUntilItsTurn(
-      Resender actor,
-      Function<ActorRef<Intervention.Reply>, Intervention> command,
-      Deadline deadline,
-      Supplier<RuntimeException> onTimeout) {
-    return actor
-        .ask(command, deadline.left(), onTimeout)
-        .thenCompose(
-            reply ->
-                reply.verdict() == Intervention.Verdict.TOO_EARLY
-                        && deadline.left().compareTo(Resender.INTERVAL.multipliedBy(2)) > 0
-                    ? Patterns.after(
-                        Resender.INTERVAL,
-                        placement.system(),
-                        () -> askUntilItsTurn(actor, command, deadline, onTimeout))
-                    : CompletableFuture.completedStage(reply));
+  private boolean isCancelled(String key, Intervention.Verdict verdict, boolean wasResent) {
+    if (verdict == Intervention.Verdict.NO_SUCH_SAGA) {
+      throw RejectedException.byTroupe(about(key, NOT_FOUND));
+    } else if (verdict == Intervention.Verdict.NEEDS_DEPLOY) {
+      String text = about(key, "cannot be cancelled until its version is deployed");
+      throw wasResent ? new OutcomeUnknownException(text) : new UnavailableException(text);
+    }
+    return verdict == Intervention.Verdict.ACCEPTED;
   }
 
   /**

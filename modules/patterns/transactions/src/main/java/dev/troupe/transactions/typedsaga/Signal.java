@@ -27,17 +27,20 @@ public record Signal<V>(String name, Class<V> type) {
 
   /**
    * A value with an id, such as that of a webhook's event. A {@linkplain SagaFlow#repeatFrom
-   * repeated} wait recognizes a duplicate by that id, and requires it of your own classes.
+   * repeated} wait recognizes a duplicate by that id. Without one, each call of {@link
+   * Sagas#signal} counts.
    */
   public interface Identified {
     /** Returns the same text for each delivery of one signal, and another for any other. */
     String signalId();
   }
 
-  /** Returns the hash by which a repeated wait recognizes a duplicate. */
+  /**
+   * Returns the number by which a repeated wait recognizes a duplicate, or a resend of this call.
+   */
   long fingerprint(ActorSystem<?> system, V value) {
     if (!(value instanceof Identified it)) {
-      return JsonValues.of(system, type).fingerprint(value);
+      return SignalSender.newId(system);
     }
     String id = it.signalId();
     if (id == null || id.isEmpty()) {

@@ -105,7 +105,8 @@ class FinishedSagasTest {
     var start = state.start(new Saga.Start(id, "order", Facts.NONE, null), now);
     start.events().forEach(state::apply);
     for (RequestKey request : state.table().awaited(id)) {
-      state.answered(new Participant.Done(request, Facts.NONE), now).forEach(state::apply);
+      var asked = state.table().asked(request).orElseThrow();
+      state.followed(asked.done(Facts.NONE, now), asked.saga(), now).forEach(state::apply);
     }
     return start.reply();
   }

@@ -2,14 +2,13 @@ package dev.troupe.transactions.saga;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.transactions.saga.scheduling.Recovery;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class RecoveryTest {
 
-  private final Recovery recovery = new Recovery(2);
+  private final Recovery recovery = new Recovery(2, Recovery.PERMIT_TIMEOUT);
 
   @Test
   void permitsAreLimitedAndHandedOutInOrder() {

@@ -106,7 +106,7 @@ class SagaModelTest {
       int lot = random.nextInt(20);
       if (lot < 3) {
         shard.attemptTimedOut(1, step.name());
-        shard.take(shard.state.retry(key, shard.now));
+        shard.retry(key);
         return;
       }
       Participant.Reply reply =

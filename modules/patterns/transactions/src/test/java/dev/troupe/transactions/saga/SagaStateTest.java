@@ -111,7 +111,7 @@ class SagaStateTest {
     shard.start(1);
     Request first = shard.request(1, "reserve");
     assertThat(shard.attemptTimedOut(1, "reserve")).isFalse();
-    assertThat(shard.take(shard.state.retry(first.key(), shard.now)))
+    assertThat(shard.retry(first.key()))
         .singleElement()
         .isInstanceOfSatisfying(
             StepRetried.class, retried -> assertThat(retried.attempt()).isEqualTo(2));
@@ -123,12 +123,12 @@ class SagaStateTest {
     shard.start(1);
     Request first = shard.request(1, "reserve");
     shard.attemptTimedOut(1, "reserve");
-    shard.take(shard.state.retry(first.key(), shard.now));
+    shard.retry(first.key());
     shard.restart();
     assertThat(shard.state.table().awaited(ShardDriver.id(1))).containsExactly(first.key());
     assertThat(shard.saga(1).step("reserve").attempts()).isEqualTo(2);
     shard.attemptTimedOut(1, "reserve");
-    shard.take(shard.state.retry(first.key(), shard.now));
+    shard.retry(first.key());
     assertThat(shard.attemptTimedOut(1, "reserve")).as("the third attempt is the last").isTrue();
     assertThat(shard.status(1, "reserve")).isEqualTo(StepStatus.COMPENSATING);
   }
@@ -308,8 +308,7 @@ class SagaStateTest {
     assertThat(group.attemptTimedOut(1, "charge")).isFalse();
     group.refuse(1, "check");
     group.done(1, "reserve");
-    assertThat(group.take(group.state.retry(charge, group.now)))
-        .noneMatch(StepRetried.class::isInstance);
+    assertThat(group.retry(charge)).noneMatch(StepRetried.class::isInstance);
     assertThat(group.status(1)).isEqualTo(SagaStatus.COMPENSATING);
   }
 

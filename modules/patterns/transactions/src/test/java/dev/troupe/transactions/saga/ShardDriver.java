@@ -6,15 +6,15 @@ import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.saga.Saga.Event;
 import dev.troupe.transactions.saga.Saga.OperatorReply;
 import dev.troupe.transactions.saga.Saga.StartReply;
-import dev.troupe.transactions.saga.SagaState.Decision;
-import dev.troupe.transactions.saga.SagaState.RetryDecision;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** Drives a shard's state without an actor: events are applied as soon as they are decided. */
+/** Drives a shard's machine without an actor. */
 final class ShardDriver {
   /** Loaded once, because some tests create thousands of drivers. */
   private static final Config SHIPPED = ConfigFactory.load();
@@ -27,6 +27,9 @@ final class ShardDriver {
   Definitions definitions;
   SagaState state;
   Instant now = START;
+  private final List<Timer> timers = new ArrayList<>();
+  private long timersStarted;
+  private SagaMachine machine;
 
   /** The index of the first event of the last batch. */
   int batch;
@@ -35,6 +38,7 @@ final class ShardDriver {
     this.settings = settings(overrides);
     this.definitions = definitions;
     this.state = new SagaState(settings, definitions, CLIENT, Optional.empty());
+    goOn();
   }
 
   ShardDriver(SagaDefinition... definitions) {
@@ -50,22 +54,35 @@ final class ShardDriver {
     return new RequestKey("web", sequence);
   }
 
-  List<Event> take(List<Event> decided) {
-    if (!decided.isEmpty()) {
+  private List<Event> handle(Input input) {
+    Output output = machine.handle(input, now);
+    if (!output.events().isEmpty()) {
       batch = events.size();
     }
-    decided.forEach(state::apply);
-    events.addAll(decided);
-    return decided;
+    events.addAll(output.events());
+    for (Action action : output.actions()) {
+      switch (action) {
+        case Action.StartTimer it -> timers.add(it.timer());
+        case Action.CancelTimer it -> timers.remove(it.timer());
+        case Action.Reply<?> it -> it.send();
+        case Action.Enqueue it -> handle(it.input());
+        default -> {}
+      }
+    }
+    return output.events();
   }
 
-  private <R> R take(Decision<R> decision) {
-    take(decision.events());
-    return decision.reply();
+  private <R> R ask(Function<Consumer<R>, Input> command) {
+    var replies = new ArrayList<R>();
+    handle(command.apply(replies::add));
+    return replies.getFirst();
   }
 
   StartReply start(long sequence, String definition, Facts facts) {
-    return take(state.start(new Saga.Start(id(sequence), definition, facts, null), now));
+    return ask(
+        it ->
+            new Input.Start(
+                new Saga.Start(id(sequence), definition, facts, null), Optional.empty(), it));
   }
 
   StartReply start(long sequence) {
@@ -103,29 +120,39 @@ final class ShardDriver {
   }
 
   List<Event> answer(Participant.Reply reply) {
-    return take(state.answered(reply, now));
+    return handle(new Input.Outcome(reply.key(), CallOutcome.of(reply)));
   }
 
   /** Lets all attempts of a step time out. */
   void silence(long sequence, String step) {
     RequestKey key = request(sequence, step).key();
     while (!attemptTimedOut(sequence, step)) {
-      take(state.retry(key, now));
+      retry(key);
     }
   }
 
   /** Lets one attempt time out, and returns whether it was the last. */
   boolean attemptTimedOut(long sequence, String step) {
-    StepProgress asked = saga(sequence).step(step);
-    RequestKey key = asked.request().orElseThrow().key();
-    return switch (state.attemptTimedOut(key, asked.attempts(), 0.5, now)) {
-      case RetryDecision.RetryAfterDelay again -> false;
-      case RetryDecision.Exhausted(var decided) -> {
-        take(decided);
-        yield true;
-      }
-      case RetryDecision.Obsolete passed -> true;
-    };
+    RequestKey key = request(sequence, step).key();
+    elapse(Timer.Kind.REPLY, key);
+    return timer(Timer.Kind.BACKOFF, key).isEmpty();
+  }
+
+  /** Ends the backoff of a request. */
+  List<Event> retry(RequestKey key) {
+    return elapse(Timer.Kind.BACKOFF, key);
+  }
+
+  private Optional<Timer> timer(Timer.Kind kind, RequestKey subject) {
+    return timers.stream()
+        .filter(it -> it.kind() == kind && it.subject().equals(subject))
+        .findAny();
+  }
+
+  private List<Event> elapse(Timer.Kind kind, RequestKey subject) {
+    Optional<Timer> timer = timer(kind, subject);
+    timer.ifPresent(timers::remove);
+    return timer.map(it -> handle(new Input.Elapsed(it))).orElse(List.of());
   }
 
   void pass(Duration time) {
@@ -133,15 +160,15 @@ final class ShardDriver {
   }
 
   List<Event> deadline(long sequence) {
-    return take(state.deadline(id(sequence), now));
+    return elapse(Timer.Kind.DEADLINE, id(sequence));
   }
 
   OperatorReply resume(long sequence) {
-    return take(state.resume(new Saga.Resume(id(sequence), "ann", null), now));
+    return ask(it -> new Input.Resume(new Saga.Resume(id(sequence), "ann", null), it));
   }
 
   OperatorReply abandon(long sequence) {
-    return take(state.abandon(new Saga.Abandon(id(sequence), "ann", "by hand", null), now));
+    return ask(it -> new Input.Abandon(new Saga.Abandon(id(sequence), "ann", "by hand", null), it));
   }
 
   /** Restarts the shard from its events alone. */
@@ -163,6 +190,13 @@ final class ShardDriver {
   }
 
   private void goOn() {
-    state.table().live().forEach(id -> take(state.recovered(id, now)));
+    timers.clear();
+    machine =
+        new SagaMachine(
+            state,
+            new Timers(() -> ++timersStarted),
+            new Recovery(Integer.MAX_VALUE, Recovery.PERMIT_TIMEOUT),
+            () -> 0.5);
+    handle(new Input.Open());
   }
 }

@@ -1,0 +1,362 @@
+package dev.troupe.transactions.saga;
+
+import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.transactions.saga.Attempt.Phase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.DoubleSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Decides when a request is sent, sent again, and given up. It has one {@link Attempt} for each
+ * request that the {@link Planner} has made, and that has no outcome yet.
+ *
+ * <p>A request is sent again, always under its key, in three cases:
+ *
+ * <ol>
+ *   <li><b>Its attempt has failed</b>: the function threw, or a participant did not reply in time.
+ *       The next attempt follows after a backoff; see {@link #failed}.
+ *   <li><b>Its attempt has had no chance</b>: the receiver is moving, shutting down or not
+ *       deployed, or a service on another node has not finished. The same attempt is resent after 2
+ *       s; see {@link #resendLater}.
+ *   <li><b>Its row is missing</b>: the shard has restarted or moved, or an operator has resumed the
+ *       saga. It is resent at once; see {@link #attemptOf}.
+ * </ol>
+ *
+ * <p>It is given up after the last attempt of its policy, or as soon as no attempt is open and its
+ * saga is compensated anyway. Its outcome is then unknown, and the planner decides what follows.
+ */
+final class Attempts {
+  private static final Duration RESEND_DELAY = Duration.ofSeconds(2);
+
+  /** Limits a shard to 100 resends a second, however many sagas wait for a deploy. */
+  private static final Duration RESEND_SPACING = Duration.ofMillis(10);
+
+  private record LastReply(long sequence, Instant at) {}
+
+  private final SagaState state;
+  private final ShardEnvironment environment;
+  private final Timers timers;
+  private final DoubleSupplier jitter;
+  private final Map<RequestKey, List<Attempt>> bySaga = new LinkedHashMap<>();
+  private final Map<String, LastReply> byParticipant = new TreeMap<>();
+
+  Attempts(SagaState state, Timers timers, DoubleSupplier jitter) {
+    this.state = state;
+    this.environment = state.environment();
+    this.timers = timers;
+    this.jitter = jitter;
+  }
+
+  // Sending
+
+  /**
+   * Brings a saga's rows in line with its state. This is the only place from which requests are
+   * sent.
+   */
+  void follow(RequestKey saga, boolean maySend, Output out) {
+    List<RequestKey> awaited = state.table().awaited(saga);
+    for (Attempt row : rowsOf(saga)) {
+      if (!awaited.contains(row.request())) {
+        remove(saga, row, out);
+      }
+    }
+    for (RequestKey request : awaited) {
+      runnable(request).ifPresent(it -> follow(it, attemptOf(it, out), maySend, out));
+    }
+  }
+
+  private void follow(PendingRequest pending, Attempt attempt, boolean maySend, Output out) {
+    boolean isActive = pending.saga().isActive();
+    // A resent attempt is never needless: only it can reveal what its predecessor has done.
+    boolean isNeedless = isActive && !attempt.isResent() && state.isCompensatedAnyway(pending);
+    if (!isActive || (isNeedless && attempt.phase() == Phase.CALLED)) {
+      out.perform(new Action.Withdraw(attempt.request()));
+    }
+    if (isNeedless && !attempt.isOpen()) {
+      giveUp(pending, attempt, out);
+    } else if (attempt.phase() == Phase.READY && isActive && maySend) {
+      send(pending, attempt, out);
+    } else if (attempt.phase() == Phase.READY) {
+      put(pending, attempt, out);
+      postpone(pending, attempt, out);
+    }
+  }
+
+  /** Returns a request's row. Without one, any request but a new one may have been sent before. */
+  private Attempt attemptOf(PendingRequest pending, Output out) {
+    RequestKey key = pending.request().key();
+    for (Attempt row : rowsOf(pending.id())) {
+      if (row.request().equals(key)) {
+        return row;
+      }
+    }
+    return new Attempt(key, Phase.READY, !out.hasCreated(key) && !pending.isPostponed());
+  }
+
+  private void send(PendingRequest pending, Attempt attempt, Output out) {
+    Optional<Instant> end = pending.request().waitsUntil();
+    if (end.isPresent()) {
+      put(pending, attempt.in(Phase.WAITING), Duration.between(out.now(), end.get()), out);
+      return;
+    }
+    if (pending.isPostponed()) {
+      out.persist(List.of(pending.nextAttempt(out.now())));
+    }
+    Receiver receiver = environment.receiverOf(pending.request());
+    out.perform(
+        new Action.Send(receiver, pending.invocation(state.stepOf(pending), attempt.isResent())));
+    if (receiver == Receiver.LOCAL_CALL) {
+      put(pending, attempt.in(Phase.CALLED), out);
+    } else {
+      awaitReply(pending, attempt, state.actionOf(pending).timeout(), out);
+    }
+  }
+
+  /**
+   * Stores that a pivot has not been called, as in a shutdown. Otherwise the next node could not
+   * trust its refusal, and would park the saga.
+   */
+  private void postpone(PendingRequest pending, Attempt attempt, Output out) {
+    if (!mayHaveRun(pending, attempt)
+        && !pending.isPostponed()
+        && state.isPivot(pending)
+        && environment.hasLevel5()) {
+      out.persist(List.of(pending.postponed(out.now())));
+    }
+  }
+
+  // Outcomes
+
+  void handle(PendingRequest pending, CallOutcome outcome, Output out) {
+    Attempt attempt = attemptOf(pending, out);
+    String reason = outcome.reason();
+    switch (outcome.kind()) {
+      case DONE -> end(pending, attempt, pending.done(outcome.result(), out.now()), out);
+      case REFUSED -> end(pending, attempt, refusal(pending, attempt, outcome, out.now()), out);
+      case EXPIRED -> end(pending, attempt, pending.expired(out.now()), out);
+      case UNSTORABLE ->
+          end(pending, attempt, new Saga.SagaParked(pending.id(), reason, out.now()), out);
+      case OPEN -> note(pending, new Setback(Setback.Kind.FAILED, reason));
+      case FAILED ->
+          setBack(pending, attempt.delivered(), new Setback(Setback.Kind.FAILED, reason), out);
+      case UNREADABLE -> setBack(pending, attempt.delivered(), pending.unreadable(reason), out);
+      case NOT_DEPLOYED ->
+          setBack(
+              pending, attempt.delivered(), new Setback(Setback.Kind.NOT_DEPLOYED, reason), out);
+      case ACKNOWLEDGED ->
+          setBack(pending, attempt.delivered(), new Setback(Setback.Kind.DRAINING, reason), out);
+      case NOT_STARTED ->
+          setBack(pending, attempt, new Setback(Setback.Kind.DRAINING, reason), out);
+    }
+  }
+
+  private void end(PendingRequest pending, Attempt attempt, Saga.Event event, Output out) {
+    if (attempt.phase() == Phase.CALLED) {
+      drop(pending.id(), attempt); // There is nothing to withdraw.
+    } else {
+      remove(pending.id(), attempt, out);
+      byParticipant.put(
+          pending.request().participant(), new LastReply(attempt.request().sequence(), out.now()));
+    }
+    out.persist(state.followed(event, pending.saga(), out.now()));
+  }
+
+  /**
+   * A function that checks before it acts may refuse because of its own earlier attempt, such as a
+   * debit that has lowered the balance. Such a refusal leaves the outcome unknown.
+   */
+  private Saga.Event refusal(
+      PendingRequest pending, Attempt attempt, CallOutcome outcome, Instant now) {
+    boolean isInDoubt =
+        !outcome.isConclusive() && mayHaveRun(pending, attempt) && state.mayLeaveEffect(pending);
+    return isInDoubt
+        ? pending.refusedInDoubt(outcome.reason(), now)
+        : pending.refused(outcome.reason(), now);
+  }
+
+  /** Returns whether anything but the open attempt may have reached the receiver. */
+  private static boolean mayHaveRun(PendingRequest pending, Attempt attempt) {
+    return attempt.isResent()
+        || attempt.phase() == Phase.BACKING_OFF
+        || pending.step().attempts() > 1;
+  }
+
+  private void setBack(PendingRequest pending, Attempt attempt, Setback setback, Output out) {
+    boolean isFailure = setback.kind() == Setback.Kind.FAILED;
+    // Otherwise it concerns an attempt that has ended, and must not disturb the backoff.
+    boolean isCurrent = attempt.isOpen() || attempt.phase() == Phase.AWAITING_RESEND;
+    if (isCurrent || (isFailure && attempt.phase() == Phase.BACKING_OFF)) {
+      note(pending, setback);
+    }
+    if (!isCurrent) {
+      return;
+    }
+    if (isFailure && !environment.isShuttingDown()) {
+      failed(pending, out);
+    } else if (setback.needsDeploy() && state.isOverdue(pending)) {
+      giveUp(pending, attempt, out);
+    } else {
+      resendLater(pending, attempt, out);
+    }
+  }
+
+  private void failed(PendingRequest pending, Output out) {
+    RetryPolicy policy = state.actionOf(pending).policy();
+    int attempts = pending.step().attempts();
+    var next = new Attempt(pending.request().key(), Phase.BACKING_OFF, false);
+    if (attempts < policy.maxAttempts()) {
+      put(pending, next, policy.delay(attempts, jitter.getAsDouble()), out);
+    } else {
+      giveUp(pending, next, out);
+    }
+  }
+
+  private void resendLater(PendingRequest pending, Attempt attempt, Output out) {
+    Duration spacing = RESEND_SPACING.multipliedBy(state.table().setbacks().deadLetters());
+    put(pending, attempt.in(Phase.AWAITING_RESEND), RESEND_DELAY.plus(spacing), out);
+    postpone(pending, attempt, out);
+  }
+
+  private void giveUp(PendingRequest pending, Attempt attempt, Output out) {
+    Saga.Event event;
+    if (!mayHaveRun(pending, attempt)) {
+      event = pending.neverCalled(out.now());
+    } else if (state.isOverdue(pending)) {
+      event = pending.overdue(out.now());
+    } else {
+      event = pending.unanswered(state.table().setbacks().of(pending.id()), out.now());
+    }
+    out.persist(state.followed(event, pending.saga(), out.now()));
+  }
+
+  /** Sets what a query says about the saga. A parked one keeps the reason for that. */
+  private void note(PendingRequest pending, Setback setback) {
+    if (pending.saga().isActive()) {
+      state.table().setbacks().add(pending.saga(), setback);
+    }
+  }
+
+  // Timers
+
+  void elapsed(PendingRequest pending, Output out) {
+    Attempt attempt = attemptOf(pending, out);
+    switch (attempt.phase()) {
+      case SENT -> unanswered(pending, attempt, out);
+      case AWAITING_RESEND -> put(pending, attempt.in(Phase.READY), out);
+      case BACKING_OFF -> {
+        out.persist(List.of(pending.nextAttempt(out.now())));
+        put(pending, attempt.in(Phase.READY), out);
+      }
+      case WAITING -> out.persist(state.endOfWait(pending, out.now()));
+      case READY, CALLED -> {} // These have no timer.
+    }
+  }
+
+  /** A long timeout runs in parts, so that a request whose receiver has gone is resent promptly. */
+  private void awaitReply(PendingRequest pending, Attempt attempt, Duration timeout, Output out) {
+    boolean isWatched = environment.receiverOf(pending.request()) != Receiver.EXTERNAL_PARTICIPANT;
+    Duration part = isWatched ? Timers.shorter(timeout, RESEND_DELAY) : timeout;
+    put(
+        pending,
+        new Attempt(attempt.request(), Phase.SENT, attempt.isResent(), timeout.minus(part)),
+        part,
+        out);
+  }
+
+  private void unanswered(PendingRequest pending, Attempt attempt, Output out) {
+    Optional<Setback> obstacle = environment.obstacleTo(pending.request());
+    if (isQueued(pending, out.now())) {
+      awaitReply(pending, attempt, state.actionOf(pending).timeout(), out);
+    } else if (obstacle.isPresent()) {
+      out.perform(new Action.Log(pending.saga(), obstacle.get()));
+      setBack(pending, attempt.delivered(), obstacle.get(), out);
+    } else if (attempt.timeLeft().isPositive()) {
+      awaitReply(pending, attempt, attempt.timeLeft(), out);
+    } else {
+      var timeout = new Setback(Setback.Kind.FAILED, pending.request().describeTimeout());
+      out.perform(new Action.Log(pending.saga(), timeout));
+      // The failure of a function that outlasted its attempt says more than this timeout.
+      var earlier =
+          state.table().setbacks().of(pending.id()).filter(it -> it.kind() == Setback.Kind.FAILED);
+      setBack(pending, attempt.delivered(), earlier.orElse(timeout), out);
+    }
+  }
+
+  /**
+   * Returns whether a participant is still answering earlier requests, so that a retry would only
+   * lengthen its backlog. Those are finite, so a lost request still times out.
+   */
+  private boolean isQueued(PendingRequest pending, Instant now) {
+    Step.Action action = state.actionOf(pending);
+    LastReply last = byParticipant.get(pending.request().participant());
+    return last != null
+        && action.hasDefaultRetry()
+        && environment.receiverOf(pending.request()) == Receiver.HOSTED_PARTICIPANT
+        && last.sequence() < pending.request().key().sequence()
+        && Duration.between(last.at(), now).abs().compareTo(action.timeout()) < 0;
+  }
+
+  // The table
+
+  List<Attempt> rowsOf(RequestKey saga) {
+    return bySaga.getOrDefault(saga, List.of());
+  }
+
+  Stream<Attempt> rows() {
+    return bySaga.values().stream().flatMap(List::stream);
+  }
+
+  void removeAll(RequestKey saga, Output out) {
+    rowsOf(saga).forEach(it -> remove(saga, it, out));
+  }
+
+  /** Returns empty if the request has ended, or this build lacks its saga's version. */
+  private Optional<PendingRequest> runnable(RequestKey request) {
+    return state
+        .table()
+        .asked(request)
+        .filter(it -> it.step().status().inFlight() && state.definition(it.saga()).isPresent());
+  }
+
+  private void put(PendingRequest pending, Attempt next, Duration timer, Output out) {
+    put(pending, next, out);
+    timers.start(next.phase().timer().orElseThrow(), next.request(), timer, out);
+  }
+
+  private void put(PendingRequest pending, Attempt next, Output out) {
+    Attempt before = attemptOf(pending, out);
+    cancelTimer(before, out);
+    var rows = new ArrayList<>(rowsOf(pending.id()));
+    rows.remove(before);
+    rows.add(next);
+    rows.sort(Comparator.comparingLong(it -> it.request().sequence()));
+    bySaga.put(pending.id(), List.copyOf(rows));
+  }
+
+  private void remove(RequestKey saga, Attempt row, Output out) {
+    drop(saga, row);
+    cancelTimer(row, out);
+    if (row.phase() != Phase.WAITING) {
+      out.perform(new Action.Withdraw(row.request()));
+    }
+  }
+
+  private void drop(RequestKey saga, Attempt row) {
+    var rows = new ArrayList<>(rowsOf(saga));
+    rows.remove(row);
+    bySaga.compute(saga, (id, before) -> rows.isEmpty() ? null : List.copyOf(rows));
+  }
+
+  private void cancelTimer(Attempt row, Output out) {
+    row.phase().timer().ifPresent(it -> timers.cancel(it, row.request(), out));
+  }
+}

@@ -1,0 +1,31 @@
+package dev.troupe.transactions.saga;
+
+import dev.troupe.core.Wire;
+import dev.troupe.core.idempotent.RequestKey;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apiguardian.api.API;
+
+/**
+ * What an operator can do to a saga now.
+ *
+ * @param signals the names of the waits that would accept a signal
+ * @param done the names of the steps that can be settled as done
+ * @param undone the names of the steps that can be settled as undone
+ */
+@API(status = API.Status.INTERNAL)
+public record Remedies(
+    boolean stop,
+    boolean cancel,
+    boolean resume,
+    boolean abandon,
+    List<String> signals,
+    List<String> done,
+    List<String> undone)
+    implements Wire {
+  public static final Remedies NONE =
+      new Remedies(false, false, false, false, List.of(), List.of(), List.of());
+
+  /** Asks a shard. One of version 0.5 does not reply. */
+  public record GetRemedies(RequestKey id, ActorRef<Remedies> replyTo) implements Saga.Input {}
+}
