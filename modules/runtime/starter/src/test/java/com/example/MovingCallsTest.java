@@ -6,6 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
@@ -175,6 +176,34 @@ class MovingCallsTest {
             });
     assertThat(outcomesWhileTheServiceMoves(order, cards)).containsOnly(SagaStatus.COMPLETED);
     assertThat(charges).hasSize(WAVE).allMatch(it -> it.endsWith("/charge/charge"));
+  }
+
+  @Test
+  void slowRefusalOfAPivotOnAnotherNodeIsNotInDoubt() {
+    var order = SagaDefinition.named("order", 1).pivot(Step.of("cards", "charge")).build();
+    SagaService<Integer> cards = SagaService.blocking((call, seconds) -> decline(seconds));
+    assertThat(outcomesWhileTheServiceMoves(order, cards)).containsOnly(SagaStatus.COMPENSATED);
+  }
+
+  /** Some calls are open, and the others wait for a permit. None has an unknown outcome. */
+  @Test
+  void pivotsThatAreRefusedDuringAShutdownParkNoSaga() {
+    var flow = new SagaFlow<>("order", 1, Integer.class);
+    flow.step("charge", it -> decline(it.data())).withConcurrency(3).asPivot();
+    try (var sim =
+        Simulation.seeded(1).config(SETTINGS).nodes(3, node -> Behaviors.empty()).start()) {
+      sim.eventually(ofMinutes(1), "a cluster", sim.cluster()::isWhole);
+      sim.nodes().forEach(node -> node.call("define", it -> Transactions.get(it).sagas(flow)));
+      var outcomes = place(sim.runFor(ofSeconds(30)), "a", 10);
+      sim.node("n2").stop();
+      sim.eventually(ofMinutes(3), "all finish", () -> outcomes.size() == WAVE);
+      assertThat(outcomes).containsOnly(SagaStatus.COMPENSATED);
+    }
+  }
+
+  private static void decline(int seconds) throws InterruptedException {
+    Thread.sleep(ofSeconds(seconds));
+    throw new RejectedException("declined");
   }
 
   private List<SagaStatus> outcomesWhileTheServiceMoves(

@@ -5,15 +5,11 @@ import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.saga.Attempt.Phase;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.DoubleSupplier;
-import java.util.stream.Stream;
 
 /**
  * Decides when a request is sent, sent again, and given up. It has one {@link Attempt} for each
@@ -31,7 +27,7 @@ import java.util.stream.Stream;
  *       saga. It is resent at once; see {@link #attemptOf}.
  * </ol>
  *
- * <p>It is given up after the last attempt of its policy, or as soon as no attempt is open and its
+ * <p>It is given up after the last attempt of its policy, or instead of a further attempt if its
  * saga is compensated anyway. Its outcome is then unknown, and the planner decides what follows.
  */
 final class Attempts {
@@ -44,15 +40,15 @@ final class Attempts {
 
   private final SagaState state;
   private final ShardEnvironment environment;
-  private final Timers timers;
+  private final AttemptRows rows;
   private final DoubleSupplier jitter;
-  private final Map<RequestKey, List<Attempt>> bySaga = new LinkedHashMap<>();
+
   private final Map<String, LastReply> byParticipant = new TreeMap<>();
 
-  Attempts(SagaState state, Timers timers, DoubleSupplier jitter) {
+  Attempts(SagaState state, AttemptRows rows, DoubleSupplier jitter) {
     this.state = state;
     this.environment = state.environment();
-    this.timers = timers;
+    this.rows = rows;
     this.jitter = jitter;
   }
 
@@ -64,20 +60,30 @@ final class Attempts {
    */
   void follow(RequestKey saga, boolean maySend, Output out) {
     List<RequestKey> awaited = state.table().awaited(saga);
-    for (Attempt row : rowsOf(saga)) {
+    for (Attempt row : rows.of(saga)) {
       if (!awaited.contains(row.request())) {
-        remove(saga, row, out);
+        rows.remove(saga, row.request(), out);
+        out.perform(new Action.Withdraw(row.request()));
       }
     }
     for (RequestKey request : awaited) {
-      runnable(request).ifPresent(it -> follow(it, attemptOf(it, out), maySend, out));
+      state
+          .table()
+          .asked(request)
+          .filter(it -> it.step().status().inFlight() && state.definition(it.saga()).isPresent())
+          .ifPresent(it -> follow(it, attemptOf(it, out), maySend, out));
     }
   }
 
   private void follow(PendingRequest pending, Attempt attempt, boolean maySend, Output out) {
     boolean isActive = pending.saga().isActive();
-    // A resent attempt is never needless: only it can reveal what its predecessor has done.
-    boolean isNeedless = isActive && !attempt.isResent() && state.isCompensatedAnyway(pending);
+    // Only a resent call can reveal what its predecessor has done, and a message can still be
+    // answered during its backoff.
+    boolean isNeedless =
+        isActive
+            && !attempt.isResent()
+            && state.isCompensatedAnyway(pending)
+            && state.isCall(pending.request());
     if (!isActive || (isNeedless && attempt.phase() == Phase.CALLED)) {
       out.perform(new Action.Withdraw(attempt.request()));
     }
@@ -86,7 +92,7 @@ final class Attempts {
     } else if (attempt.phase() == Phase.READY && isActive && maySend) {
       send(pending, attempt, out);
     } else if (attempt.phase() == Phase.READY) {
-      put(pending, attempt, out);
+      rows.put(pending.id(), attempt, out);
       postpone(pending, attempt, out);
     }
   }
@@ -94,18 +100,16 @@ final class Attempts {
   /** Returns a request's row. Without one, any request but a new one may have been sent before. */
   private Attempt attemptOf(PendingRequest pending, Output out) {
     RequestKey key = pending.request().key();
-    for (Attempt row : rowsOf(pending.id())) {
-      if (row.request().equals(key)) {
-        return row;
-      }
-    }
-    return new Attempt(key, Phase.READY, !out.hasCreated(key) && !pending.isPostponed());
+    return rows.find(pending.id(), key)
+        .orElseGet(
+            () -> new Attempt(key, Phase.READY, !out.hasCreated(key) && !pending.isPostponed()));
   }
 
   private void send(PendingRequest pending, Attempt attempt, Output out) {
     Optional<Instant> end = pending.request().waitsUntil();
     if (end.isPresent()) {
-      put(pending, attempt.in(Phase.WAITING), Duration.between(out.now(), end.get()), out);
+      rows.put(
+          pending.id(), attempt.in(Phase.WAITING), Duration.between(out.now(), end.get()), out);
       return;
     }
     if (pending.isPostponed()) {
@@ -115,7 +119,7 @@ final class Attempts {
     out.perform(
         new Action.Send(receiver, pending.invocation(state.stepOf(pending), attempt.isResent())));
     if (receiver == Receiver.LOCAL_CALL) {
-      put(pending, attempt.in(Phase.CALLED), out);
+      rows.put(pending.id(), attempt.in(Phase.CALLED), out);
     } else {
       awaitReply(pending, attempt, state.actionOf(pending).timeout(), out);
     }
@@ -143,8 +147,7 @@ final class Attempts {
       case DONE -> end(pending, attempt, pending.done(outcome.result(), out.now()), out);
       case REFUSED -> end(pending, attempt, refusal(pending, attempt, outcome, out.now()), out);
       case EXPIRED -> end(pending, attempt, pending.expired(out.now()), out);
-      case UNSTORABLE ->
-          end(pending, attempt, new Saga.SagaParked(pending.id(), reason, out.now()), out);
+      case UNSTORABLE -> end(pending, attempt, pending.saga().parked(reason, out.now()), out);
       case OPEN -> note(pending, new Setback(Setback.Kind.FAILED, reason));
       case FAILED ->
           setBack(pending, attempt.delivered(), new Setback(Setback.Kind.FAILED, reason), out);
@@ -160,10 +163,9 @@ final class Attempts {
   }
 
   private void end(PendingRequest pending, Attempt attempt, Saga.Event event, Output out) {
-    if (attempt.phase() == Phase.CALLED) {
-      drop(pending.id(), attempt); // There is nothing to withdraw.
-    } else {
-      remove(pending.id(), attempt, out);
+    rows.remove(pending.id(), attempt.request(), out);
+    if (attempt.phase() != Phase.CALLED) {
+      out.perform(new Action.Withdraw(attempt.request())); // A copy may still be buffered.
       byParticipant.put(
           pending.request().participant(), new LastReply(attempt.request().sequence(), out.now()));
     }
@@ -213,8 +215,8 @@ final class Attempts {
     RetryPolicy policy = state.actionOf(pending).policy();
     int attempts = pending.step().attempts();
     var next = new Attempt(pending.request().key(), Phase.BACKING_OFF, false);
-    if (attempts < policy.maxAttempts()) {
-      put(pending, next, policy.delay(attempts, jitter.getAsDouble()), out);
+    if (attempts < policy.maxAttempts() && !state.isCompensatedAnyway(pending)) {
+      rows.put(pending.id(), next, policy.delay(attempts, jitter.getAsDouble()), out);
     } else {
       giveUp(pending, next, out);
     }
@@ -222,7 +224,7 @@ final class Attempts {
 
   private void resendLater(PendingRequest pending, Attempt attempt, Output out) {
     Duration spacing = RESEND_SPACING.multipliedBy(state.table().setbacks().deadLetters());
-    put(pending, attempt.in(Phase.AWAITING_RESEND), RESEND_DELAY.plus(spacing), out);
+    rows.put(pending.id(), attempt.in(Phase.AWAITING_RESEND), RESEND_DELAY.plus(spacing), out);
     postpone(pending, attempt, out);
   }
 
@@ -251,13 +253,19 @@ final class Attempts {
     Attempt attempt = attemptOf(pending, out);
     switch (attempt.phase()) {
       case SENT -> unanswered(pending, attempt, out);
-      case AWAITING_RESEND -> put(pending, attempt.in(Phase.READY), out);
-      case BACKING_OFF -> {
-        out.persist(List.of(pending.nextAttempt(out.now())));
-        put(pending, attempt.in(Phase.READY), out);
-      }
+      case AWAITING_RESEND -> rows.put(pending.id(), attempt.in(Phase.READY), out);
+      case BACKING_OFF -> retry(pending, attempt, out);
       case WAITING -> out.persist(state.endOfWait(pending, out.now()));
       case READY, CALLED -> {} // These have no timer.
+    }
+  }
+
+  private void retry(PendingRequest pending, Attempt attempt, Output out) {
+    if (state.isCompensatedAnyway(pending)) {
+      giveUp(pending, attempt, out);
+    } else {
+      out.persist(List.of(pending.nextAttempt(out.now())));
+      rows.put(pending.id(), attempt.in(Phase.READY), out);
     }
   }
 
@@ -265,8 +273,8 @@ final class Attempts {
   private void awaitReply(PendingRequest pending, Attempt attempt, Duration timeout, Output out) {
     boolean isWatched = environment.receiverOf(pending.request()) != Receiver.EXTERNAL_PARTICIPANT;
     Duration part = isWatched ? Timers.shorter(timeout, RESEND_DELAY) : timeout;
-    put(
-        pending,
+    rows.put(
+        pending.id(),
         new Attempt(attempt.request(), Phase.SENT, attempt.isResent(), timeout.minus(part)),
         part,
         out);
@@ -303,60 +311,5 @@ final class Attempts {
         && environment.receiverOf(pending.request()) == Receiver.HOSTED_PARTICIPANT
         && last.sequence() < pending.request().key().sequence()
         && Duration.between(last.at(), now).abs().compareTo(action.timeout()) < 0;
-  }
-
-  // The table
-
-  List<Attempt> rowsOf(RequestKey saga) {
-    return bySaga.getOrDefault(saga, List.of());
-  }
-
-  Stream<Attempt> rows() {
-    return bySaga.values().stream().flatMap(List::stream);
-  }
-
-  void removeAll(RequestKey saga, Output out) {
-    rowsOf(saga).forEach(it -> remove(saga, it, out));
-  }
-
-  /** Returns empty if the request has ended, or this build lacks its saga's version. */
-  private Optional<PendingRequest> runnable(RequestKey request) {
-    return state
-        .table()
-        .asked(request)
-        .filter(it -> it.step().status().inFlight() && state.definition(it.saga()).isPresent());
-  }
-
-  private void put(PendingRequest pending, Attempt next, Duration timer, Output out) {
-    put(pending, next, out);
-    timers.start(next.phase().timer().orElseThrow(), next.request(), timer, out);
-  }
-
-  private void put(PendingRequest pending, Attempt next, Output out) {
-    Attempt before = attemptOf(pending, out);
-    cancelTimer(before, out);
-    var rows = new ArrayList<>(rowsOf(pending.id()));
-    rows.remove(before);
-    rows.add(next);
-    rows.sort(Comparator.comparingLong(it -> it.request().sequence()));
-    bySaga.put(pending.id(), List.copyOf(rows));
-  }
-
-  private void remove(RequestKey saga, Attempt row, Output out) {
-    drop(saga, row);
-    cancelTimer(row, out);
-    if (row.phase() != Phase.WAITING) {
-      out.perform(new Action.Withdraw(row.request()));
-    }
-  }
-
-  private void drop(RequestKey saga, Attempt row) {
-    var rows = new ArrayList<>(rowsOf(saga));
-    rows.remove(row);
-    bySaga.compute(saga, (id, before) -> rows.isEmpty() ? null : List.copyOf(rows));
-  }
-
-  private void cancelTimer(Attempt row, Output out) {
-    row.phase().timer().ifPresent(it -> timers.cancel(it, row.request(), out));
   }
 }

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * stop any unfinished saga, which parks it, and can then settle steps by hand, and resume or
  * abandon it.
  */
-record Interventions(SagaState state, Attempts attempts, Instant now) {
+record Interventions(SagaState state, AttemptRows attempts, Instant now) {
 
   Decision<Reply> decide(Intervention command) {
     Optional<Progress> saga = state.table().find(command.id());
@@ -61,13 +61,15 @@ record Interventions(SagaState state, Attempts attempts, Instant now) {
   }
 
   private Decision<Reply> stop(Progress saga, Intervention.Stop command) {
-    if (!saga.isActive()) {
-      return only(acceptedIf(saga.status() == SagaStatus.PARKED));
+    if (saga.status().ended() || saga.isStopped()) {
+      return only(acceptedIf(saga.isStopped()));
     }
     String was = state.table().setbacks().explained(saga).note();
     String reason =
-        "stopped by %s: %s%s"
-            .formatted(command.by(), command.reason(), was.isEmpty() ? "" : " (was: " + was + ")");
+        Progress.STOPPED
+            + "%s: %s%s"
+                .formatted(
+                    command.by(), command.reason(), was.isEmpty() ? "" : " (was: " + was + ")");
     return accept(List.of(new Saga.SagaParked(saga.id(), Saga.cut(reason), now)));
   }
 
@@ -99,7 +101,7 @@ record Interventions(SagaState state, Attempts attempts, Instant now) {
             command.isDone()
                 ? List.of(new Saga.StepDone(saga.id(), step.name(), command.result(), now))
                 : undone(saga, step, note));
-    events.add(new Saga.SagaParked(saga.id(), note, now));
+    events.add(saga.parked(note, now));
     return accept(events);
   }
 
@@ -136,11 +138,10 @@ record Interventions(SagaState state, Attempts attempts, Instant now) {
       return Verdict.CANNOT_SETTLE;
     }
     boolean isOpen =
-        attempts.rowsOf(saga.id()).stream()
-            .anyMatch(
-                it ->
-                    it.isOpen()
-                        && step.request().map(Request::key).equals(Optional.of(it.request())));
+        step.request()
+            .flatMap(it -> attempts.find(saga.id(), it.key()))
+            .filter(Attempt::isOpen)
+            .isPresent();
     return isOpen ? Verdict.ATTEMPT_OPEN : Verdict.ACCEPTED;
   }
 
@@ -231,7 +232,7 @@ record Interventions(SagaState state, Attempts attempts, Instant now) {
     Optional<Plan> parked =
         state.definition(saga).filter(any -> saga.status() == SagaStatus.PARKED);
     return new Remedies(
-        saga.isActive(),
+        !saga.status().ended() && !saga.isStopped(),
         !cancel(saga, "").events().isEmpty(),
         parked.filter(it -> wouldContinue(saga, it)).isPresent(),
         state.table().setbacks().isDeadLetter(saga.id()),

@@ -120,7 +120,8 @@ record LateSuccesses(SagaState state, Instant now) {
   }
 
   private List<Event> parkedForItsResult(LateSuccess success) {
-    return List.of(new Saga.SagaParked(success.saga(), success.outcome().reason(), now));
+    return List.of(
+        state.table().find(success.saga()).orElseThrow().parked(success.outcome().reason(), now));
   }
 
   /** Parks a saga that has only late results, and so runs nothing if it is resumed. */
@@ -203,9 +204,9 @@ record LateSuccesses(SagaState state, Instant now) {
    * Updates the reason of a parked saga, or continues it if the late step was its only obstacle.
    */
   private List<Event> reconsider(Progress saga) {
-    return saga.inFlight().isEmpty()
+    return saga.inFlight().isEmpty() && !saga.isStopped()
         ? state.followed(new Saga.SagaTurned(saga.id(), saga.note(), now), saga, now)
-        : List.of(new Saga.SagaParked(saga.id(), reason(saga, saga.note()), now));
+        : List.of(saga.parked(reason(saga, saga.note()), now));
   }
 
   /**
@@ -229,6 +230,11 @@ record LateSuccesses(SagaState state, Instant now) {
             steps,
             Optional.empty(),
             saga.started()));
+    resident.stream()
+        .flatMap(it -> it.steps().stream())
+        .filter(Rounds::isKeptSignal)
+        .forEach(
+            it -> events.add(new Saga.StepDone(saga.id(), it.name(), it.results(), it.since())));
     events.add(new Saga.SagaTurned(saga.id(), saga.note(), saga.since()));
     for (String name : steps) {
       StepProgress step =

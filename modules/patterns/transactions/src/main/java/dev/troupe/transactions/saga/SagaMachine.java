@@ -27,6 +27,7 @@ final class SagaMachine {
   private final SagaState state;
   private final Timers timers;
   private final Recovery recovery;
+  private final AttemptRows rows;
   private final Attempts attempts;
   private final HeldSignals signals;
   private Mode mode = Mode.PAUSED;
@@ -41,7 +42,8 @@ final class SagaMachine {
     this.state = state;
     this.timers = timers;
     this.recovery = recovery;
-    this.attempts = new Attempts(state, timers, jitter);
+    this.rows = new AttemptRows(timers);
+    this.attempts = new Attempts(state, rows, jitter);
     this.signals = new HeldSignals(state);
   }
 
@@ -70,7 +72,7 @@ final class SagaMachine {
       case Input.Passivated it -> release(it.saga(), out);
     }
     recovery.next().forEach(it -> out.perform(new Action.Enqueue(new Input.Recover(it))));
-    if (mode == Mode.DRAINING && attempts.rows().noneMatch(Attempt::isOpen)) {
+    if (mode == Mode.DRAINING && rows.all().noneMatch(Attempt::isOpen)) {
       out.perform(new Action.Drained());
     }
     return out;
@@ -199,7 +201,7 @@ final class SagaMachine {
   private void recover(RequestKey saga, Output out) {
     out.persist(state.recovered(saga, out.now()));
     follow(saga, out);
-    if (attempts.rowsOf(saga).stream().anyMatch(it -> it.phase() == Attempt.Phase.SENT)) {
+    if (rows.of(saga).stream().anyMatch(it -> it.phase() == Attempt.Phase.SENT)) {
       timers.start(Timer.Kind.PERMIT, saga, recovery.timeout(), out);
     } else {
       recovery.release(saga);
@@ -209,7 +211,7 @@ final class SagaMachine {
   /** Leaves only the open calls, which the shard's successor adopts. */
   private void drain(Output out) {
     mode = Mode.DRAINING;
-    attempts.rows().forEach(it -> out.perform(new Action.Withdraw(it.request())));
+    rows.all().forEach(it -> out.perform(new Action.Withdraw(it.request())));
   }
 
   private void continueWaiting(Progress saga, Output out) {
@@ -219,7 +221,7 @@ final class SagaMachine {
   }
 
   private void release(RequestKey saga, Output out) {
-    attempts.removeAll(saga, out);
+    rows.of(saga).forEach(it -> rows.remove(saga, it.request(), out));
     signals.drop(saga);
     timers.cancel(Timer.Kind.DEADLINE, saga, out);
   }
@@ -227,7 +229,7 @@ final class SagaMachine {
   // Queries
 
   Interventions interventions(Instant now) {
-    return new Interventions(state, attempts, now);
+    return new Interventions(state, rows, now);
   }
 
   boolean owns(SagaState other) {
@@ -239,7 +241,7 @@ final class SagaMachine {
   }
 
   Stream<Attempt> attempts() {
-    return attempts.rows();
+    return rows.all();
   }
 
   Optional<Instant> nextDueTime() {

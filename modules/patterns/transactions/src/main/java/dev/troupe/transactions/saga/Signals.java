@@ -56,7 +56,7 @@ record Signals(SagaState state, Instant now) {
     } else if (wait.results().has(LocalStep.JSON)
         || Rounds.keptValue(saga, wait.name()).isPresent()) {
       return Verdict.TOO_EARLY;
-    } else if (!wait.failed() && !hasTimedOut(wait)) {
+    } else if (!wait.failed() && !hasTimedOut(saga, wait)) {
       return Verdict.ACCEPTED;
     }
     return state
@@ -79,7 +79,7 @@ record Signals(SagaState state, Instant now) {
         status == StepStatus.DONE
             ? Rounds.keep(saga, wait, value, now)
             : new Saga.StepDone(saga.id(), wait, value, now));
-    if (status == StepStatus.REFUSED) {
+    if (status == StepStatus.REFUSED && !saga.isStopped()) {
       events.add(new Saga.SagaResumed(saga.id(), "the " + LocalStep.label(wait), List.of(), now));
     }
     return state.followed(events, saga, now);
@@ -101,7 +101,7 @@ record Signals(SagaState state, Instant now) {
   List<Saga.Event> passedTimeout(RequestKey id) {
     return state.table().awaited(id).stream()
         .flatMap(it -> state.table().asked(it).stream())
-        .filter(it -> hasTimedOut(it.step()))
+        .filter(it -> hasTimedOut(it.saga(), it.step()))
         .filter(
             wait ->
                 state
@@ -112,8 +112,14 @@ record Signals(SagaState state, Instant now) {
         .toList();
   }
 
-  private boolean hasTimedOut(StepProgress wait) {
-    return wait.waitsUntil().filter(it -> !now.isBefore(it)).isPresent();
+  /** In a parked saga, the end of a wait can be known before the wait has begun. */
+  private boolean hasTimedOut(Progress saga, StepProgress wait) {
+    Optional<Instant> end =
+        wait.status() != StepStatus.PENDING
+            ? wait.waitsUntil()
+            : StepNames.find(LocalStep.TIME + wait.name(), saga.stepNames())
+                .flatMap(it -> LocalStep.Wait.instantIn(saga.step(it).results()));
+    return end.filter(it -> !now.isBefore(it)).isPresent();
   }
 
   /**

@@ -25,6 +25,7 @@ final class ShardDriver {
   final SagaSettings settings;
   final List<Event> events = new ArrayList<>();
   Definitions definitions;
+  ShardEnvironment environment = ShardEnvironment.LOW_LEVEL;
   SagaState state;
   Instant now = START;
   private final List<Timer> timers = new ArrayList<>();
@@ -184,7 +185,7 @@ final class ShardDriver {
   }
 
   SagaState replayed(List<Event> history, Definitions known) {
-    var fresh = new SagaState(settings, known, CLIENT, Optional.empty());
+    var fresh = new SagaState(settings, known, CLIENT, Optional.empty(), environment);
     history.forEach(fresh::apply);
     return fresh;
   }

@@ -2,6 +2,7 @@ package dev.troupe.transactions.typedsaga;
 
 import static dev.troupe.transactions.saga.SagaStatus.ABANDONED;
 import static dev.troupe.transactions.saga.SagaStatus.COMPENSATED;
+import static dev.troupe.transactions.saga.SagaStatus.COMPLETED;
 import static dev.troupe.transactions.saga.SagaStatus.PARKED;
 import static dev.troupe.transactions.saga.SagaStatus.RUNNING;
 import static dev.troupe.transactions.typedsaga.SagasTest.call;
@@ -304,11 +305,11 @@ class LateSuccessTest extends OneNodeOfSagas {
             })
         .asPivot();
     start(1);
-    assertThat(after(ofMinutes(21), 0).note()).contains("'charge' has succeeded", "by hand");
+    var saga = after(ofMinutes(21), 0);
+    assertThat(saga.status()).isEqualTo(PARKED);
+    assertThat(saga.steps().getFirst().status()).isEqualTo(StepStatus.DONE);
     resume();
-    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(PARKED);
-    call(sim, it -> sagas.deadLetterQueue().drop("0"));
-    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(ABANDONED);
+    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(COMPLETED);
   }
 
   @ParameterizedTest

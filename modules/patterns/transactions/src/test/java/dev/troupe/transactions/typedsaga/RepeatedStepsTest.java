@@ -26,14 +26,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Steps for each element of a list, and steps that are repeated. */
 @Tag("sweep")
 class RepeatedStepsTest extends OneNodeOfSagas {
-  private static final Signal<String> PAID = new Signal<>("paid", String.class);
+  private static final Signal<Payment> PAID = new Signal<>("paid", Payment.class);
 
   private static List<Integer> upTo(int count) {
     return IntStream.range(0, count).boxed().toList();
   }
 
   private Object signal(String value) {
-    return SagasTest.call(sim, it -> sagas.signal("0", PAID, value));
+    return SagasTest.call(sim, it -> sagas.signal("0", PAID, new Payment(value)));
   }
 
   @Test
@@ -139,7 +139,8 @@ class RepeatedStepsTest extends OneNodeOfSagas {
   @Test
   void signalBetweenTwoWaitsCountsForTheNextRoundAndItsRetryForNone() {
     var paid = flow.awaitOptional(PAID, ofMinutes(10));
-    flow.step("book", it -> slowly(ofMinutes(1), it.find(paid).orElse("nothing"))).leavingNothing();
+    flow.step("book", it -> slowly(ofMinutes(1), it.find(paid).map(Payment::id).orElse("nothing")))
+        .leavingNothing();
     flow.repeatFrom(paid, it -> true);
     start(1);
     sim.runFor(ofSeconds(630));
@@ -159,7 +160,7 @@ class RepeatedStepsTest extends OneNodeOfSagas {
   void signalOutlastsARoundThatSkipsItsWaitAndASecondOneInTheLastRoundIsIgnored() {
     var work = flow.step("work", it -> slowly(ofSeconds(10), "work")).leavingNothing();
     var paid = flow.awaitOptional(PAID, ofMinutes(10)).onlyIf(it -> it.round() > 1);
-    flow.step("book", it -> slowly(ofSeconds(10), it.find(paid).orElse("nothing")))
+    flow.step("book", it -> slowly(ofSeconds(10), it.find(paid).map(Payment::id).orElse("nothing")))
         .leavingNothing();
     flow.repeatFrom(work, it -> it.round() < 2);
     start(1);
@@ -240,21 +241,8 @@ class RepeatedStepsTest extends OneNodeOfSagas {
     assertThat(calls).containsExactly("p1");
   }
 
-  record Route(List<String> stops) {}
-
-  /** If that class gained a field, a signal that is sent again would look like a new one. */
   @Test
-  void repeatedWaitForAnOwnClassWithoutAnIdIsInvalid() {
-    flow.sleep("valid", ofDays(1));
-    start(0);
-    var tours = new SagaFlow<>("tours", 1, Integer.class);
-    tours.repeatFrom(tours.await(new Signal<>("route", Route.class), ofDays(1)), it -> true);
-
-    assertThatThrownBy(tours::build).hasMessageContainingAll("Route", "Signal.Identified");
-  }
-
-  @Test
-  void signalsThatDifferOnlyInTheOrderOfAListBothCount() {
+  void eachStartWithASignalCountsOnce() {
     var signal = new Signal<>("route", String[].class);
     var route = flow.await(signal, ofDays(1));
     flow.step("drive", it -> calls.add("" + List.of(it.get(route)))).leavingNothing();
@@ -266,17 +254,19 @@ class RepeatedStepsTest extends OneNodeOfSagas {
     }
     sim.runFor(ofSeconds(1));
 
-    assertThat(calls).containsExactly("[a, b]", "[b, a]");
+    assertThat(calls).containsExactly("[a, b]", "[b, a]", "[a, b]");
   }
 
   @Test
   void startWithASignalIsStoredBeforeTheWaitCanEnd() {
     var paid = flow.await(PAID, it -> ofSeconds(0));
-    flow.step("ship", it -> calls.add(it.get(paid))).asPivot();
+    flow.step("ship", it -> calls.add(it.get(paid).id())).asPivot();
     start(0);
 
     for (int attempt = 0; attempt < 2; attempt++) {
-      assertThat(SagasTest.call(sim, it -> sagas.startWithSignal("0", 0, PAID, "webhook")))
+      assertThat(
+              SagasTest.call(
+                  sim, it -> sagas.startWithSignal("0", 0, PAID, new Payment("webhook"))))
           .isEqualTo(ACCEPTED);
     }
     SagasTest.call(sim, it -> sagas.start("0", 0));

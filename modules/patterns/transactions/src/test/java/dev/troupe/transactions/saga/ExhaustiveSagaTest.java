@@ -1,0 +1,163 @@
+package dev.troupe.transactions.saga;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.transactions.typedsaga.FlowStep;
+import dev.troupe.transactions.typedsaga.SagaFlow;
+import dev.troupe.transactions.typedsaga.Signal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs the real {@link SagaMachine} through every order of events, for small flows that cover each
+ * kind of step. The bound is the number of faults in a run: see {@link World.Cost}.
+ */
+class ExhaustiveSagaTest {
+  private static final Signal<Boolean> PAID = new Signal<>("paid", Boolean.class);
+  private static final RetryPolicy TWICE = RetryPolicy.DEFAULT.withMaxAttempts(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration DAY = Duration.ofDays(1);
+
+  @ParameterizedTest
+  @MethodSource("flows")
+  void everyRunWithTwoFaultsKeepsThePromises(CheckedFlow flow) {
+    check(flow, 2);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @MethodSource("flows")
+  void everyRunWithMoreFaultsKeepsThePromises(CheckedFlow flow) {
+    check(flow, Integer.getInteger("troupe.faults", 3));
+  }
+
+  private static void check(CheckedFlow flow, int faults) {
+    var space = new StateSpace(flow, faults);
+
+    System.out.printf("%s, up to %d faults: %d states%n", flow, faults, space.size());
+    assertThat(space.statuses())
+        .contains(
+            SagaStatus.COMPLETED, SagaStatus.COMPENSATED, SagaStatus.PARKED, SagaStatus.ABANDONED);
+  }
+
+  static Stream<CheckedFlow> flows() {
+    return Stream.of(
+        flow(
+            "functions",
+            List.of("debit", "ship", "mail"),
+            it -> {
+              compensated(it.deadline(DAY), "debit");
+              function(it, "ship").asPivot();
+              function(it, "mail");
+            }),
+        flow("participants", List.of("reserve", "confirm"), it -> messages(it, "participant")),
+        flow("services", List.of("reserve", "confirm"), it -> messages(it, "service")),
+        flow(
+            "parallel",
+            List.of("flight", "hotel"),
+            it -> it.together(compensated(it, "flight"), compensated(it, "hotel"))),
+        flow(
+            "list",
+            List.of("line[0]", "line[1]"),
+            it -> compensated(it, "line").forEach(Integer.class, any -> List.of())),
+        flow(
+            "condition-and-sleep",
+            List.of("debit"),
+            it -> {
+              compensated(it, "insure").onlyIf(any -> false);
+              compensated(it, "debit");
+              it.sleep("pause", DAY);
+            }),
+        withSignals(
+            "wait",
+            1,
+            Optional.of(CheckedFlow.DUE),
+            List.of("book"),
+            it -> {
+              it.awaitUntil(PAID, any -> CheckedFlow.DUE);
+              compensated(it, "book");
+            }),
+        withSignals(
+            "optional-wait",
+            1,
+            Optional.of(CheckedFlow.DUE),
+            List.of("book"),
+            it -> {
+              it.awaitOptional(PAID, DAY);
+              compensated(it, "book");
+            }),
+        withSignals(
+            "wait-after-pivot",
+            1,
+            Optional.empty(),
+            List.of("send", "book"),
+            it -> {
+              function(it, "send").asPivot();
+              it.awaitUntil(PAID, any -> CheckedFlow.DUE);
+              function(it, "book");
+            }),
+        withSignals(
+            "loop",
+            3,
+            Optional.empty(),
+            List.of("book", "book#2"),
+            it -> {
+              var paid = it.awaitOptional(PAID, DAY);
+              compensated(it, "book");
+              it.repeatFrom(paid, any -> true);
+            }),
+        withSignals(
+            "loop-after-pivot",
+            2,
+            Optional.empty(),
+            List.of("ship", "book", "book#2"),
+            it -> {
+              function(it, "ship").asPivot();
+              var paid = it.await(PAID, DAY);
+              function(it, "book");
+              it.repeatFrom(paid, any -> true);
+            }));
+  }
+
+  private static CheckedFlow flow(
+      String name, List<String> effects, Consumer<SagaFlow<String>> steps) {
+    return withSignals(name, 0, Optional.empty(), effects, steps);
+  }
+
+  /** The functions of the flow are never called: {@link WorldReceivers} stands for them. */
+  private static CheckedFlow withSignals(
+      String name,
+      int signals,
+      Optional<Instant> due,
+      List<String> effects,
+      Consumer<SagaFlow<String>> steps) {
+    var flow = new SagaFlow<>(name, 1, String.class);
+    steps.accept(flow);
+    return new CheckedFlow(flow.build(), effects, signals, due);
+  }
+
+  private static FlowStep<String, Integer> function(SagaFlow<String> flow, String name) {
+    return flow.step(name, Integer.class, it -> 1).retried(TWICE, TIMEOUT);
+  }
+
+  private static FlowStep<String, Integer> compensated(SagaFlow<String> flow, String name) {
+    return function(flow, name).compensatedBy((it, result) -> {});
+  }
+
+  private static void messages(SagaFlow<String> flow, String receiver) {
+    flow.deadline(DAY)
+        .step(
+            Step.of(receiver, "reserve")
+                .retried(TWICE, TIMEOUT)
+                .undoneBy("release", Known::data, TWICE, TIMEOUT));
+    flow.step(Step.of(receiver, "confirm").retried(TWICE, TIMEOUT)).asPivot();
+  }
+}
