@@ -36,7 +36,7 @@ record HttpCards(HttpClient client, URI provider) implements Cards {
     var response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
     return switch (response.statusCode()) {
       case 200 -> response.body();
-      case 402 -> throw new RejectedException(response.body()); // final
+      case 402 -> throw RejectedException.conclusive(response.body()); // final
       default -> throw new IOException("status " + response.statusCode()); // retried
     };
   }

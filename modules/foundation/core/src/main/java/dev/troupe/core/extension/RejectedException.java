@@ -12,14 +12,30 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public final class RejectedException extends TroupeException {
   final boolean isByTroupe;
+  private final boolean isConclusive;
 
   public RejectedException(String message) {
-    this(message, false);
+    this(message, false, false);
   }
 
-  private RejectedException(String message, boolean isByTroupe) {
+  private RejectedException(String message, boolean isByTroupe, boolean isConclusive) {
     super(message);
     this.isByTroupe = isByTroupe;
+    this.isConclusive = isConclusive;
+  }
+
+  /**
+   * Creates a refusal that also asserts that no earlier attempt of a saga's step has had an effect,
+   * or will. Use it for the reply of a callee that has looked up the step's idempotency key first.
+   * Any other refusal of a retry leaves the step's outcome unknown.
+   */
+  public static RejectedException conclusive(String message) {
+    return new RejectedException(message, false, true);
+  }
+
+  @API(status = API.Status.INTERNAL)
+  public boolean isConclusive() {
+    return isConclusive;
   }
 
   /**
@@ -28,6 +44,6 @@ public final class RejectedException extends TroupeException {
    */
   @API(status = API.Status.INTERNAL)
   public static RejectedException byTroupe(String message) {
-    return new RejectedException(message, true);
+    return new RejectedException(message, true, false);
   }
 }

@@ -3,13 +3,14 @@ package dev.troupe.transactions.saga;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.FailureKind;
 import dev.troupe.core.extension.FailureReporter;
+import dev.troupe.core.extension.RejectedException;
 import org.apiguardian.api.API;
 
 /**
  * What has become of one attempt of a request.
  *
  * @param isConclusive whether a refusal speaks for all attempts: it is a participant's stored
- *     reply, or that of the request's first call
+ *     reply, that of the request's first call, or declared to be
  */
 @API(status = API.Status.INTERNAL)
 public record CallOutcome(Kind kind, Facts result, String reason, boolean isConclusive) {
@@ -48,7 +49,11 @@ public record CallOutcome(Kind kind, Facts result, String reason, boolean isConc
 
   public static CallOutcome of(Throwable failure) {
     return switch (FailureKind.of(failure)) {
-      case REFUSAL -> of(Kind.REFUSED, "" + Callbacks.cause(failure).getMessage());
+      case REFUSAL -> {
+        var refusal = (RejectedException) Callbacks.cause(failure);
+        yield new CallOutcome(
+            Kind.REFUSED, Facts.NONE, "" + refusal.getMessage(), refusal.isConclusive());
+      }
       case UNREADABLE -> of(Kind.UNREADABLE, "" + Callbacks.cause(failure).getMessage());
       case REJECTED_BY_TROUPE, BUG, OTHER -> of(Kind.FAILED, FailureReporter.reason(failure));
     };

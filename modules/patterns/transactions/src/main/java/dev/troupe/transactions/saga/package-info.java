@@ -47,11 +47,12 @@
  * parked, and can be resumed when that version is restored. In the {@code Transactions} extension
  * it waits instead, and continues by itself.
  *
- * <p><b>Implementation.</b> Start with {@code SagaShard}, the event-sourced actor. {@code
- * SagaState} and {@code Planner} decide its events, {@code Progress} is one saga's state, and
- * {@code SagaEffects} acts once the events are durable. {@code typedsaga.Sagas} is the entry point,
- * the package {@code calls} runs steps, and {@code placement} assigns shards to nodes. The manual's
- * page <i>The saga engine</i> explains storage and placement.
+ * <p><b>Implementation.</b> Start with {@code SagaMachine}, a plain state machine. In it, {@code
+ * Planner} decides which step is next and when a step is compensated, and {@code Attempts} decides
+ * when a request is sent again. {@code Progress} is one saga's state. {@code SagaShard}, the
+ * event-sourced actor, persists the machine's events, and then performs its actions. {@code
+ * typedsaga.Sagas} is the entry point, the package {@code calls} runs steps, and {@code placement}
+ * assigns shards to nodes. The manual's page <i>The saga engine</i> explains storage and placement.
  *
  * <p><b>Duplicate starts.</b> A start with a known id returns {@code AlreadyStarted}. Once the
  * client's session has expired, it returns {@code StartExpired} and has no effect.

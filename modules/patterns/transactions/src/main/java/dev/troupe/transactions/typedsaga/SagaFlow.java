@@ -30,8 +30,9 @@ import org.apiguardian.api.API;
  * <p>Each attempt has its own thread, and may block. Its result is stored, as JSON of up to 4 kB,
  * so a finished step never runs again. An unfinished one runs again after a failure or a crash, and
  * so must deduplicate by {@link SagaContext#idempotencyKey}. Your own {@link RejectedException}
- * refuses a step and asserts that it had no effect. Any other failure is retried. A result that is
- * null or too large parks the saga.
+ * refuses a step and asserts that this attempt had no effect; see also {@link
+ * RejectedException#conclusive}. Any other failure is retried. A result that is null or too large
+ * parks the saga.
  *
  * @param <T> the saga's data
  */

@@ -58,8 +58,15 @@ class ExhaustiveSagaTest {
               function(it, "ship").asPivot();
               function(it, "mail");
             }),
-        flow("participants", List.of("reserve", "confirm"), it -> messages(it, "participant")),
-        flow("services", List.of("reserve", "confirm"), it -> messages(it, "service")),
+        flow(
+            "participants",
+            List.of("reserve", "confirm"),
+            it -> {
+              reserve(it, "participant");
+              confirm(it, "participant");
+            }),
+        flow("service", List.of("reserve"), it -> reserve(it, "service")),
+        flow("service-as-pivot", List.of("confirm"), it -> confirm(it, "service")),
         flow(
             "parallel",
             List.of("flight", "hotel"),
@@ -152,12 +159,15 @@ class ExhaustiveSagaTest {
     return function(flow, name).compensatedBy((it, result) -> {});
   }
 
-  private static void messages(SagaFlow<String> flow, String receiver) {
+  private static void reserve(SagaFlow<String> flow, String receiver) {
     flow.deadline(DAY)
         .step(
             Step.of(receiver, "reserve")
                 .retried(TWICE, TIMEOUT)
                 .undoneBy("release", Known::data, TWICE, TIMEOUT));
+  }
+
+  private static void confirm(SagaFlow<String> flow, String receiver) {
     flow.step(Step.of(receiver, "confirm").retried(TWICE, TIMEOUT)).asPivot();
   }
 }

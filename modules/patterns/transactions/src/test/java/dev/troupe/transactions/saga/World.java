@@ -4,6 +4,7 @@ import dev.troupe.core.idempotent.RequestKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -18,6 +19,16 @@ import java.util.stream.Stream;
 final class World {
   /** A world as a value. */
   record State(int image, Instant now, int faultsLeft, int timersStashed, List<Integer> records) {
+    /** The default collides too often for lists of small numbers. */
+    @Override
+    public int hashCode() {
+      int hash = Objects.hash(faultsLeft, timersStashed, now) + image * 0x85EBCA6B;
+      for (int number : records) {
+        hash = (hash + number) * 0x9E3779B1;
+      }
+      return hash;
+    }
+
     State withFaultsOf(State other) {
       return new State(image, now, other.faultsLeft, timersStashed, records);
     }
@@ -138,9 +149,7 @@ final class World {
     for (Running it : all(Running.class)) {
       var elapsed = new Input.Elapsed(it.timer());
       if (!it.due().isAfter(now)) {
-        boolean isHasty =
-            it.timer().kind() == Timer.Kind.REPLY
-                && WorldReceivers.isInTransit(this, it.timer().subject());
+        boolean isHasty = WorldReceivers.isHasty(this, it.timer());
         moves.add(
             new Move(
                 "elapses:",

@@ -322,13 +322,20 @@ final class WorldReceivers {
     }
   }
 
-  /** Returns whether a reply to the request will arrive without a resend. */
-  static boolean isInTransit(World world, RequestKey request) {
-    return world.has(new Listening(request))
-        || Stream.concat(
-                world.all(Message.class).stream().map(Message::work),
-                world.all(World.Queued.class).stream().flatMap(it -> sourceOf(it).stream()))
-            .anyMatch(it -> it.request().equals(request));
+  /**
+   * Returns whether a timer would overtake a message, or a timeout its receiver. That counts as a
+   * fault.
+   */
+  static boolean isHasty(World world, Timer timer) {
+    return isInTransit(world, timer.subject())
+        || (timer.kind() == Timer.Kind.REPLY && world.has(new Listening(timer.subject())));
+  }
+
+  private static boolean isInTransit(World world, RequestKey request) {
+    return Stream.concat(
+            world.all(Message.class).stream().map(Message::work),
+            world.all(World.Queued.class).stream().flatMap(it -> sourceOf(it).stream()))
+        .anyMatch(it -> it.request().equals(request));
   }
 
   /** A node's calls outlast a move of its shard, but not a crash. */

@@ -61,4 +61,20 @@ class RefusedRetryTest extends OneNodeOfSagas {
     assertThat(after(ofMinutes(1), 0).note()).isEqualTo("debit was refused: insufficient funds");
     assertThat(balance).isEqualTo(10);
   }
+
+  @Test
+  void conclusiveRefusalOfAPivotCompensatesItsSagaAfterAnOutage() {
+    flow.step(
+            "charge",
+            it -> {
+              calls.add("charge");
+              throw calls.size() < 3
+                  ? new IOException("status 503")
+                  : RejectedException.conclusive("declined");
+            })
+        .asPivot();
+    start(1);
+
+    assertThat(after(ofMinutes(1), 0).status()).isEqualTo(COMPENSATED);
+  }
 }
