@@ -55,8 +55,9 @@ public final class SagaRegistry {
       running.put(name, check);
       check.run();
     }
-    var sagas = new Sagas<>(name, json, placement, running.get(name));
     var own = versions.stream().filter(it -> it.name().equals(name)).toList();
+    var repairs = new SagaRepairs(placement, name, own);
+    var sagas = new Sagas<>(name, json, placement, running.get(name), repairs);
     var operator = new SagaOperator(sagas, placement, own);
     Handles.register(placement.system(), name, operator);
     DueWork.register(placement.system(), "the saga " + name, operator::outlook);
@@ -74,7 +75,8 @@ public final class SagaRegistry {
         JsonValues.of(placement.system(), data),
         placement,
         remote.computeIfAbsent(
-            version + " " + name, any -> new RecordedVersion(placement, name, version)));
+            version + " " + name, any -> new RecordedVersion(placement, name, version)),
+        new SagaRepairs(placement, name, List.of()));
   }
 
   private SagaSettings settings(String name, List<SagaDefinition> versions) {

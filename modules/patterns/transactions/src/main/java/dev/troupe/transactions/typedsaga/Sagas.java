@@ -19,6 +19,7 @@ import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.ShardVersions;
+import dev.troupe.transactions.typedsaga.SagaRepairs.Settlement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,9 @@ public final class Sagas<T> {
 
   static final String NOT_FOUND = "has not started, or has outlived troupe.saga.finished-ttl";
 
+  /** Stands in a saga's history for the caller of a method that an operator would use. */
+  private static final String CALLER = "the application";
+
   private static final Duration VERSIONS_TIMEOUT = Duration.ofSeconds(5);
 
   private static final PerSystem<OpenRequests> OPEN_STARTS =
@@ -53,11 +57,18 @@ public final class Sagas<T> {
   private final String name;
   private final Placement placement;
   private final SagaStarts<T> starts;
+  private final SagaRepairs repairs;
 
-  Sagas(String name, JsonValues<T> json, Placement placement, SagaStarts.Version version) {
+  Sagas(
+      String name,
+      JsonValues<T> json,
+      Placement placement,
+      SagaStarts.Version version,
+      SagaRepairs repairs) {
     this.name = name;
     this.placement = placement;
     this.starts = new SagaStarts<>(placement, name, json, version);
+    this.repairs = repairs;
   }
 
   private <R> CompletionStage<R> call(Function<Resender, CompletionStage<R>> requests) {
@@ -234,6 +245,54 @@ public final class Sagas<T> {
       throw wasResent ? new OutcomeUnknownException(text) : new UnavailableException(text);
     }
     return verdict == Intervention.Verdict.ACCEPTED;
+  }
+
+  /**
+   * Parks an unfinished saga, so that nothing more is sent for it. An open attempt goes on, and its
+   * outcome is stored. Then settle steps, and resume or abandon it with {@link #deadLetterQueue}.
+   *
+   * @return completes when it is parked. Fails with {@link RejectedException} if it is unknown or
+   *     has finished, with {@link UnavailableException} if its shard is unreachable or runs Troupe
+   *     0.5, and with {@link OutcomeUnknownException} if the reply is lost: the command is sent
+   *     once
+   */
+  public CompletionStage<Done> stop(String key, String reason) {
+    return repairs.stop(key, CALLER, reason);
+  }
+
+  /**
+   * Records that the effect of a failed or unfinished step stands. The saga stays parked.
+   *
+   * @param step its name in {@link Saga.Standing#steps}, such as {@code charge}, {@code charge#3}
+   *     in a third round, or {@code reserve[0]} for an element
+   * @return fails like {@link #stop}; with {@link RejectedException} if the saga is not parked, or
+   *     the step's state does not allow it, or it needs a result; and with {@link
+   *     UnavailableException} while an attempt of the step is open or its version is not deployed
+   */
+  public CompletionStage<Done> settleAsDone(String key, String step, String reason) {
+    return repairs.settle(key, new Settlement(step, true, Optional.empty()), CALLER, reason);
+  }
+
+  /**
+   * Like {@link #settleAsDone(String, String, String)}, for a step with a result. This node must
+   * have the saga's version.
+   *
+   * @param result of the class that the step declares, or the {@link Facts} of a participant
+   */
+  public CompletionStage<Done> settleAsDone(String key, String step, String reason, Object result) {
+    return repairs.settle(
+        key, new Settlement(step, true, Optional.of(any -> result)), CALLER, reason);
+  }
+
+  /**
+   * Records that a step never had an effect, or was undone by hand, so its compensation will not
+   * run. The saga stays parked; resuming it compensates its other steps. A step after the pivot
+   * cannot be undone.
+   *
+   * @return fails like {@link #settleAsDone(String, String, String)}
+   */
+  public CompletionStage<Done> settleAsUndone(String key, String step, String reason) {
+    return repairs.settle(key, new Settlement(step, false, Optional.empty()), CALLER, reason);
   }
 
   /**
