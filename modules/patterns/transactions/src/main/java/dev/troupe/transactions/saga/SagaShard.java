@@ -373,6 +373,10 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
       SagaState alone = emptyState();
       alone.table().add(saga.item());
       return handleCommand(alone, command, Optional.empty());
+    } else if (command instanceof Remedies.GetRemedies) {
+      SagaState alone = emptyState();
+      alone.table().add(SagaFormat.item(waiting.decode(state, List.of(saga.item())).getFirst()));
+      return handleCommand(alone, command, Optional.empty());
     }
     return command instanceof Get it
         ? Effect()
