@@ -61,16 +61,15 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
   }
 
   private Decision<Reply> stop(Progress saga, Intervention.Stop command) {
-    if (saga.status().ended() || saga.isStopped()) {
-      return only(acceptedIf(saga.isStopped()));
+    if (!mayStop(saga)) {
+      return only(acceptedIf(saga.status() == SagaStatus.PARKED));
     }
     String was = state.table().setbacks().explained(saga).note();
-    String reason =
-        Progress.STOPPED
-            + "%s: %s%s"
-                .formatted(
-                    command.by(), command.reason(), was.isEmpty() ? "" : " (was: " + was + ")");
-    return accept(List.of(new Saga.SagaParked(saga.id(), Saga.cut(reason), now)));
+    return accept(List.of(new Saga.SagaParked(saga.id(), StopNotes.of(command, was), now)));
+  }
+
+  private static boolean mayStop(Progress saga) {
+    return !saga.status().ended() && !StopNotes.isStopped(saga);
   }
 
   /**
@@ -88,20 +87,13 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
         && !command.result().has(LocalStep.JSON)) {
       return only(Verdict.NEEDS_RESULT);
     }
-    String note =
-        Saga.cut(
-            "'%s' was settled as %s by %s: %s"
-                .formatted(
-                    step.name(),
-                    command.isDone() ? "done" : "undone",
-                    command.by(),
-                    command.reason()));
+    String note = StopNotes.of(command);
     var events =
         new ArrayList<Event>(
             command.isDone()
                 ? List.of(new Saga.StepDone(saga.id(), step.name(), command.result(), now))
                 : undone(saga, step, note));
-    events.add(saga.parked(note, now));
+    events.add(new Saga.SagaParked(saga.id(), note, now));
     return accept(events);
   }
 
@@ -232,7 +224,7 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
     Optional<Plan> parked =
         state.definition(saga).filter(any -> saga.status() == SagaStatus.PARKED);
     return new Remedies(
-        !saga.status().ended() && !saga.isStopped(),
+        mayStop(saga),
         !cancel(saga, "").events().isEmpty(),
         parked.filter(it -> wouldContinue(saga, it)).isPresent(),
         state.table().setbacks().isDeadLetter(saga.id()),

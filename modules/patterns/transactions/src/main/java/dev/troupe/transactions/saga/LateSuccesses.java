@@ -120,8 +120,7 @@ record LateSuccesses(SagaState state, Instant now) {
   }
 
   private List<Event> parkedForItsResult(LateSuccess success) {
-    return List.of(
-        state.table().find(success.saga()).orElseThrow().parked(success.outcome().reason(), now));
+    return List.of(new Saga.SagaParked(success.saga(), success.outcome().reason(), now));
   }
 
   /** Parks a saga that has only late results, and so runs nothing if it is resumed. */
@@ -204,9 +203,13 @@ record LateSuccesses(SagaState state, Instant now) {
    * Updates the reason of a parked saga, or continues it if the late step was its only obstacle.
    */
   private List<Event> reconsider(Progress saga) {
-    return saga.inFlight().isEmpty() && !saga.isStopped()
+    if (StopNotes.isStopped(saga)) {
+      String late = reason(saga, "");
+      return late.isEmpty() ? List.of() : List.of(new Saga.SagaParked(saga.id(), late, now));
+    }
+    return saga.inFlight().isEmpty()
         ? state.followed(new Saga.SagaTurned(saga.id(), saga.note(), now), saga, now)
-        : List.of(saga.parked(reason(saga, saga.note()), now));
+        : List.of(new Saga.SagaParked(saga.id(), reason(saga, saga.note()), now));
   }
 
   /**

@@ -43,9 +43,6 @@ public record Progress(
     Instant since,
     List<StepProgress> steps) {
 
-  /** Begins the note of a parked saga that only an operator may continue. A stored value. */
-  static final String STOPPED = "stopped by ";
-
   static Progress of(SagaStarted event) {
     return new Progress(
         event.saga(),
@@ -72,7 +69,8 @@ public record Progress(
       case StepEvent e -> withEach(s -> s.name().equals(e.step()) ? s.apply(e) : s);
       case DeadlinePassed e -> with(steps, true);
       case SagaTurned e -> to(SagaStatus.COMPENSATING, true, e.reason(), at);
-      case SagaParked e -> to(SagaStatus.PARKED, turned, e.reason(), at);
+      case SagaParked e ->
+          to(SagaStatus.PARKED, turned, StopNotes.keepingMark(this, e.reason()), at);
       case SagaAbandoned e ->
           to(
               SagaStatus.ABANDONED,
@@ -164,24 +162,6 @@ public record Progress(
         : Saga.cut(
             "%s during an unfinished compensation: %s"
                 .formatted(LateSuccesses.haveSucceeded(late), text));
-  }
-
-  public static boolean isStopped(SagaStatus status, String note) {
-    return status == SagaStatus.PARKED && note.startsWith(STOPPED);
-  }
-
-  boolean isStopped() {
-    return isStopped(status, note);
-  }
-
-  /** Returns the event that parks this saga, or gives it a new reason. A stopped one stays so. */
-  SagaParked parked(String reason, Instant now) {
-    return new SagaParked(
-        id,
-        isStopped() && !reason.startsWith(STOPPED)
-            ? Saga.cut(STOPPED + "an operator; " + reason)
-            : reason,
-        now);
   }
 
   boolean isActive() {

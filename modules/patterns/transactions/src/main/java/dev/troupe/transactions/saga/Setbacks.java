@@ -111,7 +111,7 @@ final class Setbacks {
     return saga.to(
         saga.status(),
         saga.turned(),
-        saga.status().ended() ? note : saga.withPendingSuccesses(note),
+        saga.status().ended() ? note : StopNotes.keepingMark(saga, saga.withPendingSuccesses(note)),
         saga.since());
   }
 

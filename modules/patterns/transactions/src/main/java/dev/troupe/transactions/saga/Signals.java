@@ -79,7 +79,7 @@ record Signals(SagaState state, Instant now) {
         status == StepStatus.DONE
             ? Rounds.keep(saga, wait, value, now)
             : new Saga.StepDone(saga.id(), wait, value, now));
-    if (status == StepStatus.REFUSED && !saga.isStopped()) {
+    if (status == StepStatus.REFUSED && !StopNotes.isStopped(saga)) {
       events.add(new Saga.SagaResumed(saga.id(), "the " + LocalStep.label(wait), List.of(), now));
     }
     return state.followed(events, saga, now);

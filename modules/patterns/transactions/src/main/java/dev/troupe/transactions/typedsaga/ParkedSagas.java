@@ -8,6 +8,7 @@ import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.StepStatus;
+import dev.troupe.transactions.saga.StopNotes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -30,7 +31,10 @@ record ParkedSagas(Placement placement, String name, String operator) implements
   public CompletionStage<List<Entry>> list(int max) {
     return call(
         actor ->
-            forEach(actor, max, id -> Sagas.find(actor, id).thenApply(it -> it.map(this::entry))));
+            forEach(
+                actor,
+                max,
+                saga -> Sagas.find(actor, saga.id()).thenApply(it -> it.map(this::entry))));
   }
 
   private Entry entry(Saga.Standing saga) {
@@ -60,15 +64,19 @@ record ParkedSagas(Placement placement, String name, String operator) implements
   public CompletionStage<Integer> retryAll() {
     return call(
         actor ->
-            forEach(actor, Integer.MAX_VALUE, id -> resumeOnce(actor, id))
+            forEach(actor, Integer.MAX_VALUE, saga -> resumeOnce(actor, saga))
                 .thenApply(List::size)
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(unknown())));
   }
 
-  /** Returns empty unless the saga was resumed. */
-  private CompletionStage<Optional<Saga.OperatorReply>> resumeOnce(Resender actor, RequestKey id) {
+  /** Returns empty unless the saga was resumed. An operator may be repairing a stopped one. */
+  private CompletionStage<Optional<Saga.OperatorReply>> resumeOnce(
+      Resender actor, Saga.Summary saga) {
+    if (StopNotes.isStopped(saga.status(), saga.note())) {
+      return CompletableFuture.completedStage(Optional.empty());
+    }
     return actor
-        .<Saga.OperatorReply>askOnce(it -> resume(id, it), this::unknown)
+        .<Saga.OperatorReply>askOnce(it -> resume(saga.id(), it), this::unknown)
         .thenApply(reply -> Optional.of(reply).filter(Saga.Accepted.class::isInstance));
   }
 
@@ -107,7 +115,7 @@ record ParkedSagas(Placement placement, String name, String operator) implements
 
   /** Applies the action to one page at a time, and collects its results. */
   private <R> CompletionStage<List<R>> forEach(
-      Resender actor, int max, Function<RequestKey, CompletionStage<Optional<R>>> action) {
+      Resender actor, int max, Function<Saga.Summary, CompletionStage<Optional<R>>> action) {
     return forEach(actor, Optional.empty(), max, new ArrayList<>(), action);
   }
 
@@ -116,7 +124,7 @@ record ParkedSagas(Placement placement, String name, String operator) implements
       Optional<RequestKey> after,
       int max,
       List<R> results,
-      Function<RequestKey, CompletionStage<Optional<R>>> action) {
+      Function<Saga.Summary, CompletionStage<Optional<R>>> action) {
     return actor
         .<Saga.Page>ask(
             it -> new Saga.ListSagas(Optional.of(SagaStatus.PARKED), after, max, it),
@@ -129,7 +137,7 @@ record ParkedSagas(Placement placement, String name, String operator) implements
               for (var saga : page.sagas()) {
                 all =
                     all.thenCombine(
-                        action.apply(saga.id()),
+                        action.apply(saga),
                         (list, result) -> {
                           result.ifPresent(list::add);
                           return list;

@@ -297,7 +297,8 @@ public final class Sagas<T> {
 
   /**
    * Returns the sagas that are parked or wait for a deploy, with their keys as ids. Dropping one
-   * abandons it, without compensation.
+   * abandons it, without compensation. {@code retryAll} skips those that were {@linkplain #stop
+   * stopped} or settled, because an operator may be repairing them by hand.
    */
   public DeadLetters deadLetterQueue() {
     return new ParkedSagas(placement, name, "the dead-letter queue");
