@@ -42,8 +42,11 @@ public final class FeatureLevel {
   /** The level after {@link #LEVEL_3}. */
   public static final int LEVEL_4 = 4;
 
+  /** The level after {@link #LEVEL_4}. */
+  public static final int LEVEL_5 = 5;
+
   /** The highest level that this build supports. It grows, so never gate a change on it. */
-  public static final int NEWEST = LEVEL_4;
+  public static final int NEWEST = LEVEL_5;
 
   private FeatureLevel() {}
 }

@@ -169,6 +169,7 @@ final class CoordinatorState {
       if (peer.report.isLeaving()
           || peer.is(MemberStatus.removed())
           || (known.hasAllowedRows() && peer.report.featureLevel() == 0)
+          || (known.hadLevel5() && peer.report.readableLevel() < FeatureLevel.LEVEL_5)
           || (isConfined && peer != self)) {
         allocation.revoke(peer);
       } else if (peer.isReachable && (peer == self || peer.is(MemberStatus.up()))) {
@@ -192,8 +193,9 @@ final class CoordinatorState {
             layout,
             owners.toList(),
             isUpgraded(known),
-            allowsRows(known, hosts),
-            hasOnlyThisRelease);
+            known.hasAllowedRows() || allHave(FeatureLevel.LEVEL_4, hosts),
+            hasOnlyThisRelease,
+            known.hadLevel5() || allHave(FeatureLevel.LEVEL_5, hosts));
     if (correctClocks(
             known,
             hosts.stream().filter(it -> it == self || !it.is(MemberStatus.removed())).toList())
@@ -214,11 +216,8 @@ final class CoordinatorState {
     return !has(Kind.UNKNOWN) && members().size() >= settings.voters();
   }
 
-  private boolean allowsRows(Partitions.View known, List<Peer> hosts) {
-    return known.hasAllowedRows()
-        || (isUpgraded(known)
-            && areAllKnown()
-            && hosts.stream().allMatch(it -> it.report.featureLevel() >= FeatureLevel.LEVEL_4));
+  private boolean allHave(int level, List<Peer> hosts) {
+    return areAllKnown() && hosts.stream().allMatch(it -> it.report.featureLevel() >= level);
   }
 
   private boolean isUpgraded(Partitions.View known) {

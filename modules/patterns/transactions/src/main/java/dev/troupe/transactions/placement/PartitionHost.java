@@ -56,6 +56,7 @@ final class PartitionHost {
    * @param held the partitions that run here, or may start here
    * @param featureLevel the highest that the host may use; 0 from a build that cannot read rows
    * @param isStarting whether the application's framework still holds back the node's work
+   * @param readableLevel the highest that the host's build can read; 0 from version 0.5
    */
   record Report(
       ActorRef<Message> host,
@@ -65,7 +66,8 @@ final class PartitionHost {
       boolean isLeaving,
       long timeMillis,
       int featureLevel,
-      boolean isStarting)
+      boolean isStarting,
+      int readableLevel)
       implements PartitionCoordinator.Message, Wire {}
 
   record Assign(long session, long version, Table table, long correctionMillis)
@@ -337,7 +339,8 @@ final class PartitionHost {
                       .getInt("troupe.replicated-log.max-feature-level"),
                   1,
                   FeatureLevel.NEWEST),
-              Pause.of(context.getSystem()).isOn(Pause.Reason.STARTUP)));
+              Pause.of(context.getSystem()).isOn(Pause.Reason.STARTUP),
+              FeatureLevel.NEWEST));
     }
   }
 

@@ -70,14 +70,16 @@ public final class Partitions {
    * @param isUpgraded whether stored formats may be used that version 0.3 cannot read
    * @param allowsRows whether every host has feature level 4
    * @param hasOnlyThisRelease false if the coordinator or a host runs version 0.4
+   * @param hasLevel5 whether every host has feature level 5; false from a coordinator of 0.5
    */
   record Table(
       List<Integer> layout,
       List<Optional<ActorRef<PartitionHost.Message>>> hosts,
       boolean isUpgraded,
       boolean allowsRows,
-      boolean hasOnlyThisRelease) {
-    static final Table NONE = new Table(List.of(), List.of(), false, false, false);
+      boolean hasOnlyThisRelease,
+      boolean hasLevel5) {
+    static final Table NONE = new Table(List.of(), List.of(), false, false, false, false);
 
     Optional<ActorRef<PartitionHost.Message>> hostOf(int partition) {
       return partition < hosts.size() ? hosts.get(partition) : Optional.empty();
@@ -85,15 +87,25 @@ public final class Partitions {
   }
 
   /** What a host has learned from its coordinators. The other decisions outlast the table. */
-  record View(Table table, long correctionMillis, boolean wasUpgraded, boolean hasAllowedRows) {
-    static final View INITIAL = new View(Table.NONE, 0, false, false);
+  record View(
+      Table table,
+      long correctionMillis,
+      boolean wasUpgraded,
+      boolean hasAllowedRows,
+      boolean hadLevel5) {
+    static final View INITIAL = new View(Table.NONE, 0, false, false, false);
 
     View with(Table next, long correction) {
-      return new View(next, correction, next.isUpgraded(), hasAllowedRows || next.allowsRows());
+      return new View(
+          next,
+          correction,
+          next.isUpgraded(),
+          hasAllowedRows || next.allowsRows(),
+          hadLevel5 || next.hasLevel5());
     }
 
     View withoutTable() {
-      return new View(Table.NONE, correctionMillis, wasUpgraded, hasAllowedRows);
+      return new View(Table.NONE, correctionMillis, wasUpgraded, hasAllowedRows, hadLevel5);
     }
   }
 
@@ -152,6 +164,14 @@ public final class Partitions {
   /** Returns whether every node that may run a partition can read rows and compact events. */
   public boolean allowsRows() {
     return view.table().allowsRows();
+  }
+
+  /**
+   * Returns whether no node that may run a partition runs version 0.5, or is held for a rollback to
+   * it. False while this node has no table.
+   */
+  public boolean hasLevel5() {
+    return view.table().hasLevel5();
   }
 
   /** Returns the time of the cluster's calendar, to within a minute. */

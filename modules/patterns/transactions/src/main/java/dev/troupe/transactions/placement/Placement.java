@@ -170,6 +170,11 @@ public final class Placement {
     return spread.containsKey(name) && spread.get(name).isUpgraded();
   }
 
+  /** Returns {@link Partitions#hasLevel5}; false if this node has not started the name. */
+  public boolean hasLevel5(String name) {
+    return spread.containsKey(name) && spread.get(name).hasLevel5();
+  }
+
   /** Returns whether a partition of this name is known to have no reachable host. */
   public boolean isMoving(String name) {
     return isCluster

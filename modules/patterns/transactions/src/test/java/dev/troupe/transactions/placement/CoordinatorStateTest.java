@@ -15,18 +15,24 @@ class CoordinatorStateTest {
   private final List<ActorRef<PartitionHost.Message>> hosts =
       Stream.of("a", "b").map(it -> TestInbox.<PartitionHost.Message>create(it).getRef()).toList();
   private final CoordinatorState state =
-      new CoordinatorState(new CoordinatorState.Settings(2, 4, false), 0, hosts.getFirst());
+      new CoordinatorState(new CoordinatorState.Settings(2, 5, false), 0, hosts.getFirst());
 
   @BeforeEach
   void start() {
     state.update(1, MemberStatus.up(), true);
-    report(0, 4, List.of());
+    report(0, 5, List.of());
   }
 
   private void report(int member, int featureLevel, List<Integer> held) {
+    report(member, featureLevel, 5, held);
+  }
+
+  private void report(int member, int featureLevel, int readableLevel, List<Integer> held) {
     state.foundHost(member, hosts.get(member));
     state.reported(
-        new PartitionHost.Report(hosts.get(member), 1, 0, held, false, 0, featureLevel, false), 0);
+        new PartitionHost.Report(
+            hosts.get(member), 1, 0, held, false, 0, featureLevel, false, readableLevel),
+        0);
   }
 
   /** Returns the member of each partition; -1 while it moves. */
@@ -66,9 +72,27 @@ class CoordinatorStateTest {
   }
 
   @Test
+  void level5IsReachedOnlyOnceEveryHostHasIt() {
+    report(1, 4, List.of());
+    state.decide(List.of(2), INITIAL);
+    assertThat(state.assignmentOf(0).orElseThrow().table().hasLevel5()).isFalse();
+
+    report(1, 5, List.of());
+    state.decide(List.of(2), INITIAL);
+    assertThat(state.assignmentOf(0).orElseThrow().table().hasLevel5()).isTrue();
+  }
+
+  @Test
+  void olderBuildGetsNoPartitionOnceLevel5WasReached() {
+    report(1, 4, 0, List.of());
+    assertThat(owners(new Partitions.View(Partitions.Table.NONE, 0, true, true, true)))
+        .containsExactly(0, 0);
+  }
+
+  @Test
   void buildWithoutRowsGetsNoPartitionOnceRowsWereAllowed() {
     report(1, 0, List.of());
-    assertThat(owners(new Partitions.View(Partitions.Table.NONE, 0, true, true)))
+    assertThat(owners(new Partitions.View(Partitions.Table.NONE, 0, true, true, false)))
         .containsExactly(0, 0);
   }
 }
