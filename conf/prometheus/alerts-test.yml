@@ -122,8 +122,8 @@ tests:
   - name: a feature level that is held back for a week fires
     interval: 1m
     input_series:
-      - {series: 'troupe_group_feature_level{job="bad"}', values: 3x10100}
-      - {series: 'troupe_group_feature_level{job="fine"}', values: 3x5000 4x5100}
+      - {series: 'troupe_group_feature_level{job="bad"}', values: 4x10100}
+      - {series: 'troupe_group_feature_level{job="fine"}', values: 4x5000 5x5100}
     promql_expr_test:
       - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
         eval_time: 7d10m

@@ -67,7 +67,7 @@ groups:
         annotations:
           summary: "The newest point of the backup is over 5 minutes old. See 'troupe journal status'."
       - alert: TroupeFeatureLevelIsHeldBack
-        expr: min by (job) (troupe_group_feature_level) < 4
+        expr: min by (job) (troupe_group_feature_level) < 5
         for: 7d
         labels: {severity: warning}
         annotations:

@@ -55,7 +55,7 @@ class BackupRepositoryTest {
       app.sim.runFor(ofSeconds(12));
       assertThat(gauges(app))
           .containsEntry("troupe.journal.problems[backup]", 0.0)
-          .containsEntry("troupe.group.feature.level[cluster-journal-0]", 4.0)
+          .containsEntry("troupe.group.feature.level[cluster-journal-0]", 5.0)
           .hasEntrySatisfying(
               "troupe.backup.age.seconds[]", it -> assertThat(it).isBetween(0.0, 5.0))
           .hasEntrySatisfying("troupe.journal.free.bytes[]", it -> assertThat(it).isPositive());
