@@ -17,8 +17,10 @@ import scala.jdk.javaapi.CollectionConverters;
 @API(status = API.Status.INTERNAL)
 public final class VersionCheck extends JoinConfigCompatChecker {
 
-  private static final String IN_EVERY_VERSION = "troupe.journal.class";
-  private static final String SINCE_OLDEST_SUPPORTED = "troupe.cluster.max-join-delay";
+  /** Not the key that version 0.5 uses: a joining node sends only the keys that it requires. */
+  private static final String IN_EVERY_VERSION = "troupe.snapshot-store.class";
+
+  private static final String SINCE_OLDEST_SUPPORTED = "troupe.file-dispatcher.type";
 
   @Override
   public Seq<String> requiredKeys() {
@@ -30,7 +32,7 @@ public final class VersionCheck extends JoinConfigCompatChecker {
     return theirs.hasPath(IN_EVERY_VERSION) && !theirs.hasPath(SINCE_OLDEST_SUPPORTED)
         ? new Invalid(
             seq(
-                "the cluster runs Troupe 0.3 or older. Upgrade it to 0.4 first, or stop all its nodes before you start this version"))
+                "the cluster runs Troupe 0.4 or older. Upgrade it to 0.5 first, or stop all its nodes before you start this version"))
         : Valid$.MODULE$;
   }
 

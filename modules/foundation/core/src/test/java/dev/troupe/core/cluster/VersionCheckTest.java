@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.Valid$;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,37 +25,47 @@ class VersionCheckTest {
       ConfigFactory.parseString(
               """
               troupe.journal.class = dev.troupe.journal.LogJournal
+              troupe.snapshot-store.class = dev.troupe.journal.snapshot.FileSnapshotStore
               pekko.actor.provider = cluster
               pekko.remote.artery.canonical { hostname = 127.0.0.1, port = 0 }
               pekko.cluster.jmx.enabled = off
               """)
           .withFallback(ConfigFactory.load());
 
-  private static final Config VERSION_4 =
+  private static final Config VERSION_5 =
       ConfigFactory.parseString(
               "pekko.cluster.configuration-compatibility-check.checkers.troupe = \"\"")
           .withFallback(CURRENT);
 
   /** An absent setting would get its default again. */
-  private static final Config VERSION_3 =
-      ConfigFactory.parseString("troupe.cluster.max-join-delay = null").withFallback(VERSION_4);
+  private static final Config VERSION_4 =
+      ConfigFactory.parseString("troupe.file-dispatcher.type = null").withFallback(VERSION_5);
+
+  @Test
+  void admitsANodeThatWasRolledBackToThePreviousVersion() {
+    var sent =
+        CURRENT
+            .withOnlyPath("troupe.journal.class")
+            .withFallback(CURRENT.withOnlyPath("troupe.cluster.max-join-delay"));
+    assertThat(new VersionCheck().check(sent, CURRENT)).isEqualTo(Valid$.MODULE$);
+  }
 
   @Test
   void joinsThePreviousVersion() {
-    join(VERSION_4, VersionCheckTest::awaitJoin);
+    join(VERSION_5, VersionCheckTest::awaitJoin);
   }
 
   @Test
   void joinsAClusterWithoutTroupe() {
     join(
-        ConfigFactory.parseString("troupe.journal.class = null").withFallback(VERSION_3),
+        ConfigFactory.parseString("troupe.snapshot-store.class = null").withFallback(VERSION_4),
         VersionCheckTest::awaitJoin);
   }
 
   @Test
   void stopsInsteadOfJoiningAnOlderVersion() {
     join(
-        VERSION_3,
+        VERSION_4,
         node -> {
           assertThat(node.getWhenTerminated()).succeedsWithin(TIMEOUT);
           assertThat(CoordinatedShutdown.get(node).getShutdownReason())

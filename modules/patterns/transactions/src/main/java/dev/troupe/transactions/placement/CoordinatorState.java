@@ -168,7 +168,6 @@ final class CoordinatorState {
     for (Peer peer : hosts) {
       if (peer.report.isLeaving()
           || peer.is(MemberStatus.removed())
-          || (known.hasAllowedRows() && peer.report.featureLevel() == 0)
           || (known.hadLevel5() && peer.report.readableLevel() < FeatureLevel.LEVEL_5)
           || (isConfined && peer != self)) {
         allocation.revoke(peer);
@@ -186,15 +185,13 @@ final class CoordinatorState {
     allocation.balance(count, eligible);
     var owners =
         IntStream.range(0, count).mapToObj(it -> allocation.ownerOf(it).map(peer -> peer.host));
-    boolean hasOnlyThisRelease =
-        known.hasAllowedRows() || hosts.stream().allMatch(it -> it.report.featureLevel() > 0);
     var next =
         new Table(
             layout,
             owners.toList(),
             isUpgraded(known),
             known.hasAllowedRows() || allHave(FeatureLevel.LEVEL_4, hosts),
-            hasOnlyThisRelease,
+            /* hasOnlyThisRelease= */ true,
             known.hadLevel5() || allHave(FeatureLevel.LEVEL_5, hosts));
     if (correctClocks(
             known,

@@ -54,7 +54,8 @@ final class PartitionHost {
    * @param session changes with the coordinator, so that a former one's delayed table is ignored
    * @param version of the last table in this session
    * @param held the partitions that run here, or may start here
-   * @param featureLevel the highest that the host may use; 0 from a build that cannot read rows
+   * @param featureLevel the highest that the host may use, but at least 1: version 0.5 takes 0 for
+   *     an older build
    * @param isStarting whether the application's framework still holds back the node's work
    * @param readableLevel the highest that the host's build can read; 0 from version 0.5
    */
@@ -87,7 +88,6 @@ final class PartitionHost {
 
   private enum Timer implements Control {
     FLUSH,
-    ORPHANED,
     REMOVAL_MARGIN,
     STARTED
   }
@@ -95,9 +95,6 @@ final class PartitionHost {
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration RESTART_BACKOFF = Duration.ofSeconds(2);
   private static final Duration FLUSH_INTERVAL = Duration.ofMillis(100);
-
-  /** After this long without a coordinator, a build without partitions may have taken over. */
-  private static final Duration ORPHAN_TIMEOUT = Duration.ofMinutes(1);
 
   private static final int MAX_BUFFERED = 10_000;
 
@@ -175,7 +172,6 @@ final class PartitionHost {
       case Drained(var partition) -> context.stop(partition);
       case BackoffElapsed it -> reconcile();
       case Timer.FLUSH -> flush();
-      case Timer.ORPHANED -> reset();
       case Timer.REMOVAL_MARGIN -> flush();
       case Timer.STARTED -> report();
       case Inbound.MemberChanged(var it) -> downedOrRemoved(it);
@@ -269,7 +265,6 @@ final class PartitionHost {
       session++;
       version = 0;
       context.watch(sender);
-      timers.cancel(Timer.ORPHANED);
     }
     report();
   }
@@ -348,9 +343,9 @@ final class PartitionHost {
     ActorRef<Object> actor = signal.getRef().unsafeUpcast();
     if (actor.equals(coordinator)) {
       coordinator = null;
-      timers.startSingleTimer(Timer.ORPHANED, ORPHAN_TIMEOUT);
+      // A singleton lease ends with its coordinator, and the successor may not find a leaving host.
       if (actor.path().address().hasLocalScope() || assigned().findAny().isEmpty()) {
-        reset(); // The successor may be a build without partitions.
+        reset();
       }
     }
     for (int partition : List.copyOf(children.keySet())) {

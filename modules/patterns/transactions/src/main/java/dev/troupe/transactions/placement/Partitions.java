@@ -67,9 +67,9 @@ public final class Partitions {
    * The coordinator's decisions.
    *
    * @param hosts the host of each partition; empty while it moves
-   * @param isUpgraded whether stored formats may be used that version 0.3 cannot read
+   * @param isUpgraded whether the formats of feature level 3 may be used
    * @param allowsRows whether every host has feature level 4
-   * @param hasOnlyThisRelease false if the coordinator or a host runs version 0.4
+   * @param hasOnlyThisRelease always true. A host of version 0.5 answers no query otherwise
    * @param hasLevel5 whether every host has feature level 5; false from a coordinator of 0.5
    */
   record Table(
@@ -79,7 +79,7 @@ public final class Partitions {
       boolean allowsRows,
       boolean hasOnlyThisRelease,
       boolean hasLevel5) {
-    static final Table NONE = new Table(List.of(), List.of(), false, false, false, false);
+    static final Table NONE = new Table(List.of(), List.of(), false, false, true, false);
 
     Optional<ActorRef<PartitionHost.Message>> hostOf(int partition) {
       return partition < hosts.size() ? hosts.get(partition) : Optional.empty();
@@ -131,7 +131,7 @@ public final class Partitions {
     this.beganNanos = monotonic.nanos();
   }
 
-  /** Returns whether the actor belongs to a partition, and so to a build that has partitions. */
+  /** Returns whether the actor belongs to a partition. */
   public static boolean contains(ActorRef<?> actor) {
     return actor.path().toStringWithoutAddress().startsWith("/system/" + PREFIX);
   }
@@ -141,14 +141,9 @@ public final class Partitions {
     host.tell(new PartitionHost.Outgoing(message));
   }
 
-  /** Sends a message at most once, and only if {@link #hasOnlyThisRelease}. */
+  /** Sends a message at most once. */
   public void tellCatalog(ForCatalog message) {
     toCoordinator.accept(message);
-  }
-
-  /** Returns whether every node that may run a partition knows this release's messages. */
-  public boolean hasOnlyThisRelease() {
-    return view.table().hasOnlyThisRelease();
   }
 
   /** Returns what {@link Work#layout} reported. Partitions restart when it changes. */
@@ -156,7 +151,7 @@ public final class Partitions {
     return view.table().layout();
   }
 
-  /** Returns whether no member needs the formats of version 0.3, or may be rolled back to it. */
+  /** Returns whether the formats of feature level 3 may be used. */
   public boolean isUpgraded() {
     return view.table().isUpgraded();
   }

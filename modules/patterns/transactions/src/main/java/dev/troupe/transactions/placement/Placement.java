@@ -165,7 +165,7 @@ public final class Placement {
     return new Placed(partitions.host.unsafeUpcast(), coordinator.get().location());
   }
 
-  /** Returns whether every member that has started this name has a build with partitions. */
+  /** Returns {@link Partitions#isUpgraded}; false if this node has not started the name. */
   public boolean isUpgraded(String name) {
     return spread.containsKey(name) && spread.get(name).isUpgraded();
   }

@@ -33,8 +33,7 @@ public final class DefinitionCatalog {
   /**
    * The records of those versions that have one.
    *
-   * @param isInUse false while a node of an earlier release runs the definition, which would start
-   *     any version
+   * @param isInUse always true. A node of version 0.5 ignores the records otherwise
    */
   public record Found(boolean isInUse, List<Outline> recorded) implements Wire {
     public Optional<Outline> version(int number) {

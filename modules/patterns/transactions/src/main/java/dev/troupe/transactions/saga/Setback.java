@@ -32,7 +32,7 @@ public record Setback(Kind kind, String reason) {
         Kind.NOT_DEPLOYED, "'%s' cannot perform '%s': %s".formatted(participant, action, reason));
   }
 
-  /** Another node may run a build that knows only the replies of {@link Participant}. */
+  /** A low-level orchestrator on another node gets only the replies of {@link Participant}. */
   public void sendFor(Participant.Perform request) {
     var shard = request.replyTo();
     if (shard.path().address().hasLocalScope() || Partitions.contains(shard)) {

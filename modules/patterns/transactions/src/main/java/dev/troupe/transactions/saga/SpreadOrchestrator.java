@@ -1,7 +1,6 @@
 package dev.troupe.transactions.saga;
 
 import dev.troupe.core.Wire;
-import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.placement.Partitions;
 import java.util.Collections;
@@ -78,17 +77,9 @@ public record SpreadOrchestrator(SagaHost host, SagaSettings settings, Definitio
   public void route(ActorContext<?> context, Object message) {
     Partitions partitions = host.partitions();
     switch (message) {
-      case DefinitionCatalog.Consult it when partitions.hasOnlyThisRelease() ->
-          partitions.tellCatalog(new DefinitionCatalog.Forwarded(it));
       case DefinitionCatalog.Consult it ->
-          it.replyTo().tell(new DefinitionCatalog.Found(false, List.of()));
-      case ShardVersions.Request it when partitions.hasOnlyThisRelease() -> partitions.tell(it);
-      case ShardVersions.Request it -> it.replyTo().tell(new ShardVersions(0, List.of()));
-      case ShardSurvey.Request it when partitions.hasOnlyThisRelease() -> partitions.tell(it);
-      case ShardSurvey.Request it -> it.replyTo().tell(ShardSurvey.UNKNOWN);
-      case ShardOutlook.Request it when partitions.hasOnlyThisRelease() -> partitions.tell(it);
-      case ShardOutlook.Request it ->
-          it.replyTo().tell(new ShardOutlook(0, Outlook.busyWith("a node of an earlier release")));
+          partitions.tellCatalog(new DefinitionCatalog.Forwarded(it));
+      case Partitions.Addressed it -> partitions.tell(it);
       case Saga.ListSagas query ->
           context.watch(
               context.spawnAnonymous(

@@ -32,8 +32,7 @@ final class RecordedVersion implements SagaStarts.Version {
     }
     return attempt
         .handle((found, noReply) -> Optional.ofNullable(found))
-        .thenApply(
-            found -> found.map(it -> it.version(version).orElseThrow(() -> notRecorded(it))));
+        .thenApply(found -> found.map(it -> it.version(version).orElseThrow(this::notRecorded)));
   }
 
   private CompletionStage<Found> consult(Resender actor) {
@@ -43,11 +42,9 @@ final class RecordedVersion implements SagaStarts.Version {
         () -> SagaStarts.noCatalog(name));
   }
 
-  private UnavailableException notRecorded(Found found) {
-    String remedy =
-        found.isInUse()
-            ? "deploy a node that starts its version " + version
-            : "upgrade Troupe on all nodes that run it";
-    return new UnavailableException("No saga '%s' was started: first %s".formatted(name, remedy));
+  private UnavailableException notRecorded() {
+    return new UnavailableException(
+        "No saga '%s' was started: first deploy a node that starts its version %d"
+            .formatted(name, version));
   }
 }

@@ -7,7 +7,6 @@ import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.DefinitionCatalog.Consult;
 import dev.troupe.transactions.saga.DefinitionCatalog.Found;
-import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Outline;
 import dev.troupe.transactions.saga.SagaDefinition;
 import java.time.Duration;
@@ -30,7 +29,6 @@ final class VersionCheck implements SagaStarts.Version {
   private final List<SagaDefinition> definitions;
   private final String name;
   private final Outline started;
-  private final boolean needsThisRelease;
 
   /** The differences from the records, by version; null until they are known. */
   private volatile SortedMap<Integer, String> differences;
@@ -45,7 +43,6 @@ final class VersionCheck implements SagaStarts.Version {
     this.definitions = definitions;
     this.name = definitions.getFirst().name();
     this.started = Outline.of(definitions.getFirst());
-    this.needsThisRelease = LocalStep.changesSteps(definitions.getFirst());
   }
 
   /** Checks in the background, so that a contradiction is logged when the node starts. */
@@ -63,8 +60,7 @@ final class VersionCheck implements SagaStarts.Version {
   public CompletionStage<Optional<Outline>> outline() {
     return check()
         .handle((found, noReply) -> Optional.ofNullable(found))
-        .thenApply(
-            found -> found.map(it -> it.isInUse() ? unlessRefused(started) : duringAnUpgrade()));
+        .thenApply(found -> found.map(it -> unlessRefused(started)));
   }
 
   boolean isRefused() {
@@ -91,15 +87,6 @@ final class VersionCheck implements SagaStarts.Version {
     return outline;
   }
 
-  private Outline duringAnUpgrade() {
-    if (needsThisRelease) {
-      throw new UnavailableException(
-          "No saga '%s' was started: it uses forEach or repeatFrom, so first upgrade Troupe on all nodes that run it"
-              .formatted(name));
-    }
-    return started;
-  }
-
   private synchronized CompletionStage<Found> check() {
     if (attempt == null || (attempt.isDone() && differences == null)) {
       attempt =
@@ -114,7 +101,7 @@ final class VersionCheck implements SagaStarts.Version {
     return consult(actor, Optional.empty())
         .thenCompose(
             found ->
-                found.isInUse() && found.version(started.version()).isEmpty()
+                found.version(started.version()).isEmpty()
                     ? new EarlierSagas(actor, started)
                         .outline()
                         .thenCompose(it -> consult(actor, Optional.of(it)))
@@ -126,19 +113,17 @@ final class VersionCheck implements SagaStarts.Version {
   }
 
   private Found compare(Found found) {
-    if (found.isInUse()) {
-      var all = new TreeMap<Integer, String>();
-      for (SagaDefinition own : definitions) {
-        found
-            .version(own.version())
-            .flatMap(it -> RecordedSteps.difference(own.version(), it.steps(), own.steps()))
-            .ifPresent(it -> all.put(own.version(), it));
-      }
-      differences = all;
-      var trace = Troupe.get(placement.system()).node().trace();
-      all.values()
-          .forEach(it -> trace.emit("saga-version-refused", "definition", name, "reason", it));
+    var all = new TreeMap<Integer, String>();
+    for (SagaDefinition own : definitions) {
+      found
+          .version(own.version())
+          .flatMap(it -> RecordedSteps.difference(own.version(), it.steps(), own.steps()))
+          .ifPresent(it -> all.put(own.version(), it));
     }
+    differences = all;
+    var trace = Troupe.get(placement.system()).node().trace();
+    all.values()
+        .forEach(it -> trace.emit("saga-version-refused", "definition", name, "reason", it));
     return found;
   }
 

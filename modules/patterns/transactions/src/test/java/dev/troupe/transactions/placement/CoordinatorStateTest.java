@@ -88,11 +88,4 @@ class CoordinatorStateTest {
     assertThat(owners(new Partitions.View(Partitions.Table.NONE, 0, true, true, true)))
         .containsExactly(0, 0);
   }
-
-  @Test
-  void buildWithoutRowsGetsNoPartitionOnceRowsWereAllowed() {
-    report(1, 0, List.of());
-    assertThat(owners(new Partitions.View(Partitions.Table.NONE, 0, true, true, false)))
-        .containsExactly(0, 0);
-  }
 }
