@@ -42,7 +42,7 @@ record Agreement(long origin, boolean isAgreed, Optional<Step> step) {
    */
   Agreement after(long own, List<Reading> others, boolean isSingle, long now) {
     if (others.isEmpty() && !isSingle) {
-      return isAgreed ? this : new Agreement(own, false, Optional.empty());
+      return isAgreed ? this : new Agreement(closest(origin, own, own), false, Optional.empty());
     }
     long[] walls =
         LongStream.concat(LongStream.of(own), others.stream().mapToLong(Reading::wall))

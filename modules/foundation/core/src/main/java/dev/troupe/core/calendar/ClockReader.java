@@ -86,8 +86,13 @@ final class ClockReader {
     request.replyTo().tell(new Time(request.round(), calendar.node.id(), wall, agreed));
   }
 
+  private List<ActorRef<Message>> find(List<NodeId> nodes) {
+    return nodes.stream().flatMap(it -> peers.find(it).stream()).toList();
+  }
+
   private void begin() {
-    var found = calendar.others.stream().flatMap(it -> peers.find(it).stream()).toList();
+    var voters = find(calendar.others);
+    var found = voters.isEmpty() ? find(calendar.standIns) : voters;
     readings.clear();
     round = calendar.millis();
     awaited = found.size();
@@ -113,15 +118,7 @@ final class ClockReader {
 
   private void end() {
     long own = calendar.wallOrigin();
-    if (calendar.isPremature()) {
-      calendar.agreement = new Agreement(own, false, Optional.empty());
-    }
-    boolean isSingle = calendar.others.isEmpty();
-    calendar.wasSingle = isSingle;
-    var next =
-        calendar.agreement.after(own, List.copyOf(readings.values()), isSingle, calendar.millis());
-    calendar.agreement = next;
-    calendar.isContradicted |= !next.isAgreed() && !readings.isEmpty();
+    Agreement next = calendar.update(own, List.copyOf(readings.values()));
     if (!next.isAgreed() && !readings.isEmpty()) {
       calendar.node.trace().emit("calendar-undecided", "nodes", readings.keySet().toString());
     } else if (Math.abs(own - next.origin()) > Agreement.TOLERANCE_MILLIS) {

@@ -1,5 +1,6 @@
 package dev.troupe.core.calendar;
 
+import dev.troupe.core.node.MonotonicClock;
 import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.node.NodeContext;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -22,7 +24,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class ClusterCalendar {
 
-  /** A node that gets no reply for this long uses its own clock. Earlier releases never reply. */
+  /** A node that gets no reply for this long uses its own clock. */
   static final Duration REPLY_TIMEOUT = Duration.ofMinutes(1);
 
   private static final List<String> NODE_LISTS =
@@ -33,17 +35,25 @@ public final class ClusterCalendar {
 
   final NodeContext node;
   volatile List<NodeId> others = List.of();
+
+  /** The other nodes whose clocks are read while no voter is found. Empty on a voter. */
+  volatile List<NodeId> standIns = List.of();
+
   private final Map<String, List<NodeId>> voters = new TreeMap<>();
+  private final Map<String, List<NodeId>> hosts = new TreeMap<>();
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final SkippedTime skipped;
   private final long startedAt;
   private volatile Optional<ActorRef<ClockReader.Message>> reader = Optional.empty();
 
-  // Only the ClockReader changes these.
-  volatile Agreement agreement;
-  volatile boolean isContradicted;
+  private volatile Agreement agreement;
+  private volatile boolean isContradicted;
 
-  /** Whether the agreement was made when no other voter was known. */
-  volatile boolean wasSingle;
+  /** Whether the agreement was made when no other clock was known. */
+  private boolean wasSingle;
+
+  /** Whether this node has joined other hosts since the last round. */
+  private boolean hasJoined;
 
   private ClusterCalendar(NodeContext node, SkippedTime skipped) {
     this.node = node;
@@ -89,13 +99,71 @@ public final class ClusterCalendar {
    */
   public synchronized void setVoters(String source, Collection<NodeId> nodes) {
     voters.put(source, List.copyOf(nodes));
-    var all = new TreeSet<NodeId>();
-    voters.values().forEach(all::addAll);
-    all.remove(node.id());
-    if (!others.equals(List.copyOf(all))) {
-      others = List.copyOf(all);
+    chooseClocks();
+  }
+
+  /**
+   * Replaces the nodes that share some work with this one. Their clocks stand in for those of
+   * voters.
+   *
+   * @param nodes first the one whose time stays if the clocks are evenly divided
+   */
+  public synchronized void setHosts(String work, List<NodeId> nodes) {
+    boolean joins = hosts.isEmpty() && !nodes.getFirst().equals(node.id());
+    hosts.put(work, List.copyOf(nodes));
+    chooseClocks();
+    hasJoined = hasJoined || (joins && !standIns.isEmpty());
+  }
+
+  private void chooseClocks() {
+    var before = List.of(others, standIns);
+    boolean isVoter = voters.values().stream().anyMatch(it -> it.contains(node.id()));
+    others = othersIn(voters);
+    standIns = isVoter ? List.of() : othersIn(hosts);
+    if (!before.equals(List.of(others, standIns))) {
       reader.ifPresent(it -> it.tell(ClockReader.Signal.BEGIN));
     }
+  }
+
+  private List<NodeId> othersIn(Map<String, List<NodeId>> lists) {
+    var all = new TreeSet<NodeId>();
+    lists.values().forEach(all::addAll);
+    all.remove(node.id());
+    return List.copyOf(all);
+  }
+
+  /** Takes a round of readings, and returns the new agreement. */
+  synchronized Agreement update(long own, List<Agreement.Reading> readings) {
+    long before = agreement.origin();
+    boolean isSingle = others.isEmpty() && standIns.isEmpty();
+    var known = isPremature() ? new Agreement(own, false, Optional.empty()) : agreement;
+    agreement = known.after(own, readings, isSingle, millis());
+    wasSingle = isSingle;
+    hasJoined = false;
+    isContradicted = isContradicted || (!agreement.isAgreed() && !readings.isEmpty());
+    if (agreement.origin() != before) {
+      listeners.forEach(Runnable::run);
+    }
+    return agreement;
+  }
+
+  /**
+   * Calls the listener after each change of the {@link #origin}. It must not block.
+   *
+   * @return what ends the calls
+   */
+  public Runnable onJump(Runnable listener) {
+    listeners.add(listener);
+    return () -> listeners.remove(listener);
+  }
+
+  /** Returns the calendar's time at which {@link #monotonic} was zero. */
+  public Instant origin() {
+    return Instant.ofEpochMilli(agreement.origin());
+  }
+
+  public MonotonicClock monotonic() {
+    return node.monotonic();
   }
 
   /** Returns the time. Until it {@link #isAgreed}, that is the time of this node's wall clock. */
@@ -109,12 +177,12 @@ public final class ClusterCalendar {
   }
 
   /** Returns whether another clock has confirmed the time, or there is none. */
-  public boolean isAgreed() {
+  public synchronized boolean isAgreed() {
     return agreement.isAgreed() && !isPremature();
   }
 
-  boolean isPremature() {
-    return wasSingle && !others.isEmpty();
+  private boolean isPremature() {
+    return wasSingle && (hasJoined || !others.isEmpty());
   }
 
   /** Returns whether another clock has disagreed before the time was agreed. */

@@ -39,6 +39,9 @@ public final class ItemStore<S> {
   public interface Items<S> extends Passivation.Items<S> {
     RowState rows(S state);
 
+    /** Returns the time by which finished items age. It does not jump with {@link #now}. */
+    long runningMillis();
+
     /**
      * Returns whether the actor has a use for rows, and every node that may run it can read them.
      */
@@ -102,7 +105,7 @@ public final class ItemStore<S> {
 
   private Optional<RowItems<S>> rows = Optional.empty();
   private boolean isOpening;
-  private Instant nextProbe = Instant.MIN;
+  private long nextProbe = Long.MIN_VALUE;
 
   /**
    * Creates the store of an actor that is starting.
@@ -245,8 +248,8 @@ public final class ItemStore<S> {
       open();
     } else {
       pages.maintain(state);
-      if (journal.isPresent() && items.wantsRows(state) && items.now().isAfter(nextProbe)) {
-        nextProbe = Instant.MAX;
+      if (journal.isPresent() && items.wantsRows(state) && items.runningMillis() > nextProbe) {
+        nextProbe = Long.MAX_VALUE;
         actor.await(
             journal.get().isAvailable(actor.id()).exceptionally(failure -> false),
             (later, isAvailable) -> probed(isAvailable));
@@ -277,7 +280,7 @@ public final class ItemStore<S> {
     if (isAvailable) {
       pages.retire(this::useRows);
     } else {
-      nextProbe = items.now().plus(PROBE_INTERVAL);
+      nextProbe = items.runningMillis() + PROBE_INTERVAL.toMillis();
     }
     return actor.effects().none();
   }

@@ -46,7 +46,7 @@ final class RowItems<S> {
   /** They take turns, so that none starves. */
   private final Queue<Continuation<S>> jobs = new ArrayDeque<>();
 
-  /** The time at which the age would have been 0. An actor's clock does not jump while it runs. */
+  /** The running time at which the age would have been 0. */
   private final long origin;
 
   private long lastTick;
@@ -64,7 +64,7 @@ final class RowItems<S> {
       Passivation<S> pages,
       int maxIdle,
       long age) {
-    this.lastTick = items.now().toEpochMilli();
+    this.lastTick = items.runningMillis();
     this.origin = lastTick - age;
     this.reader = reader;
     this.actor = actor;
@@ -106,7 +106,9 @@ final class RowItems<S> {
   }
 
   private long nextTick() {
-    return lastTick
+    long sinceLast = items.runningMillis() - lastTick;
+    return items.now().toEpochMilli()
+        - sinceLast
         + Math.clamp(items.ttlMillis() / RowState.EPOCHS_PER_TTL, 1_000, MAX_TICK_MILLIS);
   }
 
@@ -154,7 +156,7 @@ final class RowItems<S> {
 
   private Effect<Wire, S> storeFinished(S state, List<String> keys) {
     var batch = new Batch(state);
-    lastTick = batch.now;
+    lastTick = items.runningMillis();
     for (String key : keys) {
       Optional<Item> item = items.encodeFinished(state, key);
       if (item.isPresent() && !batch.takesFinished(item.get())) {
@@ -254,7 +256,7 @@ final class RowItems<S> {
     private int bytes;
 
     Batch(S state) {
-      this.rows = items.rows(state).agedTo(now - origin, items.ttlMillis());
+      this.rows = items.rows(state).agedTo(items.runningMillis() - origin, items.ttlMillis());
     }
 
     /** The key is in the row, in its timer and in the event. */

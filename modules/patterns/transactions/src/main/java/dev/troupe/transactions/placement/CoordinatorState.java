@@ -1,6 +1,7 @@
 package dev.troupe.transactions.placement;
 
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.core.node.NodeId;
 import dev.troupe.transactions.placement.PartitionHost.Report;
 import dev.troupe.transactions.placement.Partitions.Table;
 import java.util.ArrayList;
@@ -8,8 +9,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.MemberStatus;
 
@@ -42,15 +45,11 @@ final class CoordinatorState {
     private boolean isReachable = true;
     private ActorRef<PartitionHost.Message> host;
     private Report report;
-    private long clockOffset;
-    private long correction;
 
     private boolean is(MemberStatus other) {
       return status.equals(other);
     }
   }
-
-  private static final long CLOCK_TOLERANCE_MILLIS = 60_000;
 
   private final Settings settings;
   private final Peer self = new Peer();
@@ -58,9 +57,6 @@ final class CoordinatorState {
   private final Allocation<Peer> allocation = new Allocation<>();
   private Table table = Table.NONE;
   private long version;
-
-  /** Empty until it is agreed, which it cannot be among nodes of earlier releases. */
-  private Optional<Long> calendar = Optional.empty();
 
   CoordinatorState(Settings settings, long uid, ActorRef<PartitionHost.Message> host) {
     this.settings = settings;
@@ -94,18 +90,13 @@ final class CoordinatorState {
     find(uid).ifPresent(it -> it.kind = Kind.ABSENT);
   }
 
-  void reported(Report report, long nowMillis) {
+  void reported(Report report) {
     peers.values().stream()
         .filter(it -> report.host().equals(it.host))
-        .forEach(it -> reported(it, report, nowMillis));
+        .forEach(it -> reported(it, report));
   }
 
-  /** Sets how far the cluster's calendar is ahead of this node's own time. */
-  void calendarIs(long offsetMillis) {
-    calendar = Optional.of(offsetMillis);
-  }
-
-  private void reported(Peer peer, Report report, long nowMillis) {
+  private void reported(Peer peer, Report report) {
     boolean isFirst = peer.report == null;
     peer.kind = Kind.HOST;
     peer.report = report;
@@ -113,8 +104,6 @@ final class CoordinatorState {
       allocation.revoke(peer);
     }
     allocation.report(peer, report.held(), report.isLeaving() || report.version() == version);
-    long offset = report.timeMillis() - nowMillis;
-    peer.clockOffset = isFirst ? offset : Math.max(peer.clockOffset, offset); // the least delayed
     if (isFirst) {
       table = Table.NONE; // so that the next decision is sent
     }
@@ -133,12 +122,22 @@ final class CoordinatorState {
   Optional<PartitionHost.Assign> assignmentOf(long uid) {
     return find(uid)
         .filter(this::isBehind)
-        .map(it -> new PartitionHost.Assign(it.report.session(), version, table, it.correction));
+        .map(it -> new PartitionHost.Assign(it.report.session(), version, table));
+  }
+
+  /** Returns the nodes of the hosts that have reported. */
+  Stream<NodeId> nodes() {
+    return reports().flatMap(it -> it.node().stream());
+  }
+
+  private Stream<Report> reports() {
+    return peers.values().stream().map(it -> it.report).filter(Objects::nonNull);
   }
 
   boolean isUnsettled() {
     return table.hosts().contains(Optional.empty())
         || has(Kind.UNKNOWN)
+        || reports().anyMatch(Report::isStarting)
         || peers.values().stream().anyMatch(this::isBehind);
   }
 
@@ -175,7 +174,7 @@ final class CoordinatorState {
         eligible.add(peer);
       }
     }
-    // A starting host would store its sagas, but not run them. That is only better than no host.
+    // A starting host runs no saga, or may have a wrong clock. That is only better than no host.
     var starting = eligible.stream().filter(it -> it.report.isStarting()).toList();
     if (starting.size() < eligible.size()) {
       starting.forEach(allocation::revoke);
@@ -193,10 +192,7 @@ final class CoordinatorState {
             known.hasAllowedRows() || allHave(FeatureLevel.LEVEL_4, hosts),
             /* hasOnlyThisRelease= */ true,
             known.hadLevel5() || allHave(FeatureLevel.LEVEL_5, hosts));
-    if (correctClocks(
-            known,
-            hosts.stream().filter(it -> it == self || !it.is(MemberStatus.removed())).toList())
-        || !next.equals(table)) {
+    if (!next.equals(table)) {
       table = next;
       version++;
       return true;
@@ -220,26 +216,5 @@ final class CoordinatorState {
   private boolean isUpgraded(Partitions.View known) {
     return settings.maxFeatureLevel() >= FeatureLevel.LEVEL_3
         && (areAllKnown() || known.wasUpgraded());
-  }
-
-  /**
-   * Moves the hosts to the calendar, or else to the median of their clocks, and returns whether
-   * that changes anything.
-   */
-  private boolean correctClocks(Partitions.View known, List<Peer> hosts) {
-    long[] offsets = hosts.stream().mapToLong(it -> it.clockOffset).sorted().toArray();
-    // If the hosts are evenly divided, the time stays as it is.
-    long median =
-        Math.clamp(
-            known.correctionMillis(),
-            offsets[(offsets.length - 1) / 2],
-            offsets[offsets.length / 2]);
-    long time = calendar.orElse(median);
-    var wrong =
-        hosts.stream()
-            .filter(it -> Math.abs(it.clockOffset + it.correction - time) > CLOCK_TOLERANCE_MILLIS)
-            .toList();
-    wrong.forEach(it -> it.correction = time - it.clockOffset);
-    return !wrong.isEmpty();
   }
 }

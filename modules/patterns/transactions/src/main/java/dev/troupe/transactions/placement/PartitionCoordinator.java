@@ -2,12 +2,14 @@ package dev.troupe.transactions.placement;
 
 import com.typesafe.config.Config;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.node.NodeId;
 import dev.troupe.transactions.placement.PartitionHost.Report;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.Identify;
@@ -125,7 +127,7 @@ final class PartitionCoordinator {
         state.remove(uid);
         addresses.remove(uid);
       }
-      case Report it -> state.reported(it, shared.ownTime().toEpochMilli());
+      case Report it -> state.reported(it);
       case Poll() -> addresses.keySet().forEach(this::poll);
       case Inbound.Payload(Partitions.ForCatalog it) -> {
         catalog().tell(it);
@@ -136,7 +138,6 @@ final class PartitionCoordinator {
         return Behaviors.same();
       }
     }
-    shared.calendarOffset().ifPresent(state::calendarIs);
     if (state.decide(layout, shared.view)) {
       state.members().forEach(this::sendTable);
     }
@@ -187,10 +188,14 @@ final class PartitionCoordinator {
       state
           .hostOf(uid)
           .ifPresentOrElse(
-              it -> it.tell(new PartitionHost.Probe(context.getSelf().narrow())),
+              it -> it.tell(new PartitionHost.Probe(context.getSelf().narrow(), nodes())),
               () -> lookUp(uid, Candidate.actorName(Placement.PREFIX + name)));
       sendTable(uid);
     }
+  }
+
+  private List<NodeId> nodes() {
+    return Stream.concat(Stream.of(shared.node), state.nodes()).distinct().toList();
   }
 
   private void sendTable(long uid) {

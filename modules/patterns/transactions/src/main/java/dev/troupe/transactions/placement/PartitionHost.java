@@ -3,6 +3,7 @@ package dev.troupe.transactions.placement;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.node.NodeId;
 import dev.troupe.core.runner.Pause;
 import dev.troupe.transactions.placement.Partitions.Addressed;
 import dev.troupe.transactions.placement.Partitions.Table;
@@ -47,17 +48,27 @@ final class PartitionHost {
 
   sealed interface Control extends Message {}
 
-  /** Makes the sender this host's coordinator, and requests a {@link Report}. */
-  record Probe(ActorRef<Report> coordinator) implements Control, Wire {}
+  /**
+   * Makes the sender this host's coordinator, and requests a {@link Report}.
+   *
+   * @param nodes those of all hosts, the coordinator's first; empty from version 0.5
+   */
+  record Probe(ActorRef<Report> coordinator, List<NodeId> nodes) implements Control, Wire {
+    Probe {
+      nodes = Objects.requireNonNullElse(nodes, List.of());
+    }
+  }
 
   /**
    * @param session changes with the coordinator, so that a former one's delayed table is ignored
    * @param version of the last table in this session
    * @param held the partitions that run here, or may start here
+   * @param timeMillis only a coordinator of version 0.5 reads it
    * @param featureLevel the highest that the host may use, but at least 1: version 0.5 takes 0 for
    *     an older build
-   * @param isStarting whether the application's framework still holds back the node's work
+   * @param isStarting whether it should get partitions only if no other host can
    * @param readableLevel the highest that the host's build can read; 0 from version 0.5
+   * @param node empty from version 0.5
    */
   record Report(
       ActorRef<Message> host,
@@ -68,11 +79,15 @@ final class PartitionHost {
       long timeMillis,
       int featureLevel,
       boolean isStarting,
-      int readableLevel)
-      implements PartitionCoordinator.Message, Wire {}
+      int readableLevel,
+      Optional<NodeId> node)
+      implements PartitionCoordinator.Message, Wire {
+    Report {
+      node = Objects.requireNonNullElse(node, Optional.empty());
+    }
+  }
 
-  record Assign(long session, long version, Table table, long correctionMillis)
-      implements Control, Wire {}
+  record Assign(long session, long version, Table table) implements Control, Wire {}
 
   record Outgoing(Addressed message) implements Control {}
 
@@ -163,7 +178,7 @@ final class PartitionHost {
       case Arrived it when shared.view.table() == Table.NONE -> buffer(it);
       case Arrived(var it) -> work.route(context, it);
       case Probe it when mustWait(it.coordinator()) -> buffer(it);
-      case Probe(var sender) -> probed(sender);
+      case Probe(var sender, var nodes) -> probed(sender, nodes);
       case Assign it -> assign(it);
       case Leave it -> {
         left = it.left();
@@ -259,7 +274,10 @@ final class PartitionHost {
         });
   }
 
-  private void probed(ActorRef<Report> sender) {
+  private void probed(ActorRef<Report> sender, List<NodeId> nodes) {
+    if (!nodes.isEmpty()) {
+      shared.calendar().setHosts(context.getSelf().path().name(), nodes);
+    }
     if (!sender.equals(coordinator)) {
       coordinator = sender;
       session++;
@@ -271,12 +289,11 @@ final class PartitionHost {
 
   private void assign(Assign next) {
     if (coordinator != null && next.session() == session && next.version() > version) {
-      if (!next.table().layout().equals(shared.layout())
-          || next.correctionMillis() != shared.view.correctionMillis()) {
-        stopAll(); // They read both when they start.
+      if (!next.table().layout().equals(shared.layout())) {
+        stopAll(); // They read it when they start.
       }
       version = next.version();
-      shared.view = shared.view.with(next.table(), next.correctionMillis());
+      shared.view = shared.view.with(next.table());
       reconcile();
     }
   }
@@ -325,7 +342,7 @@ final class PartitionHost {
               version,
               held,
               left != null,
-              shared.ownTime().toEpochMilli(),
+              shared.calendar().withoutSkips().toEpochMilli(),
               Math.clamp(
                   context
                       .getSystem()
@@ -334,9 +351,19 @@ final class PartitionHost {
                       .getInt("troupe.replicated-log.max-feature-level"),
                   1,
                   FeatureLevel.NEWEST),
-              Pause.of(context.getSystem()).isOn(Pause.Reason.STARTUP),
-              FeatureLevel.NEWEST));
+              isStarting(),
+              FeatureLevel.NEWEST,
+              Optional.of(shared.node)));
     }
+  }
+
+  /**
+   * While the clocks disagree, the coordinator's node runs all partitions, so they have one time.
+   */
+  private boolean isStarting() {
+    boolean knowsTheTime =
+        shared.calendar().isUsable() || coordinator.path().address().hasLocalScope();
+    return !knowsTheTime || Pause.of(context.getSystem()).isOn(Pause.Reason.STARTUP);
   }
 
   private Behavior<Message> terminated(Terminated signal) {

@@ -2,9 +2,7 @@ package dev.troupe.transactions.placement;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.calendar.ClusterCalendar;
-import dev.troupe.core.node.MonotonicClock;
-import dev.troupe.core.node.NodeContext;
-import java.time.Instant;
+import dev.troupe.core.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -87,34 +85,27 @@ public final class Partitions {
   }
 
   /** What a host has learned from its coordinators. The other decisions outlast the table. */
-  record View(
-      Table table,
-      long correctionMillis,
-      boolean wasUpgraded,
-      boolean hasAllowedRows,
-      boolean hadLevel5) {
-    static final View INITIAL = new View(Table.NONE, 0, false, false, false);
+  record View(Table table, boolean wasUpgraded, boolean hasAllowedRows, boolean hadLevel5) {
 
-    View with(Table next, long correction) {
+    static final View INITIAL = new View(Table.NONE, false, false, false);
+
+    View with(Table next) {
       return new View(
           next,
-          correction,
           next.isUpgraded(),
           hasAllowedRows || next.allowsRows(),
           hadLevel5 || next.hasLevel5());
     }
 
     View withoutTable() {
-      return new View(Table.NONE, correctionMillis, wasUpgraded, hasAllowedRows, hadLevel5);
+      return new View(Table.NONE, wasUpgraded, hasAllowedRows, hadLevel5);
     }
   }
 
   static final String PREFIX = "troupe-partitions-";
 
   private final ClusterCalendar calendar;
-  private final MonotonicClock monotonic;
-  private final Instant began;
-  private final long beganNanos;
+  final NodeId node;
 
   final CompletableFuture<Done> left = new CompletableFuture<>();
   volatile ActorRef<PartitionHost.Message> host;
@@ -124,11 +115,9 @@ public final class Partitions {
   /** Only the host replaces it. */
   volatile View view = View.INITIAL;
 
-  Partitions(NodeContext node, ClusterCalendar calendar) {
+  Partitions(NodeId node, ClusterCalendar calendar) {
     this.calendar = calendar;
-    this.monotonic = node.monotonic();
-    this.began = node.wall().now();
-    this.beganNanos = monotonic.nanos();
+    this.node = node;
   }
 
   /** Returns whether the actor belongs to a partition. */
@@ -169,9 +158,8 @@ public final class Partitions {
     return view.table().hasLevel5();
   }
 
-  /** Returns the time of the cluster's calendar, to within a minute. */
-  public Instant now() {
-    return ownTime().plusMillis(view.correctionMillis());
+  public ClusterCalendar calendar() {
+    return calendar;
   }
 
   /** Drains and stops this node's partitions permanently. */
@@ -196,19 +184,5 @@ public final class Partitions {
     cluster.getUnreachable().forEach(it -> reachable.remove(it.address()));
     return view.table().hosts().stream()
         .anyMatch(it -> it.isEmpty() || !reachable.contains(it.get().path().address()));
-  }
-
-  /**
-   * Returns by how many milliseconds the calendar is ahead of {@link #ownTime}, if it is agreed.
-   */
-  Optional<Long> calendarOffset() {
-    return calendar.isAgreed()
-        ? Optional.of(calendar.withoutSkips().toEpochMilli() - ownTime().toEpochMilli())
-        : Optional.empty();
-  }
-
-  /** Follows the monotonic clock, so a jump of the wall clock has no effect until a restart. */
-  Instant ownTime() {
-    return began.plusNanos(monotonic.nanos() - beganNanos);
   }
 }

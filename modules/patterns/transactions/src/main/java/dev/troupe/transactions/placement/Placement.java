@@ -145,7 +145,7 @@ public final class Placement {
 
   private Placed placeHost(String name, Function<Partitions, Partitions.Work> factory) {
     var node = Troupe.get(system).node();
-    var partitions = new Partitions(node, ClusterCalendar.of(system, node));
+    var partitions = new Partitions(node.id(), ClusterCalendar.of(system, node));
     var work = factory.apply(partitions);
     var coordinator = new AtomicReference<Placed>();
     partitions.toCoordinator = it -> coordinator.get().tell(it);

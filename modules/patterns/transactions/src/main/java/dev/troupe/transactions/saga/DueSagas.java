@@ -1,7 +1,6 @@
 package dev.troupe.transactions.saga;
 
 import dev.troupe.core.calendar.Outlook;
-import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.transactions.passivation.ItemStore;
 import dev.troupe.transactions.saga.SagaShard.Message;
 import dev.troupe.transactions.saga.scheduling.SagaTimers;
@@ -11,21 +10,14 @@ import java.util.stream.Stream;
 
 /** Tells a test that skips time what a shard is doing, and when its next saga is due. */
 final class DueSagas {
-  private final SkippedTime skipped;
   private final SagaTimers<Message> timers;
   private final ItemStore<SagaState> store;
   private final SagaEffects effects;
 
-  private Duration skippedAtRestart = Duration.ZERO;
   private long messages;
   private boolean isPaused = true;
 
-  DueSagas(
-      SkippedTime skipped,
-      SagaTimers<Message> timers,
-      ItemStore<SagaState> store,
-      SagaEffects effects) {
-    this.skipped = skipped;
+  DueSagas(SagaTimers<Message> timers, ItemStore<SagaState> store, SagaEffects effects) {
     this.timers = timers;
     this.store = store;
     this.effects = effects;
@@ -39,13 +31,17 @@ final class DueSagas {
     messages += message instanceof ShardOutlook.Request ? 0 : 1;
   }
 
-  /** Sets the timers to the calendar, if that has moved. The store's next maintenance does too. */
-  void followCalendar() {
-    if (!skippedAtRestart.equals(skipped.total())) {
-      skippedAtRestart = skipped.total();
-      timers.restart(DueSagas::isDueTime);
-      store.clockJumped();
+  /** Sets the timers to a clock that has jumped. One that was set back prolongs only the waits. */
+  void followCalendar(SagaState state, Duration correction) {
+    if (correction.isNegative()) {
+      timers.shift(it -> !isWait(state, it), correction);
     }
+    timers.restart(DueSagas::isDueTime);
+  }
+
+  private static boolean isWait(SagaState state, Message timer) {
+    return timer instanceof SagaShard.RetryDue(var key)
+        && state.table().asked(key).flatMap(it -> it.request().waitsUntil()).isPresent();
   }
 
   Outlook outlook(SagaState state, Instant now) {

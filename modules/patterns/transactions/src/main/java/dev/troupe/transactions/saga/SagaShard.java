@@ -186,9 +186,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   private final ItemStore<SagaState> store;
   private final VersionReporter reporter;
   private final List<Integer> layout;
-  private final Instant began;
-  private final long beganNanos;
-  private final SkippedTime skipped;
+  private final ShardClock clock;
   private final DueSagas due;
 
   /**
@@ -220,12 +218,16 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     this.timers = new SagaTimers<>(scheduler, TimerElapsed::new, this::now);
     this.permitTimeout = permitTimeout;
     this.pause = Pause.of(context.getSystem());
-    // Participants remember request keys, but the counter in them goes back if the journal is lost
-    // or restored from a backup. So new requests use a client name that is new at every start.
-    long incarnation = spec.node().random("saga-client-" + spec.shard()).nextLong();
-    this.client = "%s@%016x".formatted(persistenceId().id(), incarnation);
+    this.client = newClient();
     this.recovery = new Recovery(spec.settings().mostRecovering());
     this.self = context.getSelf();
+    var wake = new Continue(state -> Effect().none().thenRun(this::maintain));
+    this.clock =
+        new ShardClock(
+            spec.node(),
+            host.map(it -> it.partitions().calendar()),
+            SkippedTime.of(context.getSystem()),
+            () -> self.tell(wake));
     var replies = context.messageAdapter(Participant.Reply.class, Replied::new);
     this.effects = new SagaEffects(spec, self, replies, timers);
     this.group =
@@ -238,7 +240,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
         new WaitingSagas(
             SerializationExtension.get(context.getSystem()),
             effects,
-            this::now,
+            clock,
             host,
             FinishedSagas.ttlMillis(spec.settings().sessions(), host));
     int maxResident = host.map(SagaHost::maxResident).orElse(0);
@@ -251,15 +253,28 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
             waiting,
             Effect(),
             (next, delay) -> scheduler.startSingleTimer("versions", new Continue(next), delay));
-    this.began = spec.node().wall().now();
-    this.beganNanos = spec.node().monotonic().nanos();
-    this.skipped = SkippedTime.of(context.getSystem());
-    this.due = new DueSagas(skipped, timers, store, effects);
+    this.due = new DueSagas(timers, store, effects);
   }
 
-  /** Follows the monotonic clock, so a jump of the wall clock moves no deadline until a restart. */
+  /**
+   * Participants remember request keys, but the counter in them goes back if the journal is lost or
+   * restored from a backup. So new requests use a client name that is new at every start.
+   */
+  private String newClient() {
+    long incarnation = spec.node().random("saga-client-" + spec.shard()).nextLong();
+    return "%s@%016x".formatted(persistenceId().id(), incarnation);
+  }
+
   private Instant now() {
-    return began.plusNanos(spec.node().monotonic().nanos() - beganNanos).plus(skipped.total());
+    return clock.now();
+  }
+
+  private void clockJumped(SagaState state, Duration correction) {
+    due.followCalendar(state, correction);
+    store.clockJumped();
+    if (!correction.isZero()) {
+      state.useClient(newClient()); // The times of one client's requests span no jump.
+    }
   }
 
   @Override
@@ -287,6 +302,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
                   it.deadLetters(spec.shard(), 0);
                   it.versions(spec.shard(), List.of());
                   effects.withdrawCalls();
+                  clock.stop();
                 }));
     return onChildTerminated(signals, state -> {}, this::failWithChild)
         .onSignal(
@@ -328,6 +344,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   }
 
   private Effect<Wire, SagaState> handle(SagaState state, Message message) {
+    clock.catchUp().ifPresent(it -> clockJumped(state, it));
     Instant now = now();
     due.count(message);
     return switch (message) {
@@ -455,7 +472,6 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   }
 
   private void report(SagaState state, ShardOutlook.Request request) {
-    due.followCalendar();
     maintain(state);
     request.replyTo().tell(new ShardOutlook(Collections.max(layout), due.outlook(state, now())));
   }

@@ -65,7 +65,7 @@ final class SagaState {
   private final SagaSettings settings;
   private final Definitions definitions;
   private final PlanCache plans;
-  private final String client;
+  private String client;
   private final Optional<SagaHost> host;
   private final FinishedSagas finished;
   private final SagaTable table;
@@ -422,6 +422,10 @@ final class SagaState {
       definition(after).ifPresent(d -> events.addAll(planner(d, now).from(after)));
     }
     return events;
+  }
+
+  void useClient(String name) {
+    client = name;
   }
 
   private Planner planner(Plan definition, Instant now) {

@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.serialization.Serialization;
 
@@ -18,7 +17,7 @@ import org.apache.pekko.serialization.Serialization;
 record WaitingSagas(
     Serialization serialization,
     SagaEffects effects,
-    Supplier<Instant> clock,
+    ShardClock clock,
     Optional<SagaHost> host,
     long ttlMillis)
     implements ItemStore.Items<SagaState> {
@@ -83,7 +82,12 @@ record WaitingSagas(
 
   @Override
   public Instant now() {
-    return clock.get();
+    return clock.now();
+  }
+
+  @Override
+  public long runningMillis() {
+    return clock.running().toMillis();
   }
 
   @Override

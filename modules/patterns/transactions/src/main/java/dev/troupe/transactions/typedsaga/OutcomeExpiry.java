@@ -220,7 +220,12 @@ record OutcomeExpiry(
 
   @Override
   public Instant now() {
-    return participant.partitions().now();
+    return participant.partitions().calendar().withoutSkips();
+  }
+
+  @Override
+  public long runningMillis() {
+    return participant.partitions().calendar().age().toMillis();
   }
 
   @Override

@@ -9,7 +9,6 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.node.ProtocolKey;
-import dev.troupe.core.node.WallClock;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.transactions.placement.Partitions;
 import dev.troupe.transactions.placement.Placement;
@@ -63,11 +62,6 @@ record SagaOwner(
         check,
         new TreeMap<>(),
         new TreeMap<>());
-  }
-
-  @Override
-  public WallClock wall() {
-    return partitions::now;
   }
 
   @Override

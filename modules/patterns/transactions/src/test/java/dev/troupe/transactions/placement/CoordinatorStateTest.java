@@ -4,6 +4,7 @@ import static dev.troupe.transactions.placement.Partitions.View.INITIAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -31,8 +32,16 @@ class CoordinatorStateTest {
     state.foundHost(member, hosts.get(member));
     state.reported(
         new PartitionHost.Report(
-            hosts.get(member), 1, 0, held, false, 0, featureLevel, false, readableLevel),
-        0);
+            hosts.get(member),
+            1,
+            0,
+            held,
+            false,
+            0,
+            featureLevel,
+            false,
+            readableLevel,
+            Optional.empty()));
   }
 
   /** Returns the member of each partition; -1 while it moves. */
@@ -85,7 +94,7 @@ class CoordinatorStateTest {
   @Test
   void olderBuildGetsNoPartitionOnceLevel5WasReached() {
     report(1, 4, 0, List.of());
-    assertThat(owners(new Partitions.View(Partitions.Table.NONE, 0, true, true, true)))
+    assertThat(owners(new Partitions.View(Partitions.Table.NONE, true, true, true)))
         .containsExactly(0, 0);
   }
 }

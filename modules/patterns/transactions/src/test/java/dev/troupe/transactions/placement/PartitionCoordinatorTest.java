@@ -1,9 +1,11 @@
 package dev.troupe.transactions.placement;
 
+import static java.time.Duration.ofDays;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.core.calendar.ClusterCalendar;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.junit.SimulationTest;
@@ -21,6 +23,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** No partition ever runs on two nodes. */
 @Tag("slow")
@@ -130,6 +134,49 @@ class PartitionCoordinatorTest {
       coordinator(sim).crash();
       assertThat(running(sim.runFor(ofSeconds(40)))).hasSize(1);
       assertThat(placements.values()).allMatch(it -> it.isUpgraded("work"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[]", "[n1, n2]", "[elsewhere]"})
+  void hostWithAWrongClockRunsPartitionsOnlyAtTheTimeOfTheOther(String voters) {
+    var calendars = new TreeMap<String, ClusterCalendar>();
+    try (var sim =
+        Simulation.seeded(1)
+            .config(
+                "pekko.actor.provider = cluster, pekko.persistence.journal.plugin = shared, troupe.voters = "
+                    + voters)
+            .nodes(
+                2,
+                node ->
+                    Behaviors.setup(
+                        context -> {
+                          String name = node.id().name();
+                          work.put(name, new Work(2, new ArrayList<>()));
+                          new Placement(context.getSystem())
+                              .spread(
+                                  "work",
+                                  it -> {
+                                    calendars.put(name, it.calendar());
+                                    return work.get(name);
+                                  });
+                          return Behaviors.empty();
+                        }))
+            .start()) {
+      var wrong = sim.runFor(ofSeconds(30)).node("n2");
+      var tomorrow = calendars.get("n1").now().plus(ofDays(1));
+      wrong.stop();
+      sim.eventually(ofMinutes(1), "an exit", () -> !wrong.isUp());
+      wrong.clocks().jump(ofDays(365));
+      wrong.restart();
+      sim.always(
+          "the right time",
+          () ->
+              work.keySet().stream()
+                  .filter(it -> !work.get(it).running().isEmpty())
+                  .allMatch(it -> calendars.get(it).now().isBefore(tomorrow)));
+      sim.runFor(ofMinutes(3));
+      assertThat(work.values()).allMatch(it -> it.running().size() == 1);
     }
   }
 

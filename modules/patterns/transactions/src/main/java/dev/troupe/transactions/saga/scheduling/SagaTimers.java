@@ -93,6 +93,13 @@ public final class SagaTimers<M> {
     }
   }
 
+  /** Moves the due times of some timers with a clock that has jumped, so their delays stay. */
+  public void shift(Predicate<M> which, Duration jump) {
+    for (Running<M> it : running(which).toList()) {
+      current.put(it.timer().key(), new Running<>(it.timer(), it.due().plus(jump)));
+    }
+  }
+
   /** Returns when the first of some timers is due. */
   public Optional<Instant> first(Predicate<M> which) {
     return running(which).map(Running::due).min(Instant::compareTo);
