@@ -14,7 +14,7 @@ import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.resilience.Guard;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.Saga;
-import dev.troupe.transactions.saga.ShardVersions;
+import dev.troupe.transactions.saga.ShardSurvey;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaParticipant;
 import dev.troupe.transactions.typedsaga.Sagas;
@@ -253,13 +253,10 @@ final class ShopFlows extends Part<ShopFlows.Handle> {
             .filter(it -> !it.status().ended())
             .collect(Collectors.groupingBy(Saga.Standing::version, Collectors.counting()));
     var counted =
-        ask(it -> Sagas.versions(ofBaskets ? it.baskets() : it.subscriptions()))
-            .orElseThrow()
-            .stream()
+        ask(it -> Sagas.versions(ofBaskets ? it.baskets() : it.subscriptions())).stream()
             .filter(it -> it.unfinished() > 0)
             .collect(
-                Collectors.toMap(
-                    ShardVersions.Version::version, ShardVersions.Version::unfinished));
+                Collectors.toMap(ShardSurvey.Version::version, ShardSurvey.Version::unfinished));
     require(
         Promise.PROBLEMS_ARE_VISIBLE,
         counted.equals(expected),

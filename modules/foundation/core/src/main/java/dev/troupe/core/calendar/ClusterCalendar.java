@@ -1,8 +1,8 @@
 package dev.troupe.core.calendar;
 
-import dev.troupe.core.node.MonotonicClock;
 import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.actor.PerSystem;
+import dev.troupe.core.node.MonotonicClock;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import java.time.Duration;

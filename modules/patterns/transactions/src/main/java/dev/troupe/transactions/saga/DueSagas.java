@@ -28,7 +28,7 @@ final class DueSagas {
   }
 
   void count(Message message) {
-    messages += message instanceof ShardOutlook.Request ? 0 : 1;
+    messages += message instanceof ShardReports.Request ? 0 : 1;
   }
 
   /** Sets the timers to a clock that has jumped. One that was set back prolongs only the waits. */

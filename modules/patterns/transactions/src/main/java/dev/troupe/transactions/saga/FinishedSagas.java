@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.BiConsumer;
 
 /**
  * One small entry for each finished saga with a key that the {@link SagaTable} has evicted. Entries
@@ -178,24 +179,17 @@ final class FinishedSagas {
         running.snapshot());
   }
 
-  /** A key that an earlier build stored has no outcome, and gets the latest possible time. */
   void restore(SagaSnapshot snapshot, SagaTable table) {
     running.restore(snapshot.running());
-    long newest =
-        snapshot.sagas().stream().mapToLong(it -> it.since().toEpochMilli()).max().orElse(0);
-    var unknown = new Outcome(0, null, "", newest, newest, null, DataDigest.NONE);
-    var expired =
-        new Outcome(0, null, "", 0, newest - window.toMillis() - 1, null, DataDigest.NONE);
-    var known = snapshot.outcomes().iterator();
-    var keys = new ArrayList<>(snapshot.startFloors());
-    snapshot.starts().forEach(it -> keys.add(it.key()));
-    for (int i = 0; i < keys.size(); i++) {
-      RequestKey id = keys.get(i);
-      Outcome outcome =
-          known.hasNext() ? known.next() : i < snapshot.startFloors().size() ? expired : unknown;
-      if (covers(id) && table.find(id).isEmpty()) {
-        put(id.client(), outcome);
-      }
+    BiConsumer<RequestKey, Outcome> restore =
+        (id, outcome) -> {
+          if (covers(id) && table.find(id).isEmpty()) {
+            put(id.client(), outcome);
+          }
+        };
+    for (int i = 0; i < snapshot.outcomes().size(); i++) {
+      restore.accept(snapshot.startFloors().get(i), snapshot.outcomes().get(i));
     }
+    EarlierOutcomes.read(snapshot, window, restore);
   }
 }

@@ -234,11 +234,9 @@ final class SagaEffects {
   private boolean reportIfStranded(SagaState state, RequestKey saga) {
     var stranded = state.table().find(saga).filter(state::awaitsDefinition);
     if (stranded.isPresent()) {
-      String reason =
-          "version %d of its definition is missing in this build, or has other steps"
-              .formatted(stranded.get().version());
-      state.table().setbacks().add(stranded.get(), new Setback(Setback.Kind.NO_DEFINITION, reason));
-      trace.waiting(stranded.get(), reason);
+      var setback = Setback.noDefinition(stranded.get().version());
+      state.table().setbacks().add(stranded.get(), setback);
+      trace.waiting(stranded.get(), setback.reason());
       measure(state);
     }
     return stranded.isPresent();

@@ -48,9 +48,13 @@ public interface SagaHost extends NodeContext {
   /** Returns the versions of the definition that this build can run. */
   List<Integer> runnableVersions();
 
-  /** Sets one shard's part of the gauges of unfinished sagas. */
-  void versions(int shard, List<ShardVersions.Version> counts);
+  /**
+   * Sets one shard's part of the gauges of unfinished sagas.
+   *
+   * @param storedStranded the dead letters that are not in its heap
+   */
+  void versions(int shard, List<ShardSurvey.Version> counts, long storedStranded);
 
-  /** Sets one shard's part of the gauge of dead letters. */
+  /** Sets one shard's part of the gauge of dead letters: those in its heap. */
   void deadLetters(int shard, long count);
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.idempotent.RequestKey;
@@ -27,7 +28,6 @@ import dev.troupe.transactions.saga.scheduling.Recovery;
 import dev.troupe.transactions.saga.scheduling.SagaTimers;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -81,9 +81,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
           Recovered,
           PermitExpired,
           TimerElapsed,
-          ShardVersions.Request,
-          ShardSurvey.Request,
-          ShardOutlook.Request {}
+          ShardReports.Request {}
 
   /**
    * A command from a {@link SpreadOrchestrator}.
@@ -184,7 +182,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   private final WaitingSagas waiting;
   private final ItemStore<SagaState> store;
-  private final VersionReporter reporter;
+  private final Optional<ShardReports> reports;
   private final List<Integer> layout;
   private final ShardClock clock;
   private final DueSagas due;
@@ -246,13 +244,13 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     int maxResident = host.map(SagaHost::maxResident).orElse(0);
     this.store =
         new ItemStore<>(this, context, scheduler, Effect(), waiting, Continue::new, maxResident);
-    this.reporter =
-        new VersionReporter(
-            spec,
+    var stored =
+        new StoredSagas(
             store,
             waiting,
             Effect(),
-            (next, delay) -> scheduler.startSingleTimer("versions", new Continue(next), delay));
+            (key, next, delay) -> scheduler.startSingleTimer(key, new Continue(next), delay));
+    this.reports = host.map(it -> new ShardReports(it, spec.shard(), stored, this::outlook));
     this.due = new DueSagas(timers, store, effects);
   }
 
@@ -300,7 +298,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
                 PostStop.instance(),
                 state -> {
                   it.deadLetters(spec.shard(), 0);
-                  it.versions(spec.shard(), List.of());
+                  it.versions(spec.shard(), List.of(), 0);
                   effects.withdrawCalls();
                   clock.stop();
                 }));
@@ -348,16 +346,10 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     Instant now = now();
     due.count(message);
     return switch (message) {
-      case ShardOutlook.Request it -> Effect().none().thenRun(s -> report(s, it));
+      case ShardReports.Request it -> reports.orElseThrow().answer(state, it);
       case Routed(var command) -> handleCommand(state, command, now);
       case ToShard it -> it.layouts() == layout.size() ? receive(state, it) : Effect().none();
       case Continue(var next) -> next.apply(state);
-      case ShardVersions.Request it ->
-          Effect()
-              .reply(
-                  it.replyTo(),
-                  new ShardVersions(Collections.max(layout), reporter.versions(state)));
-      case ShardSurvey.Request it -> survey(state, it);
       case Drain(var drained) -> {
         effects.drain(drained);
         yield persistAndRun(List.of());
@@ -416,17 +408,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   private Effect<Wire, SagaState> receive(SagaState state, ToShard message) {
     Passivation.Continuation<SagaState> again = later -> receive(later, message);
     if (message.content() instanceof ListSagas query) {
-      boolean includesWaiting =
-          query.status().orElse(SagaStatus.RUNNING) == SagaStatus.RUNNING && query.limit() > 0;
-      int limit = includesWaiting ? Math.min(query.limit(), Saga.MOST_PER_PAGE) + 1 : 0;
-      return store.list(
-          state,
-          query.after().map(RequestKey::client).orElse(""),
-          limit,
-          again,
-          (later, found) ->
-              Effect()
-                  .reply(query.replyTo(), later.table().list(query, waiting.decode(later, found))));
+      return reports.orElseThrow().list(state, query);
     }
     RequestKey id = SpreadOrchestrator.idOf(message.content());
     // A key is the client name of an id with the sequence number 1. No other saga leaves the heap.
@@ -465,33 +447,23 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
       alone.table().add(saga.item());
       return handleCommand(alone, command, now());
     }
+    if (command instanceof Resume it) { // Resuming all dead letters must not fill the heap.
+      Progress found = waiting.decode(state, List.of(saga.item())).getFirst();
+      if (state.awaitsDefinition(found)) {
+        return Effect()
+            .reply(
+                it.replyTo(), new Saga.NotRegistered(it.id(), found.definition(), found.version()));
+      }
+    }
     return command instanceof Get it
         ? Effect()
             .reply(it.replyTo(), waiting.decode(state, List.of(saga.item())).getFirst().standing())
         : store.activate(state, saga, again);
   }
 
-  private void report(SagaState state, ShardOutlook.Request request) {
+  private Outlook outlook(SagaState state) {
     maintain(state);
-    request.replyTo().tell(new ShardOutlook(Collections.max(layout), due.outlook(state, now())));
-  }
-
-  private Effect<Wire, SagaState> survey(SagaState state, ShardSurvey.Request request) {
-    var query = request.query();
-    return store.list(
-        state,
-        query.after().map(RequestKey::client).orElse(""),
-        query.condition() == ShardSurvey.Condition.WAITING ? query.limit() + 1 : 0,
-        later -> survey(later, request),
-        (later, found) ->
-            Effect()
-                .reply(
-                    request.replyTo(),
-                    ShardSurvey.of(
-                        Collections.max(layout),
-                        later.table(),
-                        query,
-                        waiting.decode(later, found))));
+    return due.outlook(state, now());
   }
 
   private Effect<Wire, SagaState> start(SagaState state, Start command, Optional<Choice> choice) {
@@ -528,7 +500,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   /** Pages are a format that version 0.3 cannot read. */
   private void maintain(SagaState state) {
-    reporter.changed();
+    reports.ifPresent(it -> it.changed(state));
     if (state.table().pages().size() > 0
         || state.table().rows().inUse()
         || host.filter(it -> it.partitions().isUpgraded()).isPresent()) {

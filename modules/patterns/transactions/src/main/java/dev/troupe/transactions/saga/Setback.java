@@ -27,6 +27,13 @@ public record Setback(Kind kind, String reason) {
     reason = Saga.cut(reason);
   }
 
+  static Setback noDefinition(int version) {
+    return new Setback(
+        Kind.NO_DEFINITION,
+        "version %d of its definition is missing in this build, or has other steps"
+            .formatted(version));
+  }
+
   public static Setback unreadable(String participant, String action, String reason) {
     return new Setback(
         Kind.NOT_DEPLOYED, "'%s' cannot perform '%s': %s".formatted(participant, action, reason));

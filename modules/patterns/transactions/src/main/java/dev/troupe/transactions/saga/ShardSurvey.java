@@ -1,26 +1,37 @@
 package dev.troupe.transactions.saga;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.idempotent.RequestKey;
-import dev.troupe.transactions.placement.Partitions;
+import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apiguardian.api.API;
 
 /**
- * The unfinished sagas that fail or wait, which their status does not tell apart.
+ * The report of one shard, or the sum of several.
  *
- * @param shards the number of shards to ask; 0 while a node runs an earlier release
- * @param page those in the condition that was asked for
+ * @param shards the number of shards to ask
+ * @param page the sagas in the condition that was asked for
+ * @param outlook for a test that skips time. Version 0.5 sends neither this nor the versions
  */
 @API(status = API.Status.INTERNAL)
-public record ShardSurvey(int shards, long failing, long waiting, Saga.Page page) implements Wire {
+public record ShardSurvey(
+    int shards,
+    long failing,
+    long waiting,
+    Saga.Page page,
+    List<Version> versions,
+    Optional<Outlook> outlook)
+    implements Wire {
 
+  /** The survey of a node that has started no definition. */
   public static final ShardSurvey UNKNOWN =
-      new ShardSurvey(0, 0, 0, new Saga.Page(List.of(), false, new TreeMap<>()));
+      new ShardSurvey(
+          0, 0, 0, new Saga.Page(List.of(), false, new TreeMap<>()), List.of(), Optional.empty());
 
   /** What a saga that is neither parked nor finished is held up by. */
   public enum Condition {
@@ -30,40 +41,42 @@ public record ShardSurvey(int shards, long failing, long waiting, Saga.Page page
     WAITING
   }
 
-  public record Query(Condition condition, Optional<RequestKey> after, int limit) {}
+  public record Query(Condition condition, Optional<RequestKey> after, int limit) {
+    public static final Query ONLY_COUNTS = new Query(Condition.FAILING, Optional.empty(), 0);
+  }
 
   public record Request(int partition, Query query, ActorRef<ShardSurvey> replyTo)
-      implements Partitions.Addressed, SagaShard.Message {}
+      implements ShardReports.Request {}
 
   /**
-   * @param stored the waiting sagas of the page that are not in the heap
+   * The unfinished sagas of one version.
+   *
+   * @param stranded those whose node cannot run this version
+   * @param isDeployed whether any node can run it
    */
-  static ShardSurvey of(int shards, SagaTable table, Query query, List<Progress> stored) {
-    List<Progress> failing =
-        table
-            .setbacks()
-            .failing()
-            .flatMap(it -> table.find(it).stream())
-            .filter(Progress::isActive)
-            .toList();
-    List<Progress> waiting = table.all().stream().filter(Progress::isWaiting).toList();
-    var inHeap =
-        (query.condition() == Condition.FAILING ? failing : waiting)
-            .stream()
-                .filter(
-                    it ->
-                        query.after().stream()
-                            .allMatch(id -> SagaTable.BY_ID.compare(it.id(), id) > 0))
-                .sorted((one, other) -> SagaTable.BY_ID.compare(one.id(), other.id()))
-                .limit(query.limit() + 1L)
-                .map(table.setbacks()::explained);
-    var found = Stream.concat(inHeap, stored.stream()).map(Progress::summary).toList();
-    return new ShardSurvey(
-        shards,
-        failing.size(),
-        waiting.size() + table.stored(),
-        ListAggregator.merged(
-            List.of(new Saga.Page(found, false, new TreeMap<>())), query.limit()));
+  public record Version(int version, long unfinished, long stranded, boolean isDeployed) {
+    /** The version of the sagas that an earlier release has stored, until they are counted. */
+    public static final int UNCOUNTED = 0;
+
+    /** Adds up the versions of several shards. */
+    public static List<Version> sum(Collection<List<Version>> shards) {
+      var all = new TreeMap<Integer, Version>();
+      shards.forEach(shard -> shard.forEach(it -> all.merge(it.version(), it, Version::plus)));
+      return List.copyOf(all.values());
+    }
+
+    private Version plus(Version other) {
+      return new Version(
+          version,
+          unfinished + other.unfinished,
+          stranded + other.stranded,
+          isDeployed || other.isDeployed);
+    }
+  }
+
+  public ShardSurvey {
+    versions = Objects.requireNonNullElse(versions, List.of());
+    outlook = Objects.requireNonNullElse(outlook, Optional.empty());
   }
 
   /** Adds the survey of another shard or definition. */
@@ -72,6 +85,8 @@ public record ShardSurvey(int shards, long failing, long waiting, Saga.Page page
         Math.min(shards, other.shards),
         failing + other.failing,
         waiting + other.waiting,
-        ListAggregator.merged(List.of(page, other.page), limit));
+        ListAggregator.merged(List.of(page, other.page), limit),
+        Version.sum(List.of(versions, other.versions)),
+        outlook.flatMap(it -> other.outlook.map(it::plus)));
   }
 }

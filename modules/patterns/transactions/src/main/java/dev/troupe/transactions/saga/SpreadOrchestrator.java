@@ -79,7 +79,7 @@ public record SpreadOrchestrator(SagaHost host, SagaSettings settings, Definitio
     switch (message) {
       case DefinitionCatalog.Consult it ->
           partitions.tellCatalog(new DefinitionCatalog.Forwarded(it));
-      case Partitions.Addressed it -> partitions.tell(it);
+      case ShardReports.Request it -> partitions.tell(it);
       case Saga.ListSagas query ->
           context.watch(
               context.spawnAnonymous(

@@ -8,8 +8,7 @@ import java.util.TreeMap;
 
 /**
  * Counts the unfinished sagas of a shard by version. The counts of those outside the heap are in
- * its snapshot. Earlier releases stored none, so those sagas are read once, in the order of their
- * keys. Mutable.
+ * its snapshot. {@link EarlierCounts} adds them if it has none. Mutable.
  */
 final class VersionCounts {
   private final SortedMap<Integer, Long> resident = new TreeMap<>();
@@ -70,9 +69,16 @@ final class VersionCounts {
     var all = new TreeMap<>(resident);
     stored.forEach((version, count) -> add(all, version, count));
     if (countedUpTo.isPresent() && total > sum(stored)) {
-      all.put(ShardVersions.UNCOUNTED, total - sum(stored));
+      all.put(ShardSurvey.Version.UNCOUNTED, total - sum(stored));
     }
     return all;
+  }
+
+  /** Returns the number of unfinished sagas outside the heap that have none of these versions. */
+  long storedExcept(List<Integer> versions) {
+    var others = new TreeMap<>(stored);
+    versions.forEach(others::remove);
+    return sum(others);
   }
 
   private static long sum(Map<Integer, Long> counts) {

@@ -58,8 +58,13 @@ record WaitingSagas(
         .map(
             it ->
                 SagaFormat.isOfRow(it) ? SagaFormat.saga(it).orElseThrow() : activation(it).saga())
-        .map(setbacks::explained)
+        .map(it -> state.awaitsDefinition(it) ? stranded(it) : setbacks.explained(it))
         .toList();
+  }
+
+  private static Progress stranded(Progress saga) {
+    String note = Setback.noDefinition(saga.version()).reason();
+    return saga.to(saga.status(), saga.turned(), note, saga.since());
   }
 
   @Override

@@ -6,7 +6,7 @@ import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.saga.Outline;
 import dev.troupe.transactions.saga.Saga;
-import dev.troupe.transactions.saga.ShardVersions;
+import dev.troupe.transactions.saga.ShardSurvey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -29,10 +29,10 @@ record EarlierSagas(Resender actor, Outline own) {
   /** Samples one saga of each page, so only a build that contradicts them reads all pages. */
   private CompletionStage<Outline> search(
       Optional<RequestKey> after, Optional<Saga.Standing> latest) {
-    return VersionQuery.ask(actor, Resender.TIMEOUT)
+    return SurveyQuery.versions(actor, Resender.TIMEOUT)
         .thenCompose(
             counts ->
-                counts.orElseThrow(this::noReply).stream().noneMatch(this::mayHaveOwnVersion)
+                counts.stream().noneMatch(this::mayHaveOwnVersion)
                     ? completedStage(own)
                     : pageAfter(after).thenCompose(page -> search(page, latest)));
   }
@@ -55,9 +55,10 @@ record EarlierSagas(Resender actor, Outline own) {
             });
   }
 
-  private boolean mayHaveOwnVersion(ShardVersions.Version counted) {
+  private boolean mayHaveOwnVersion(ShardSurvey.Version counted) {
     return counted.unfinished() > 0
-        && (counted.version() == own.version() || counted.version() == ShardVersions.UNCOUNTED);
+        && (counted.version() == own.version()
+            || counted.version() == ShardSurvey.Version.UNCOUNTED);
   }
 
   private CompletionStage<Saga.Page> pageAfter(Optional<RequestKey> after) {

@@ -11,7 +11,7 @@ import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.transactions.placement.OtherMembers;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.ShardReader;
-import dev.troupe.transactions.saga.ShardVersions;
+import dev.troupe.transactions.saga.ShardSurvey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class SagaInventory {
   private static final String NOT_COUNTED = "Sagas that this node does not run were not counted: ";
 
   /** The unfinished sagas of one version of one name. */
-  public record Row(String name, ShardVersions.Version counted) {}
+  public record Row(String name, ShardSurvey.Version counted) {}
 
   /**
    * The rows, in the order of names and versions.
@@ -147,13 +147,7 @@ public final class SagaInventory {
   }
 
   private CompletionStage<List<Row>> askShards(String name) {
-    return Resender.call(placement, "saga-" + name, it -> VersionQuery.ask(it, TIMEOUT))
-        .thenApply(
-            found ->
-                found.orElseThrow(
-                    () ->
-                        new UnavailableException(
-                            "Versions are counted once all nodes run this release of Troupe")))
+    return Resender.call(placement, "saga-" + name, it -> SurveyQuery.versions(it, TIMEOUT))
         .thenApply(found -> found.stream().map(it -> new Row(name, it)).toList());
   }
 
@@ -212,7 +206,7 @@ public final class SagaInventory {
                 counts.entrySet().stream()
                     .map(
                         it ->
-                            new ShardVersions.Version(
+                            new ShardSurvey.Version(
                                 it.getKey(), it.getValue(), it.getValue(), false))
                     .map(it -> new Row(name, it))
                     .toList());

@@ -8,11 +8,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
-import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.SagaDefinition;
-import dev.troupe.transactions.saga.ShardOutlook;
 import dev.troupe.transactions.saga.ShardSurvey;
 import java.time.Duration;
 import java.util.List;
@@ -57,51 +55,13 @@ public final class SagaOperator {
   /** Counts the failing and the waiting sagas, and lists those of one kind. */
   public CompletionStage<ShardSurvey> survey(ShardSurvey.Query query) {
     return Resender.call(
-        placement,
-        "saga-" + name,
-        actor ->
-            ask(actor, 0, query)
-                .thenCompose(
-                    first -> {
-                      CompletionStage<ShardSurvey> all = completedStage(first);
-                      for (int shard = 1; shard < first.shards(); shard++) {
-                        all =
-                            all.thenCombine(
-                                ask(actor, shard, query), (sum, it) -> sum.plus(it, query.limit()));
-                      }
-                      return all;
-                    }));
-  }
-
-  private CompletionStage<ShardSurvey> ask(Resender actor, int shard, ShardSurvey.Query query) {
-    return actor.ask(it -> new ShardSurvey.Request(shard, query, it), TIMEOUT, this::silent);
+        placement, "saga-" + name, actor -> new SurveyQuery(actor, query, TIMEOUT).ask());
   }
 
   /** Polls each shard, for a test that skips time. */
   CompletionStage<Outlook> outlook() {
-    return Resender.call(
-        placement,
-        "saga-" + name,
-        actor ->
-            outlook(actor, 0)
-                .thenCompose(
-                    first -> {
-                      CompletionStage<Outlook> all = completedStage(first.outlook());
-                      for (int shard = 1; shard < first.shards(); shard++) {
-                        all =
-                            all.thenCombine(
-                                outlook(actor, shard), (sum, it) -> sum.plus(it.outlook()));
-                      }
-                      return all;
-                    }));
-  }
-
-  private CompletionStage<ShardOutlook> outlook(Resender actor, int shard) {
-    return actor.ask(it -> new ShardOutlook.Request(shard, it), TIMEOUT, this::silent);
-  }
-
-  private UnavailableException silent() {
-    return new UnavailableException("A shard of the saga '%s' did not reply".formatted(name));
+    return survey(ShardSurvey.Query.ONLY_COUNTS)
+        .thenApply(it -> it.outlook().orElse(Outlook.busyWith("a node of an earlier release")));
   }
 
   /** Resumes the parked sagas, and returns their number. */

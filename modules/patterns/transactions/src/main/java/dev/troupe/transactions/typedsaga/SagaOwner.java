@@ -13,13 +13,14 @@ import dev.troupe.core.settings.Keys;
 import dev.troupe.transactions.placement.Partitions;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.SagaHost;
-import dev.troupe.transactions.saga.ShardVersions;
+import dev.troupe.transactions.saga.ShardSurvey;
 import dev.troupe.transactions.saga.StepCalls;
 import dev.troupe.transactions.saga.scheduling.SagaTimers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -38,7 +39,8 @@ record SagaOwner(
     int maxResident,
     VersionCheck check,
     Map<Integer, Long> deadLettersByShard,
-    Map<Integer, List<ShardVersions.Version>> versionsByShard)
+    Map<Integer, Long> storedStrandedByShard,
+    Map<Integer, List<ShardSurvey.Version>> versionsByShard)
     implements Delegated, Discovery, SagaHost {
 
   static SagaOwner of(
@@ -60,6 +62,7 @@ record SagaOwner(
         keys.integer("troupe.saga.max-failing", 0, 1_000_000),
         keys.integer("troupe.saga.max-resident-sagas", 2, 100_000_000),
         check,
+        new TreeMap<>(),
         new TreeMap<>(),
         new TreeMap<>());
   }
@@ -96,19 +99,24 @@ record SagaOwner(
   }
 
   @Override
-  public synchronized void versions(int shard, List<ShardVersions.Version> counts) {
-    var before = ShardVersions.sum(versionsByShard.values());
+  public synchronized void versions(
+      int shard, List<ShardSurvey.Version> counts, long storedStranded) {
+    if (storedStrandedByShard.getOrDefault(shard, 0L) != storedStranded) {
+      storedStrandedByShard.put(shard, storedStranded);
+      measureDeadLetters();
+    }
+    var before = ShardSurvey.Version.sum(versionsByShard.values());
     versionsByShard.put(shard, counts);
-    var after = ShardVersions.sum(versionsByShard.values());
+    var after = ShardSurvey.Version.sum(versionsByShard.values());
     for (var it : before) {
       if (after.stream().noneMatch(kept -> kept.version() == it.version())) {
-        measure(new ShardVersions.Version(it.version(), 0, 0, false));
+        measure(new ShardSurvey.Version(it.version(), 0, 0, false));
       }
     }
     after.stream().filter(it -> !before.contains(it)).forEach(this::measure);
   }
 
-  private void measure(ShardVersions.Version it) {
+  private void measure(ShardSurvey.Version it) {
     failures
         .monitoring()
         .measure(
@@ -126,6 +134,12 @@ record SagaOwner(
   @Override
   public synchronized void deadLetters(int shard, long count) {
     deadLettersByShard.put(shard, count);
-    failures.deadLetters(deadLettersByShard.values().stream().mapToLong(it -> it).sum());
+    measureDeadLetters();
+  }
+
+  private void measureDeadLetters() {
+    failures.deadLetters(
+        Stream.concat(deadLettersByShard.values().stream(), storedStrandedByShard.values().stream())
+            .reduce(0L, Long::sum));
   }
 }

@@ -19,7 +19,7 @@ import dev.troupe.transactions.saga.Intervention;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
-import dev.troupe.transactions.saga.ShardVersions;
+import dev.troupe.transactions.saga.ShardSurvey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -326,10 +326,10 @@ public final class Sagas<T> {
     return sagas.call(any -> SagaEvents.read(sagas.placement, "saga-" + sagas.name, id));
   }
 
-  /** Returns the unfinished sagas per version; empty while a node runs an earlier release. */
+  /** Returns the unfinished sagas per version. */
   @API(status = API.Status.INTERNAL)
-  public static CompletionStage<Optional<List<ShardVersions.Version>>> versions(Sagas<?> sagas) {
-    return sagas.call(it -> VersionQuery.ask(it, VERSIONS_TIMEOUT));
+  public static CompletionStage<List<ShardSurvey.Version>> versions(Sagas<?> sagas) {
+    return sagas.call(it -> SurveyQuery.versions(it, VERSIONS_TIMEOUT));
   }
 
   /** Includes the definition, so that participants can tell sagas of different kinds apart. */

@@ -59,7 +59,7 @@ class FinishedSagasTest {
     }
 
     @Override
-    public void versions(int shard, List<ShardVersions.Version> counts) {}
+    public void versions(int shard, List<ShardSurvey.Version> counts, long storedStranded) {}
 
     @Override
     public void deadLetters(int shard, long count) {}

@@ -9,7 +9,7 @@ import dev.troupe.transactions.saga.Saga.StepStanding;
 import dev.troupe.transactions.saga.Saga.Summary;
 import dev.troupe.transactions.saga.SagaLabels;
 import dev.troupe.transactions.saga.SagaStatus;
-import dev.troupe.transactions.saga.ShardVersions;
+import dev.troupe.transactions.saga.ShardSurvey;
 import dev.troupe.transactions.typedsaga.SagaInventory;
 import java.time.Instant;
 import java.util.List;
@@ -151,13 +151,13 @@ final class SagaBodies {
       boolean deployed,
       String note) {
 
-    static VersionBody of(String definition, ShardVersions.Version it) {
+    static VersionBody of(String definition, ShardSurvey.Version it) {
       return new VersionBody(
           definition, it.version(), it.unfinished(), it.stranded(), it.isDeployed(), note(it));
     }
 
-    private static String note(ShardVersions.Version it) {
-      if (it.version() == ShardVersions.UNCOUNTED) {
+    private static String note(ShardSurvey.Version it) {
+      if (it.version() == ShardSurvey.Version.UNCOUNTED) {
         return it.isDeployed()
             ? "stored by an earlier release, and still being counted"
             : "stored by an earlier release, and no node runs them: deploy a build that has this saga";

@@ -128,8 +128,7 @@ public final class SagaEndpoints {
             (any, survey) -> {
               if (survey.shards() == 0) {
                 throw new RequestFailed(
-                    409,
-                    "only the Transactions extension lists failing and waiting sagas, once all nodes are upgraded");
+                    409, "only the Transactions extension lists failing and waiting sagas");
               }
               return new Page(survey.page().sagas(), survey.page().more(), any.counts());
             });

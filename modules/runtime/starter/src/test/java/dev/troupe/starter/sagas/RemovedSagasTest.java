@@ -7,7 +7,7 @@ import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.ShardReader;
-import dev.troupe.transactions.saga.ShardVersions;
+import dev.troupe.transactions.saga.ShardSurvey;
 import dev.troupe.transactions.typedsaga.SagaInventory.Row;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +35,7 @@ class RemovedSagasTest {
 
       var rows = shop.await(it -> Transactions.get(it).inventory().report()).rows();
       assertThat(rows)
-          .containsExactly(new Row("order", new ShardVersions.Version(1, 202, 202, false)));
+          .containsExactly(new Row("order", new ShardSurvey.Version(1, 202, 202, false)));
     }
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.core.extension.Compatibility;
+import dev.troupe.core.extension.Handles;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.simulation.Release;
@@ -15,14 +16,16 @@ import dev.troupe.simulation.Simulation;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
-import dev.troupe.transactions.saga.ShardVersions;
+import dev.troupe.transactions.saga.ShardSurvey;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaInventory.Row;
+import dev.troupe.transactions.typedsaga.SagaOperator;
 import dev.troupe.transactions.typedsaga.Sagas;
 import dev.troupe.transactions.typedsaga.Signal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,6 +37,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deploys and rollbacks of a saga whose version 2 has one more step. */
 @Tag("slow")
@@ -86,12 +91,16 @@ class SagaVersionsTest {
   }
 
   private void start(int nodes, Function<Transactions, Sagas<Integer>> code) {
+    start(nodes, code, "");
+  }
+
+  private void start(int nodes, Function<Transactions, Sagas<Integer>> code, String more) {
     String settings =
         "include required(classpath(\"troupe.conf\"))\ntroupe.voters = %1$s, troupe.cluster-journal.nodes = %1$s\n"
             .formatted(List.of("n1", "n2", "n3").subList(0, nodes));
     sim =
         Simulation.seeded(1)
-            .config(settings + "troupe.saga { shards = 3, max-resident-sagas = 2 }")
+            .config(settings + "troupe.saga { shards = 3, max-resident-sagas = 2 }\n" + more)
             .nodes(nodes, release(code))
             .start();
     awaitCluster();
@@ -136,8 +145,8 @@ class SagaVersionsTest {
         .toList();
   }
 
-  private List<ShardVersions.Version> versions() {
-    return call("n1", Sagas::versions).orElseThrow();
+  private List<ShardSurvey.Version> versions() {
+    return call("n1", Sagas::versions);
   }
 
   private List<String> gauges(String name) {
@@ -176,7 +185,7 @@ class SagaVersionsTest {
     deploy("n1", SagaVersionsTest::onlyFirst);
     assertThat(versions())
         .containsExactly(
-            new ShardVersions.Version(1, 5, 0, true), new ShardVersions.Version(2, 35, 35, false));
+            new ShardSurvey.Version(1, 5, 0, true), new ShardSurvey.Version(2, 35, 35, false));
     assertThat(gauges("troupe.sagas.unfinished"))
         .containsExactly("[order, 1] 5.0", "[order, 2] 35.0");
     assertThat(gauges("troupe.sagas.stranded"))
@@ -186,7 +195,44 @@ class SagaVersionsTest {
     assertThat(approve("n1", 0, 40)).allMatch(it -> it.status() == SagaStatus.COMPLETED);
     assertThat(versions())
         .containsExactly(
-            new ShardVersions.Version(1, 0, 0, true), new ShardVersions.Version(2, 0, 0, true));
+            new ShardSurvey.Version(1, 0, 0, true), new ShardSurvey.Version(2, 0, 0, true));
+  }
+
+  @ParameterizedTest(name = "feature level {0}")
+  @ValueSource(ints = {3, 5}) // pages and rows
+  void storedSagasOfARemovedVersionAreDeadLetters(int level) {
+    start(1, SagaVersionsTest::onlyFirst, Shop.LEVEL + level);
+    place("n1", 0, 120);
+    deploy("n1", SagaVersionsTest::startsSecond);
+    place("n1", 120, 700);
+    deploy("n1", it -> it.sagas(flow(2, true)));
+
+    assertThat(deadLetters())
+        .hasSize(120)
+        .doesNotHaveDuplicates()
+        .allMatch(it -> it.toString().contains("version 1 of its definition is missing"));
+    assertThat(gauges("troupe.dead.letters")).contains("[saga, order] 120.0");
+    var query = new ShardSurvey.Query(ShardSurvey.Condition.FAILING, Optional.empty(), 10);
+    var operator = Handles.<SagaOperator>all(systems.get("n1"), SagaOperator.class).get("order");
+    var survey = call("n1", any -> operator.survey(query));
+    assertThat(survey.failing()).isEqualTo(120);
+    assertThat(survey.page().sagas()).hasSize(10).allMatch(it -> it.version() == 1);
+
+    assertThatThrownBy(() -> call("n1", it -> it.deadLetterQueue().retry("o0")))
+        .hasMessageContaining("needs version 1");
+    boolean isDropped = call("n1", it -> it.deadLetterQueue().drop("o0"));
+    assertThat(isDropped).isTrue();
+    approve("n1", 1, 10);
+    assertThat(deadLetters()).hasSize(119);
+    assertThat(gauges("troupe.dead.letters")).contains("[saga, order] 119.0");
+
+    deploy("n1", SagaVersionsTest::startsSecond);
+    assertThat(deadLetters()).isEmpty();
+    assertThat(approve("n1", 1, 120)).allMatch(it -> it.status() == SagaStatus.COMPLETED);
+  }
+
+  private List<?> deadLetters() {
+    return call("n1", it -> it.deadLetterQueue().list(1_000));
   }
 
   @Test
@@ -204,7 +250,7 @@ class SagaVersionsTest {
         .hasMessageContaining(reason);
     assertThatThrownBy(() -> Compatibility.check(systems.get("n1"), file))
         .hasMessageContaining(reason);
-    assertThat(versions()).containsExactly(new ShardVersions.Version(1, 3, 3, false));
+    assertThat(versions()).containsExactly(new ShardSurvey.Version(1, 3, 3, false));
     deploy("n1", it -> it.sagas(flow(2, true), flow(1, true).build()));
     assertThatThrownBy(() -> place("n1", 3, 4)).hasMessageContaining(reason);
     deploy("n1", it -> it.sagas(flow(2, true)));
@@ -225,12 +271,12 @@ class SagaVersionsTest {
     approve("n3", 0, 20);
     assertThat(inventory())
         .containsExactly(
-            new Row("order", new ShardVersions.Version(1, 0, 0, true)),
-            new Row("order", new ShardVersions.Version(2, 40, 0, true)));
+            new Row("order", new ShardSurvey.Version(1, 0, 0, true)),
+            new Row("order", new ShardSurvey.Version(2, 40, 0, true)));
     deploy("n3", transactions -> null);
 
     assertThat(inventory())
-        .containsExactly(new Row("order", new ShardVersions.Version(2, 40, 40, false)));
+        .containsExactly(new Row("order", new ShardSurvey.Version(2, 40, 40, false)));
     sim.runFor(ofMinutes(2));
     assertThat(gauges("troupe.sagas.without.node")).containsExactly("[order, 2] 40.0");
     assertThat(sim.log()).anyMatch(it -> it.contains("No node runs the saga order, which has 40"));
@@ -240,7 +286,7 @@ class SagaVersionsTest {
     assertThat(gauges("troupe.sagas.without.node")).containsExactly("[order, 2] 0.0");
     deploy("n2", transactions -> null);
     assertThat(inventory())
-        .containsExactly(new Row("order", new ShardVersions.Version(2, 10, 10, false)));
+        .containsExactly(new Row("order", new ShardSurvey.Version(2, 10, 10, false)));
   }
 
   private List<Row> inventory() {

@@ -15,7 +15,7 @@ import dev.troupe.simulation.Simulation;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
-import dev.troupe.transactions.saga.ShardVersions;
+import dev.troupe.transactions.saga.ShardSurvey;
 import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaParticipant;
@@ -207,8 +207,8 @@ final class Shop implements AutoCloseable {
     place(0, 300);
     assertThat(statuses(0, 1)).containsExactly(PARKED);
     sim.runFor(ofSeconds(10)); // until the sagas of an earlier release are counted
-    assertThat(await(it -> Sagas.versions(orders(it))).orElseThrow())
-        .containsExactly(new ShardVersions.Version(1, 201, 0, true));
+    var versions = await(it -> Sagas.versions(orders(it)));
+    assertThat(versions).containsExactly(new ShardSurvey.Version(1, 201, 0, true));
     await(it -> orders(it).deadLetterQueue().retry(key(0)));
     approve(100, 200);
     assertThat(statuses(0, 200)).hasSize(200).containsOnly(COMPLETED);
