@@ -94,6 +94,7 @@ public final class Application {
     node.startOutboxAndView();
     node.reads.put("problems", () -> await(JournalAdmin.get(node.system).status()).problems());
     node.reads.put("levels", node::levels);
+    node.reads.put("saga-names", node::sagaNames);
     node.reads.put(
         "max-level",
         () ->
@@ -107,6 +108,12 @@ public final class Application {
     server.createContext("/", node::serve);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.start();
+  }
+
+  /** Asks all shards for their versions, as {@code troupe saga versions} does. */
+  private List<String> sagaNames() {
+    var report = await(Transactions.get(system).inventory().report());
+    return report.rows().stream().map(it -> it.name()).toList();
   }
 
   private void startEntities() {

@@ -203,6 +203,7 @@ public final class RollingUpgrade {
           () -> {
             List<String> problems = get(node, "problems");
             require(problems.isEmpty(), "node %d reports %s".formatted(node, problems));
+            require(get(node, "saga-names").contains("approval"), "no versions on node " + node);
           });
     }
     var before = new TreeMap<String, Set<String>>();

@@ -22,7 +22,7 @@ class SagaCalendarTest {
 
   @Test
   void jumpForwardEndsWaitsButExpiresNoFinishedSaga() {
-    try (var shop = new Shop(1, 2, Shop.SMALL_HEAP + "troupe.saga.max-finished = 2")) {
+    try (var shop = new Shop(1, 3, Shop.SMALL_HEAP + "troupe.saga.max-finished = 2")) {
       shop.place(0, 60);
       shop.approve(0, 30);
       jump(shop, ofDays(31));
@@ -33,7 +33,7 @@ class SagaCalendarTest {
 
   @Test
   void jumpBackProlongsWaits() {
-    try (var shop = new Shop(1, 2, Shop.SMALL_HEAP)) {
+    try (var shop = new Shop(1, 3, Shop.SMALL_HEAP)) {
       shop.place(0, 30);
       jump(shop, ofDays(30).minusMinutes(7));
       jump(shop, ofDays(-1));
