@@ -2,9 +2,7 @@ package dev.troupe.transactions.placement;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.calendar.ClusterCalendar;
-import dev.troupe.core.node.MonotonicClock;
-import dev.troupe.core.node.NodeContext;
-import java.time.Instant;
+import dev.troupe.core.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,9 +65,9 @@ public final class Partitions {
    * The coordinator's decisions.
    *
    * @param hosts the host of each partition; empty while it moves
-   * @param isUpgraded whether stored formats may be used that version 0.3 cannot read
+   * @param isUpgraded whether the formats of feature level 3 may be used
    * @param allowsRows whether every host has feature level 4
-   * @param hasOnlyThisRelease false if the coordinator or a host runs version 0.4
+   * @param hasOnlyThisRelease always true. A host of version 0.5 answers no query otherwise
    * @param hasLevel5 whether every host has feature level 5; false from a coordinator of 0.5
    */
   record Table(
@@ -79,7 +77,7 @@ public final class Partitions {
       boolean allowsRows,
       boolean hasOnlyThisRelease,
       boolean hasLevel5) {
-    static final Table NONE = new Table(List.of(), List.of(), false, false, false, false);
+    static final Table NONE = new Table(List.of(), List.of(), false, false, true, false);
 
     Optional<ActorRef<PartitionHost.Message>> hostOf(int partition) {
       return partition < hosts.size() ? hosts.get(partition) : Optional.empty();
@@ -87,34 +85,27 @@ public final class Partitions {
   }
 
   /** What a host has learned from its coordinators. The other decisions outlast the table. */
-  record View(
-      Table table,
-      long correctionMillis,
-      boolean wasUpgraded,
-      boolean hasAllowedRows,
-      boolean hadLevel5) {
-    static final View INITIAL = new View(Table.NONE, 0, false, false, false);
+  record View(Table table, boolean wasUpgraded, boolean hasAllowedRows, boolean hadLevel5) {
 
-    View with(Table next, long correction) {
+    static final View INITIAL = new View(Table.NONE, false, false, false);
+
+    View with(Table next) {
       return new View(
           next,
-          correction,
           next.isUpgraded(),
           hasAllowedRows || next.allowsRows(),
           hadLevel5 || next.hasLevel5());
     }
 
     View withoutTable() {
-      return new View(Table.NONE, correctionMillis, wasUpgraded, hasAllowedRows, hadLevel5);
+      return new View(Table.NONE, wasUpgraded, hasAllowedRows, hadLevel5);
     }
   }
 
   static final String PREFIX = "troupe-partitions-";
 
   private final ClusterCalendar calendar;
-  private final MonotonicClock monotonic;
-  private final Instant began;
-  private final long beganNanos;
+  final NodeId node;
 
   final CompletableFuture<Done> left = new CompletableFuture<>();
   volatile ActorRef<PartitionHost.Message> host;
@@ -124,14 +115,12 @@ public final class Partitions {
   /** Only the host replaces it. */
   volatile View view = View.INITIAL;
 
-  Partitions(NodeContext node, ClusterCalendar calendar) {
+  Partitions(NodeId node, ClusterCalendar calendar) {
     this.calendar = calendar;
-    this.monotonic = node.monotonic();
-    this.began = node.wall().now();
-    this.beganNanos = monotonic.nanos();
+    this.node = node;
   }
 
-  /** Returns whether the actor belongs to a partition, and so to a build that has partitions. */
+  /** Returns whether the actor belongs to a partition. */
   public static boolean contains(ActorRef<?> actor) {
     return actor.path().toStringWithoutAddress().startsWith("/system/" + PREFIX);
   }
@@ -141,14 +130,9 @@ public final class Partitions {
     host.tell(new PartitionHost.Outgoing(message));
   }
 
-  /** Sends a message at most once, and only if {@link #hasOnlyThisRelease}. */
+  /** Sends a message at most once. */
   public void tellCatalog(ForCatalog message) {
     toCoordinator.accept(message);
-  }
-
-  /** Returns whether every node that may run a partition knows this release's messages. */
-  public boolean hasOnlyThisRelease() {
-    return view.table().hasOnlyThisRelease();
   }
 
   /** Returns what {@link Work#layout} reported. Partitions restart when it changes. */
@@ -156,7 +140,7 @@ public final class Partitions {
     return view.table().layout();
   }
 
-  /** Returns whether no member needs the formats of version 0.3, or may be rolled back to it. */
+  /** Returns whether the formats of feature level 3 may be used. */
   public boolean isUpgraded() {
     return view.table().isUpgraded();
   }
@@ -174,9 +158,8 @@ public final class Partitions {
     return view.table().hasLevel5();
   }
 
-  /** Returns the time of the cluster's calendar, to within a minute. */
-  public Instant now() {
-    return ownTime().plusMillis(view.correctionMillis());
+  public ClusterCalendar calendar() {
+    return calendar;
   }
 
   /** Drains and stops this node's partitions permanently. */
@@ -201,19 +184,5 @@ public final class Partitions {
     cluster.getUnreachable().forEach(it -> reachable.remove(it.address()));
     return view.table().hosts().stream()
         .anyMatch(it -> it.isEmpty() || !reachable.contains(it.get().path().address()));
-  }
-
-  /**
-   * Returns by how many milliseconds the calendar is ahead of {@link #ownTime}, if it is agreed.
-   */
-  Optional<Long> calendarOffset() {
-    return calendar.isAgreed()
-        ? Optional.of(calendar.withoutSkips().toEpochMilli() - ownTime().toEpochMilli())
-        : Optional.empty();
-  }
-
-  /** Follows the monotonic clock, so a jump of the wall clock has no effect until a restart. */
-  Instant ownTime() {
-    return began.plusNanos(monotonic.nanos() - beganNanos);
   }
 }

@@ -145,7 +145,7 @@ public final class Placement {
 
   private Placed placeHost(String name, Function<Partitions, Partitions.Work> factory) {
     var node = Troupe.get(system).node();
-    var partitions = new Partitions(node, ClusterCalendar.of(system, node));
+    var partitions = new Partitions(node.id(), ClusterCalendar.of(system, node));
     var work = factory.apply(partitions);
     var coordinator = new AtomicReference<Placed>();
     partitions.toCoordinator = it -> coordinator.get().tell(it);
@@ -165,7 +165,7 @@ public final class Placement {
     return new Placed(partitions.host.unsafeUpcast(), coordinator.get().location());
   }
 
-  /** Returns whether every member that has started this name has a build with partitions. */
+  /** Returns {@link Partitions#isUpgraded}; false if this node has not started the name. */
   public boolean isUpgraded(String name) {
     return spread.containsKey(name) && spread.get(name).isUpgraded();
   }

@@ -1,7 +1,6 @@
 package dev.troupe.transactions.saga;
 
 import dev.troupe.core.calendar.Outlook;
-import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.transactions.passivation.ItemStore;
 import dev.troupe.transactions.saga.SagaShard.Message;
 import java.time.Duration;
@@ -11,31 +10,18 @@ import java.util.stream.Stream;
 
 /** Tells a test that skips time what a shard is doing, and when its next saga is due. */
 final class DueSagas {
-  private final SkippedTime skipped;
 
   private final ItemStore<SagaState> store;
 
-  private Duration skippedAtRestart = Duration.ZERO;
   private long messages;
 
-  DueSagas(SkippedTime skipped, ItemStore<SagaState> store) {
-
-    this.skipped = skipped;
+  DueSagas(ItemStore<SagaState> store) {
 
     this.store = store;
   }
 
   void count(Message message) {
-    messages += message instanceof ShardOutlook.Request ? 0 : 1;
-  }
-
-  /** Sets the timers to the calendar, if that has moved. The store's next maintenance does too. */
-  void followCalendar(Runnable restartTimers) {
-    if (!skippedAtRestart.equals(skipped.total())) {
-      skippedAtRestart = skipped.total();
-      restartTimers.run();
-      store.clockJumped();
-    }
+    messages += message instanceof ShardReports.Request ? 0 : 1;
   }
 
   Outlook outlook(SagaState state, SagaMachine machine, Instant now) {

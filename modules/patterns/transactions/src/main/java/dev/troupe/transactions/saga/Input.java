@@ -1,6 +1,7 @@
 package dev.troupe.transactions.saga;
 
 import dev.troupe.core.idempotent.RequestKey;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -46,7 +47,8 @@ sealed interface Input {
   /** The shard is about to move. It sends no more requests. */
   record Drain() implements Input {}
 
-  record ClockJumped() implements Input {}
+  /** The calendar was set forward by this much, or a test has skipped time. */
+  record ClockJumped(Duration correction) implements Input {}
 
   /** A waiting saga has returned to the heap. */
   record Activated(RequestKey saga) implements Input {}

@@ -62,7 +62,7 @@ final class SagaMachine {
       case Input.Open it -> open(out);
       case Input.Recover it -> recover(it.saga(), out);
       case Input.Drain it -> drain(out);
-      case Input.ClockJumped it -> timers.followClock(out);
+      case Input.ClockJumped it -> timers.followClock(it.correction(), out);
       case Input.Activated it ->
           state
               .table()

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.idempotent.RequestKey;
@@ -24,7 +25,6 @@ import dev.troupe.transactions.saga.Saga.Resume;
 import dev.troupe.transactions.saga.Saga.Start;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -63,15 +63,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   }
 
   sealed interface Message
-      permits ToShard,
-          Routed,
-          Offered,
-          Drain,
-          Continue,
-          Handle,
-          ShardVersions.Request,
-          ShardSurvey.Request,
-          ShardOutlook.Request {}
+      permits ToShard, Routed, Offered, Drain, Continue, Handle, ShardReports.Request {}
 
   /**
    * A command from a {@link SpreadOrchestrator}.
@@ -141,11 +133,9 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   private final WaitingSagas waiting;
   private final ItemStore<SagaState> store;
-  private final VersionReporter reporter;
+  private final Optional<ShardReports> reports;
   private final List<Integer> layout;
-  private final Instant began;
-  private final long beganNanos;
-  private final SkippedTime skipped;
+  private final ShardClock clock;
   private final DueSagas due;
   private long timersStarted;
 
@@ -177,12 +167,16 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
     this.permitTimeout = permitTimeout;
     this.pause = Pause.of(context.getSystem());
-    // Participants remember request keys, but the counter in them goes back if the journal is lost
-    // or restored from a backup. So new requests use a client name that is new at every start.
-    long incarnation = spec.node().random("saga-client-" + spec.shard()).nextLong();
-    this.client = "%s@%016x".formatted(persistenceId().id(), incarnation);
+    this.client = newClient();
     this.jitter = spec.node().random("saga-" + spec.shard());
     this.self = context.getSelf();
+    var wake = new Continue(state -> Effect().none().thenRun(this::maintain));
+    this.clock =
+        new ShardClock(
+            spec.node(),
+            host.map(it -> it.partitions().calendar()),
+            SkippedTime.of(context.getSystem()),
+            () -> self.tell(wake));
     this.waiters = new Waiters(spec.settings().mostWaiting());
     this.actions = new ActionRunner(spec, context, scheduler, waiters);
     this.group =
@@ -196,28 +190,41 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
             SerializationExtension.get(context.getSystem()),
             this::setTimers,
             waiters,
-            this::now,
+            clock,
             host,
             FinishedSagas.ttlMillis(spec.settings().sessions(), host));
     int maxResident = host.map(SagaHost::maxResident).orElse(0);
     this.store =
         new ItemStore<>(this, context, scheduler, Effect(), waiting, Continue::new, maxResident);
-    this.reporter =
-        new VersionReporter(
-            spec,
+    var stored =
+        new StoredSagas(
             store,
             waiting,
             Effect(),
-            (next, delay) -> scheduler.startSingleTimer("versions", new Continue(next), delay));
-    this.began = spec.node().wall().now();
-    this.beganNanos = spec.node().monotonic().nanos();
-    this.skipped = SkippedTime.of(context.getSystem());
-    this.due = new DueSagas(skipped, store);
+            (key, next, delay) -> scheduler.startSingleTimer(key, new Continue(next), delay));
+    this.reports = host.map(it -> new ShardReports(it, spec.shard(), stored, this::outlook));
+    this.due = new DueSagas(store);
   }
 
-  /** Follows the monotonic clock, so a jump of the wall clock moves no deadline until a restart. */
+  /**
+   * Participants remember request keys, but the counter in them goes back if the journal is lost or
+   * restored from a backup. So new requests use a client name that is new at every start.
+   */
+  private String newClient() {
+    long incarnation = spec.node().random("saga-client-" + spec.shard()).nextLong();
+    return "%s@%016x".formatted(persistenceId().id(), incarnation);
+  }
+
   private Instant now() {
-    return began.plusNanos(spec.node().monotonic().nanos() - beganNanos).plus(skipped.total());
+    return clock.now();
+  }
+
+  private void clockJumped(SagaState state, Duration correction) {
+    setTimers(state, new Input.ClockJumped(correction));
+    store.clockJumped();
+    if (!correction.isZero()) {
+      state.useClient(newClient()); // The times of one client's requests span no jump.
+    }
   }
 
   @Override
@@ -252,7 +259,8 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
                 PostStop.instance(),
                 state -> {
                   it.deadLetters(spec.shard(), 0);
-                  it.versions(spec.shard(), List.of());
+                  it.versions(spec.shard(), List.of(), 0);
+                  clock.stop();
                   machine.stream()
                       .flatMap(SagaMachine::attempts)
                       .forEach(row -> actions.perform(new Action.Withdraw(row.request())));
@@ -306,18 +314,13 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   }
 
   private Effect<Wire, SagaState> handle(SagaState state, Message message) {
+    clock.catchUp().ifPresent(it -> clockJumped(state, it));
     due.count(message);
     return switch (message) {
-      case ShardOutlook.Request it -> Effect().none().thenRun(s -> report(s, it));
+      case ShardReports.Request it -> reports.orElseThrow().answer(state, it);
       case Routed(var command) -> handleCommand(state, command, Optional.empty());
       case ToShard it -> it.layouts() == layout.size() ? receive(state, it) : Effect().none();
       case Continue(var next) -> next.apply(state);
-      case ShardVersions.Request it ->
-          Effect()
-              .reply(
-                  it.replyTo(),
-                  new ShardVersions(Collections.max(layout), reporter.versions(state)));
-      case ShardSurvey.Request it -> survey(state, it);
       case Drain(var drained) -> {
         actions.whenDrained(drained);
         yield run(state, new Input.Drain());
@@ -333,17 +336,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   private Effect<Wire, SagaState> receive(SagaState state, ToShard message) {
     Passivation.Continuation<SagaState> again = later -> receive(later, message);
     if (message.content() instanceof ListSagas query) {
-      boolean includesWaiting =
-          query.status().orElse(SagaStatus.RUNNING) == SagaStatus.RUNNING && query.limit() > 0;
-      int limit = includesWaiting ? Math.min(query.limit(), Saga.MOST_PER_PAGE) + 1 : 0;
-      return store.list(
-          state,
-          query.after().map(RequestKey::client).orElse(""),
-          limit,
-          again,
-          (later, found) ->
-              Effect()
-                  .reply(query.replyTo(), later.table().list(query, waiting.decode(later, found))));
+      return reports.orElseThrow().list(state, query);
     }
     RequestKey id = SpreadOrchestrator.idOf(message.content());
     // A key is the client name of an id with the sequence number 1. No other saga leaves the heap.
@@ -378,42 +371,28 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
       alone.table().add(SagaFormat.item(waiting.decode(state, List.of(saga.item())).getFirst()));
       return handleCommand(alone, command, Optional.empty());
     }
+    if (command instanceof Resume it) { // Resuming all dead letters must not fill the heap.
+      Progress found = waiting.decode(state, List.of(saga.item())).getFirst();
+      if (state.awaitsDefinition(found)) {
+        return Effect()
+            .reply(
+                it.replyTo(), new Saga.NotRegistered(it.id(), found.definition(), found.version()));
+      }
+    }
     return command instanceof Get it
         ? Effect()
             .reply(it.replyTo(), waiting.decode(state, List.of(saga.item())).getFirst().standing())
         : store.activate(state, saga, again);
   }
 
-  private void report(SagaState state, ShardOutlook.Request request) {
-    due.followCalendar(() -> setTimers(state, new Input.ClockJumped()));
+  private Outlook outlook(SagaState state) {
     maintain(state);
-    request
-        .replyTo()
-        .tell(
-            new ShardOutlook(Collections.max(layout), due.outlook(state, machineOf(state), now())));
-  }
-
-  private Effect<Wire, SagaState> survey(SagaState state, ShardSurvey.Request request) {
-    var query = request.query();
-    return store.list(
-        state,
-        query.after().map(RequestKey::client).orElse(""),
-        query.condition() == ShardSurvey.Condition.WAITING ? query.limit() + 1 : 0,
-        later -> survey(later, request),
-        (later, found) ->
-            Effect()
-                .reply(
-                    request.replyTo(),
-                    ShardSurvey.of(
-                        Collections.max(layout),
-                        later.table(),
-                        query,
-                        waiting.decode(later, found))));
+    return due.outlook(state, machineOf(state), now());
   }
 
   /** Pages are a format that version 0.3 cannot read. */
   private void maintain(SagaState state) {
-    reporter.changed();
+    reports.ifPresent(it -> it.changed(state));
     if (state.table().pages().size() > 0
         || state.table().rows().inUse()
         || host.filter(it -> it.partitions().isUpgraded()).isPresent()) {

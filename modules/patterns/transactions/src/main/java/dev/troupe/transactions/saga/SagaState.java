@@ -39,7 +39,7 @@ final class SagaState {
   private final SagaSettings settings;
   private final Definitions definitions;
   private final PlanCache plans;
-  private final String client;
+  private String client;
   private final Optional<SagaHost> host;
   private final ShardEnvironment environment;
   private final FinishedSagas finished;
@@ -339,6 +339,10 @@ final class SagaState {
 
   private List<Event> planned(Progress saga, Instant now) {
     return definition(saga).map(it -> planner(it, now).from(saga)).orElse(List.of());
+  }
+
+  void useClient(String name) {
+    client = name;
   }
 
   private Planner planner(Plan definition, Instant now) {

@@ -77,16 +77,13 @@ public final class Timers {
     return !left.isPositive();
   }
 
-  /** Sets the due times to a clock that has jumped. A jump back prolongs no backoff. */
-  void followClock(Output out) {
+  /** Sets the timers to a clock that has jumped. One that was set back prolongs only the waits. */
+  void followClock(Duration correction, Output out) {
     for (Running it : dueTimes().toList()) {
       Timer.Kind kind = it.timer().kind();
-      Duration left = Duration.between(out.now(), it.due());
-      start(
-          kind,
-          it.timer().subject(),
-          kind == Timer.Kind.BACKOFF ? shorter(left, it.length()) : left,
-          out);
+      Instant due =
+          correction.isNegative() && kind != Timer.Kind.WAIT ? it.due().plus(correction) : it.due();
+      start(kind, it.timer().subject(), Duration.between(out.now(), due), out);
     }
   }
 

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.serialization.Serialization;
 
@@ -20,7 +19,7 @@ record WaitingSagas(
     Serialization serialization,
     BiConsumer<SagaState, Input> machine,
     Waiters waiters,
-    Supplier<Instant> clock,
+    ShardClock clock,
     Optional<SagaHost> host,
     long ttlMillis)
     implements ItemStore.Items<SagaState> {
@@ -61,8 +60,13 @@ record WaitingSagas(
         .map(
             it ->
                 SagaFormat.isOfRow(it) ? SagaFormat.saga(it).orElseThrow() : activation(it).saga())
-        .map(setbacks::explained)
+        .map(it -> state.awaitsDefinition(it) ? stranded(it) : setbacks.explained(it))
         .toList();
+  }
+
+  private static Progress stranded(Progress saga) {
+    String note = Setback.noDefinition(saga.version()).reason();
+    return saga.to(saga.status(), saga.turned(), note, saga.since());
   }
 
   @Override
@@ -83,7 +87,12 @@ record WaitingSagas(
 
   @Override
   public Instant now() {
-    return clock.get();
+    return clock.now();
+  }
+
+  @Override
+  public long runningMillis() {
+    return clock.running().toMillis();
   }
 
   @Override
