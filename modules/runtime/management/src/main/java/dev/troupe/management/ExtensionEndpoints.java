@@ -76,7 +76,10 @@ public record ExtensionEndpoints(
             CoordinationEndpoints.ENDPOINTS,
             new CoordinationEndpoints(system, node, coordinationTimeout, ringChanges),
             CoordinationEndpoints.LIMIT)
-        .with(SagaEndpoints.ENDPOINTS, new SagaEndpoints(system, node, sagaOwners))
+        .with(
+            SagaEndpoints.ENDPOINTS,
+            new SagaEndpoints(system, node, sagaOwners),
+            SagaEndpoints.LIMIT)
         .with(OutboxEndpoints.ENDPOINTS, new OutboxEndpoints(system));
   }
 }

@@ -139,6 +139,11 @@ class OperatorRoutesTest {
     assertThat(send(ADMIN, "POST", signals + "typo", "{\"value\":\"true\"}"))
         .startsWith("4")
         .contains("[approval]");
+    String escaped = "\\\"\\\",".repeat(20_000);
+    assertThat(
+            send(ADMIN, "POST", signals + "approval", "{\"value\":\"[%s1]\"}".formatted(escaped)))
+        .as("60 kB of JSON get as far as the check of their type")
+        .contains("Boolean");
     for (String wrong : List.of("yes", "7", "false true")) {
       assertThat(send(ADMIN, "POST", signals + "approval", "{\"value\":\"%s\"}".formatted(wrong)))
           .startsWith("4")

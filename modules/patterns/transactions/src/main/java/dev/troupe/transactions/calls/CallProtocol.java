@@ -4,7 +4,9 @@ import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.runner.Call;
 import dev.troupe.transactions.saga.CallOutcome;
+import dev.troupe.transactions.saga.SagaSize;
 import dev.troupe.transactions.saga.ServiceReply;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,8 +23,10 @@ final class CallProtocol {
   /** The tracker's name, by which those of other nodes find it. */
   static final String ACTOR = "troupe-step-calls";
 
-  /** With a result of 4 kB for each key, the reply still fits into a remote message. */
   static final int MAX_KEYS = 32;
+
+  /** The results in one {@link QueryReply}, which must fit into a remote message. */
+  static final int MAX_RESULT_BYTES = 200 << 10;
 
   sealed interface Message {}
 
@@ -79,7 +83,21 @@ final class CallProtocol {
   }
 
   record QueryReply(Sender sender, boolean draining, List<Found> calls, List<Earlier> successes)
-      implements Wire {}
+      implements Wire {
+    /** Reports the calls whose results do not fit as open, so that the next query asks for them. */
+    QueryReply bounded() {
+      var fitting = new ArrayList<Found>();
+      int bytes = 0;
+      for (Found it : calls) {
+        bytes += SagaSize.inMessage(it.outcome().result());
+        fitting.add(
+            bytes <= MAX_RESULT_BYTES
+                ? it
+                : new Found(it.request(), CallOutcome.of(CallOutcome.Kind.OPEN, "")));
+      }
+      return new QueryReply(sender, draining, fitting, successes);
+    }
+  }
 
   /** A success that no shard has confirmed, of the same step as a later request. */
   record Earlier(RequestKey request, RequestKey success) {}

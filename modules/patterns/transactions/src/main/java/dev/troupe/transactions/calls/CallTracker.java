@@ -294,7 +294,7 @@ final class CallTracker {
           .filter(it -> it.sequence() < one.request().sequence())
           .ifPresent(it -> reply.successes().add(new Earlier(one.request(), it)));
     }
-    query.replyTo().tell(reply);
+    query.replyTo().tell(reply.bounded());
   }
 
   private void tick() {

@@ -16,6 +16,7 @@ import dev.troupe.transactions.saga.Saga.Standing;
 import dev.troupe.transactions.saga.Saga.StepStanding;
 import dev.troupe.transactions.saga.Saga.Summary;
 import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.Standings;
 import dev.troupe.transactions.saga.StepStatus;
 import java.time.Instant;
 import java.util.Comparator;
@@ -179,7 +180,9 @@ final class SagaIndex {
         Optional.empty(),
         false,
         history.facts(versions.current()),
-        versions.of(history).map(version -> steps(history, version)).orElse(List.of()));
+        Standings.withFewerResults(
+            history.facts(versions.current()),
+            versions.of(history).map(version -> steps(history, version)).orElse(List.of())));
   }
 
   private static List<StepStanding> steps(SagaHistory history, Choreography version) {

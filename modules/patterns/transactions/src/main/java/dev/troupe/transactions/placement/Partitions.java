@@ -152,10 +152,10 @@ public final class Partitions {
 
   /**
    * Returns whether no node that may run a partition runs version 0.5, or is held for a rollback to
-   * it. False while this node has no table.
+   * it. Once true, it stays so while this node runs.
    */
   public boolean hasLevel5() {
-    return view.table().hasLevel5();
+    return view.hadLevel5();
   }
 
   public ClusterCalendar calendar() {

@@ -140,7 +140,11 @@ final class Attempts {
 
   // Outcomes
 
-  void handle(PendingRequest pending, CallOutcome outcome, Output out) {
+  void handle(PendingRequest pending, CallOutcome reported, Output out) {
+    CallOutcome outcome =
+        pending.isAction()
+            ? state.sizes().checked(pending.saga(), pending.name(), reported)
+            : reported;
     Attempt attempt = attemptOf(pending, out);
     String reason = outcome.reason();
     switch (outcome.kind()) {

@@ -43,6 +43,13 @@ public record CallOutcome(Kind kind, Facts result, String reason, boolean isConc
     return new CallOutcome(Kind.DONE, result, "", false);
   }
 
+  public static CallOutcome unstorable(String step, String problem) {
+    return of(
+        Kind.UNSTORABLE,
+        "'%s' has succeeded, but its result cannot be stored. Resuming calls it again: %s"
+            .formatted(LocalStep.label(step), problem));
+  }
+
   public static CallOutcome of(Kind kind, String reason) {
     return new CallOutcome(kind, Facts.NONE, reason, false);
   }

@@ -11,10 +11,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class Elements {
-  /** With {@link #MAX_RESULT_BYTES}, this keeps a saga within one remote message. */
-  public static final int MAX_PER_SAGA = 200;
-
-  public static final int MAX_RESULT_BYTES = 512;
+  public static final int MAX_PER_SAGA = 1_000;
 
   private static final String ENTRY = "troupe:elements";
 
@@ -49,6 +46,15 @@ public final class Elements {
               String list = LocalStep.EACH + step.substring(0, step.lastIndexOf('['));
               return in(known.of(list)).map(it -> it.get(index));
             });
+  }
+
+  /** Returns the number of elements in all lists of a saga. */
+  public static int count(Progress saga) {
+    int count = 0;
+    for (StepProgress step : saga.steps()) {
+      count += in(step.results()).map(List::size).orElse(0);
+    }
+    return count;
   }
 
   static boolean areListedBy(Saga.StepDone event) {

@@ -9,15 +9,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The data of a saga, a request or a reply: a small, immutable map of strings.
+ * The data of a saga, a request or a reply: an immutable map of strings.
  *
  * @param entries at most {@link #MOST_ENTRIES}, with at most {@link #MOST_BYTES} bytes of UTF-8 in
- *     all names and values together
+ *     all names and values together. Version 0.5 reads at most 4,096 bytes
  */
 public record Facts(SortedMap<String, String> entries) implements Wire {
 
   public static final int MOST_ENTRIES = 64;
-  public static final int MOST_BYTES = 4096;
+  public static final int MOST_BYTES = 64 << 10;
 
   /** No entries. */
   public static final Facts NONE = new Facts(new TreeMap<>());
@@ -105,7 +105,15 @@ public record Facts(SortedMap<String, String> entries) implements Wire {
     }
   }
 
-  private static int utf8(String text) {
+  int bytes() {
+    int bytes = 0;
+    for (var entry : entries.entrySet()) {
+      bytes += utf8(entry.getKey()) + utf8(entry.getValue());
+    }
+    return bytes;
+  }
+
+  static int utf8(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 }

@@ -1,6 +1,5 @@
 package dev.troupe.transactions.saga;
 
-import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.idempotent.RequestKey;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -45,9 +44,7 @@ final class HostedDelivery implements Delivery {
 
   private Facts dataOf(StepCalls.Invocation invocation) {
     Facts data = StartTime.addTo(invocation.request().facts(), invocation.saga());
-    return invocation.isFirst()
-        ? Callbacks.call(() -> data.with(StepCalls.FIRST, ""), tooLarge -> data)
-        : data;
+    return invocation.isFirst() ? SagaSize.withIfSpace(data, StepCalls.FIRST, "") : data;
   }
 
   @Override

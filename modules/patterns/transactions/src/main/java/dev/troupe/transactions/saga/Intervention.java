@@ -78,6 +78,8 @@ public sealed interface Intervention extends Saga.Input {
     NO_SUCH_SAGA,
     NO_SUCH_SIGNAL,
     NEEDS_DEPLOY,
+    /** With this value, the saga would exceed {@link SagaSize#MAX_BYTES}. */
+    TOO_LARGE,
     /** The current round has another value of this signal, and a next one may follow. */
     TOO_EARLY,
     NOT_PARKED,

@@ -86,6 +86,9 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
         && it.result() != Void.class
         && !command.result().has(LocalStep.JSON)) {
       return only(Verdict.NEEDS_RESULT);
+    } else if (state.sizes().checked(saga, step.name(), CallOutcome.done(command.result())).kind()
+        == CallOutcome.Kind.UNSTORABLE) {
+      return only(Verdict.TOO_LARGE);
     }
     String note = StopNotes.of(command);
     var events =

@@ -3,6 +3,7 @@ package dev.troupe.transactions.saga;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.text.Texts;
 import java.util.List;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
@@ -11,7 +12,8 @@ import org.apiguardian.api.API;
  *
  * @param startedMillis the saga's {@link StartTime}, which tells it from others with its key
  * @param action the name of the step's action, or of its compensation
- * @param earlierResults in the order of the steps; empty from a service on another node
+ * @param earlierResults in the order of the steps; empty from a service on another node, and if
+ *     they would make the saga or this message too large
  */
 @API(status = API.Status.INTERNAL)
 public record LateSuccess(
@@ -23,6 +25,26 @@ public record LateSuccess(
     CallOutcome outcome,
     Facts data,
     List<Facts> earlierResults) {
+
+  public LateSuccess {
+    int bytes = data.bytes() + outcome.result().bytes();
+    for (Facts result : earlierResults) {
+      bytes += SagaSize.inMessage(result);
+    }
+    earlierResults = bytes <= SagaSize.MAX_BYTES ? earlierResults : List.of();
+  }
+
+  /** Returns this success without its result, if that may not be stored. */
+  LateSuccess storableIn(Optional<Progress> resident, SagaSize sizes) {
+    CallOutcome checked =
+        (resident.isPresent()
+                ? sizes.problemOf(resident.get(), step, result())
+                : sizes.problemOfLevel(result()))
+            .map(it -> CallOutcome.unstorable(step, it))
+            .orElse(outcome);
+    return new LateSuccess(
+        saga, startedMillis, request, step, action, checked, data, earlierResults);
+  }
 
   /** Returns the id under which it is parked if its saga has expired, and the key is free again. */
   public RequestKey deadLetterId() {

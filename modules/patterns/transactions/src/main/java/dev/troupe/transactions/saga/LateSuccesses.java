@@ -31,7 +31,8 @@ record LateSuccesses(SagaState state, Instant now) {
    */
   private static final Facts SUCCEEDED = Facts.of("succeeded", "true");
 
-  Decision<Reply> decide(RequestKey id, LateSuccess success) {
+  Decision<Reply> decide(RequestKey id, LateSuccess sent) {
+    LateSuccess success = sent.storableIn(state.table().find(id), state.sizes());
     if (!id.equals(success.saga())) {
       return deadLetter(id, success);
     }

@@ -28,6 +28,7 @@ final class Planner {
   private final Plan definition;
   private final String client;
   private final Predicate<Request> isCall;
+  private final SagaSize sizes;
   private final Instant now;
   private long sequence;
 
@@ -36,7 +37,14 @@ final class Planner {
    * @param sequence the last sequence number used
    * @param isCall whether a request goes to {@link StepCalls}, and so is certain to end
    */
-  Planner(Plan definition, String client, long sequence, Predicate<Request> isCall, Instant now) {
+  Planner(
+      Plan definition,
+      String client,
+      long sequence,
+      Predicate<Request> isCall,
+      SagaSize sizes,
+      Instant now) {
+    this.sizes = sizes;
     this.isCall = isCall;
     this.definition = definition;
     this.client = client;
@@ -198,6 +206,10 @@ final class Planner {
                   ? Request.until(it.end(now, () -> resultBefore(saga, step)))
                   : Objects.requireNonNull(
                       action.request().apply(saga.known()), "the request is null");
+          var problem = sizes.problemOfLevel(saga, facts);
+          if (problem.isPresent()) {
+            throw new IllegalArgumentException(problem.get());
+          }
           var key = new RequestKey(client, ++sequence);
           var request = new Request(key, step.participant(), action.what(), facts);
           return decided.of(saga.id(), step.name(), request, now);

@@ -246,7 +246,12 @@ public record Progress(
         deadline,
         pastDeadline,
         facts,
-        steps.stream().filter(it -> !Rounds.isKeptSignal(it)).map(StepProgress::standing).toList());
+        Standings.withFewerElements(
+            facts,
+            steps.stream()
+                .filter(it -> !Rounds.isKeptSignal(it))
+                .map(StepProgress::standing)
+                .toList()));
   }
 
   Summary summary() {

@@ -23,7 +23,7 @@ public final class Rounds {
   private static final String FINGERPRINTS = "fingerprints";
   private static final int MAX_FINGERPRINTS = 100;
   private static final String NEXT = "next:";
-  private static final String PREVIOUS = "previous:";
+  static final String PREVIOUS = "previous:";
 
   private static final String KEPT_RESULT = PREVIOUS + LocalStep.SIGNAL + "#";
 

@@ -173,6 +173,8 @@ public final class Saga {
    *     empty
    * @param since when it reached this status
    * @param pastDeadline whether its deadline passed before it finished
+   * @param steps without those elements of a long list that do not fit into one remote message. The
+   *     note of the list's step then has their number
    */
   public record Standing(
       RequestKey id,

@@ -34,6 +34,10 @@ public interface SagaHost extends NodeContext {
     return Pause.of(placement().system()).isOn();
   }
 
+  default boolean allowsLargeValues() {
+    return partitions().hasLevel5();
+  }
+
   Partitions partitions();
 
   StepCalls calls();

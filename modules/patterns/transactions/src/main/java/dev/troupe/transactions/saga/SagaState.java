@@ -155,6 +155,11 @@ final class SagaState {
     if (load() >= settings.mostRunning()) {
       return Decision.of(overloaded(id, "max-running", settings.mostRunning()));
     }
+    // A handle has checked the level itself, and may have learned it before this shard.
+    var problem = sizes().problemOfLevel(command.facts()).filter(any -> choice.isEmpty());
+    if (problem.isPresent()) {
+      return Decision.of(new Overloaded(id, problem.get()));
+    }
     Outline definition = outline.get();
     var started =
         new SagaStarted(
@@ -238,6 +243,11 @@ final class SagaState {
       case LOCAL_CALL, REMOTE_SERVICE -> step.inheritingCompensation();
       case HOSTED_PARTICIPANT, EXTERNAL_PARTICIPANT -> step.undo().orElseThrow();
     };
+  }
+
+  /** The low-level orchestrator has no feature level. */
+  SagaSize sizes() {
+    return new SagaSize(host.map(SagaHost::allowsLargeValues).orElse(true));
   }
 
   boolean isPivot(PendingRequest asked) {
@@ -346,7 +356,7 @@ final class SagaState {
   }
 
   private Planner planner(Plan definition, Instant now) {
-    return new Planner(definition, client, table.sequence(), this::isCall, now);
+    return new Planner(definition, client, table.sequence(), this::isCall, sizes(), now);
   }
 
   Optional<Plan> definition(Progress saga) {

@@ -35,6 +35,11 @@ final class SagaTable {
 
   private static final int FINISHED_PER_WRITE = 32;
 
+  /**
+   * Large finished sagas get this much for each of {@link #maxFinished}, and for at least 1,000.
+   */
+  private static final long BYTES_PER_FINISHED = 8 << 10;
+
   private final int maxFinished;
   private final NavigableMap<RequestKey, Progress> sagas = new TreeMap<>(BY_ID);
   private final NavigableMap<SagaStatus, Long> counts = new TreeMap<>();
@@ -51,6 +56,7 @@ final class SagaTable {
 
   private RowState rows = RowState.NONE;
   private long sequence;
+  private long largeFinishedBytes;
 
   /**
    * @param maxFinished the number of finished sagas to retain; the oldest is evicted
@@ -206,7 +212,8 @@ final class SagaTable {
    */
   private boolean evict() {
     int excess = ended.size() - (rows.takesFinished() ? endedKeys.size() : 0) - maxFinished;
-    for (int i = 0; i < excess; i++) {
+    int before = ended.size();
+    for (int i = 0; i < excess || hasTooManyFinishedBytes(); i++) {
       Progress evicted =
           sagas.get(
               ended.stream()
@@ -217,7 +224,12 @@ final class SagaTable {
       finished.add(evicted);
     }
     recent.keepLast(Math.max(0, maxFinished - ended.size()));
-    return excess > 0;
+    return ended.size() < before;
+  }
+
+  private boolean hasTooManyFinishedBytes() {
+    return !rows.takesFinished()
+        && largeFinishedBytes > BYTES_PER_FINISHED * Math.max(maxFinished, 1_000);
   }
 
   /** Removes whatever the heap has under this id. */
@@ -238,6 +250,7 @@ final class SagaTable {
     sagas.put(saga.id(), saga);
     counts.merge(saga.status(), 1L, Long::sum);
     versions.addResident(saga, 1);
+    largeFinishedBytes += saga.status().ended() ? SagaSize.largeBytes(saga) : 0;
     for (StepProgress step : saga.steps()) {
       sequence = Math.max(sequence, step.request().map(r -> r.key().sequence()).orElse(0L));
     }
@@ -247,6 +260,7 @@ final class SagaTable {
   private void leave(Progress saga) {
     counts.computeIfPresent(saga.status(), (status, n) -> n == 1 ? null : n - 1);
     versions.addResident(saga, -1);
+    largeFinishedBytes -= saga.status().ended() ? SagaSize.largeBytes(saga) : 0;
     saga.awaitingReply().forEach(step -> awaited.remove(number(step)));
   }
 

@@ -28,6 +28,10 @@ record Signals(SagaState state, Instant now) {
       return only(Verdict.ACCEPTED);
     }
     Verdict verdict = verdictOnNewValue(saga, saga.step(signal.step()));
+    if (verdict == Verdict.ACCEPTED
+        && SagaSize.problemOfTotal(saga, signal.step(), signal.value()).isPresent()) {
+      return only(Verdict.TOO_LARGE);
+    }
     return verdict == Verdict.ACCEPTED
         ? new Decision<>(
             stored(saga, signal.step(), signal.value(), signal.fingerprint()), new Reply(verdict))

@@ -22,9 +22,7 @@ public final class StartTime {
 
   /** Adds the time. For an action outside a saga, that is the first use of its key. */
   public static Facts addTo(Facts data, long millis) {
-    return millis == UNKNOWN
-        ? data
-        : Callbacks.call(() -> data.with(ENTRY, millis), tooLarge -> data);
+    return millis == UNKNOWN ? data : SagaSize.withIfSpace(data, ENTRY, Long.toString(millis));
   }
 
   /** Returns the time in epoch milliseconds, or {@link #UNKNOWN}. */

@@ -163,7 +163,7 @@ public record StepProgress(
     return answered(undoing ? StepStatus.UNKNOWN : StepStatus.PENDING, false, results, note, at);
   }
 
-  /** A finished saga resends nothing, so its requests need no copies of its data. */
+  /** A request that is never resent needs no copy of the data. */
   StepProgress withoutData() {
     var empty =
         request.map(
@@ -181,7 +181,12 @@ public record StepProgress(
 
   private StepProgress answered(
       StepStatus next, boolean lives, Facts said, String why, Instant at) {
-    return new StepProgress(name, next, request, attempts, lives, said, why, at, hadSucceeded);
+    var step = new StepProgress(name, next, request, attempts, lives, said, why, at, hadSucceeded);
+    // Snapshots and pages would hold a copy of large data for each step.
+    boolean isSettled = !lives && !next.inFlight();
+    return isSettled && request.filter(it -> SagaSize.isLarge(it.facts())).isPresent()
+        ? step.withoutData()
+        : step;
   }
 
   StepStanding standing() {

@@ -59,9 +59,9 @@ public final class FlowStep<T, R> {
    * have run in reverse order. Each has its own idempotency key. A function gets its element from
    * {@link SagaContext#element}, and a participant gets it in place of the saga's data.
    *
-   * @param elements called like a step when the saga reaches this one, and stored. More than 4 kB
-   *     of JSON, or more than 200 elements in one saga, refuse the step. The result for an element
-   *     has up to 512 bytes
+   * @param elements called like a step when the saga reaches this one, and stored. More than 64 kB
+   *     of JSON, or more than 1,000 elements in one saga, refuse the step. A result of more than 4
+   *     kB for an element counts towards the saga's 192 kB
    */
   public <E> FlowStep<T, R> forEach(
       Class<E> element, Function<SagaContext<T>, List<? extends E>> elements) {

@@ -10,10 +10,10 @@ import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Known;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Rounds;
+import dev.troupe.transactions.saga.SagaSize;
 import dev.troupe.transactions.saga.StepCalls;
 import dev.troupe.transactions.saga.StepNames;
 import dev.troupe.transactions.saga.StepStatus;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -166,11 +166,7 @@ public final class SagaContext<T> {
    * @throws RejectedException if they exceed a limit
    */
   <E> Facts listing(Class<E> type, List<? extends E> elements) {
-    long total =
-        elements.size()
-            + known.results().keySet().stream()
-                .filter(it -> Elements.of(it, known).isPresent())
-                .count();
+    int total = elements.size() + Elements.count(invocation.saga());
     if (total > Elements.MAX_PER_SAGA) {
       throw new RejectedException(
           "the saga would have %d elements: use at most %d, or a saga for each part"
@@ -178,37 +174,27 @@ public final class SagaContext<T> {
     }
     var values = JsonValues.of(system, type);
     List<String> json = elements.stream().map(values::write).toList();
+    Facts list;
     try {
-      return Elements.result(json);
+      list = Elements.result(json);
     } catch (IllegalArgumentException tooLarge) {
       throw new RejectedException(
-          "the elements have more than %d bytes of JSON: list their ids"
-              .formatted(Facts.MOST_BYTES));
+          "the %d elements have more than %d bytes of JSON: list only their ids, or use a saga for each part"
+              .formatted(json.size(), Facts.MOST_BYTES));
     }
-  }
-
-  private <R> Facts stored(Class<R> type, R result) {
-    String json = JsonValues.of(system, type).write(result);
-    if (json.getBytes(StandardCharsets.UTF_8).length > Elements.MAX_RESULT_BYTES
-        && Elements.of(invocation.step().name(), known).isPresent()) {
-      throw new IllegalArgumentException(
-          "an element's result has at most %d bytes of JSON".formatted(Elements.MAX_RESULT_BYTES));
+    var problem = SagaSize.problemOfTotal(invocation.saga(), invocation.step().name(), list);
+    if (problem.isPresent()) {
+      throw new RejectedException(problem.get());
     }
-    return Facts.of(Sagas.DATA, json);
+    return list;
   }
 
   <R> CallOutcome outcome(Class<R> type, R result) {
     if (type == Void.class) {
       return CallOutcome.done(Facts.NONE);
     }
-    String problem =
-        "'%s' has succeeded, but its result cannot be stored. Resuming calls it again: %s";
     return Callbacks.call(
-        () -> CallOutcome.done(stored(type, result)),
-        e ->
-            CallOutcome.of(
-                CallOutcome.Kind.UNSTORABLE,
-                problem.formatted(
-                    LocalStep.label(invocation.step().name()), FailureReporter.reason(e))));
+        () -> CallOutcome.done(Facts.of(Sagas.DATA, JsonValues.of(system, type).write(result))),
+        e -> CallOutcome.unstorable(invocation.step().name(), FailureReporter.reason(e)));
   }
 }

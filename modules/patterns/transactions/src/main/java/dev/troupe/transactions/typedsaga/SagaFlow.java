@@ -27,7 +27,7 @@ import org.apiguardian.api.API;
  * waits. The steps run in the order of the calls, unless they are {@link #together}. Not
  * thread-safe.
  *
- * <p>Each attempt has its own thread, and may block. Its result is stored, as JSON of up to 4 kB,
+ * <p>Each attempt has its own thread, and may block. Its result is stored, as JSON of up to 64 kB,
  * so a finished step never runs again. An unfinished one runs again after a failure or a crash, and
  * so must deduplicate by {@link SagaContext#idempotencyKey}. Your own {@link RejectedException}
  * refuses a step and asserts that this attempt had no effect; see also {@link

@@ -208,11 +208,17 @@ public final class SagaParticipant<T, S> {
                           unchecked,
                           it -> it.idempotencyTtl("troupe.saga.sessions.window", Duration.ZERO)));
               var facts = Sagas.facts(built.data, data);
-              return actor.<Participant.Reply>ask(
-                  replyTo ->
-                      new Participant.Perform(id, id.toString(), action, action, facts, replyTo),
-                  Resender.TIMEOUT,
-                  () -> new OutcomeUnknownException(what + " got no reply: retry with that key"));
+              return LargeValues.whenReadable(actor, facts)
+                  .thenCompose(
+                      any ->
+                          actor.<Participant.Reply>ask(
+                              replyTo ->
+                                  new Participant.Perform(
+                                      id, id.toString(), action, action, facts, replyTo),
+                              Resender.TIMEOUT,
+                              () ->
+                                  new OutcomeUnknownException(
+                                      what + " got no reply: retry with that key")));
             })
         .thenApply(
             reply -> {

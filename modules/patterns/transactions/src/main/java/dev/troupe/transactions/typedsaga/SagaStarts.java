@@ -15,10 +15,12 @@ import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Outline;
 import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.SagaSize;
 import dev.troupe.transactions.saga.SpreadOrchestrator.Begin;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
 
 /**
  * Sends the starts of one handle, each with the version that the handle has chosen. Thread-safe.
@@ -64,7 +66,14 @@ final class SagaStarts<T> {
         actor.call(),
         () ->
             outlineBefore(request.deadline())
+                .thenCompose(it -> whenReadable(actor, facts, request).thenApply(any -> it))
                 .thenCompose(it -> send(actor, request, id, facts, choice(it, request))));
+  }
+
+  private CompletionStage<Done> whenReadable(Resender actor, Facts data, Request<T> request) {
+    Facts signal = request.signal().map(Choice.FirstSignal::value).orElse(Facts.NONE);
+    return LargeValues.whenReadable(actor, data)
+        .thenCompose(any -> LargeValues.whenReadable(actor, signal));
   }
 
   private CompletionStage<Outline> outlineBefore(Deadline deadline) {
@@ -165,11 +174,7 @@ final class SagaStarts<T> {
   /** A retry from another trace is a conflict with the same data, which counts as a repetition. */
   private Facts withTrace(Facts data) {
     Optional<String> trace = Monitoring.get(placement.system()).spans().current();
-    try {
-      return trace.map(it -> data.with(LocalStep.TRACE, it)).orElse(data);
-    } catch (IllegalArgumentException noRoom) {
-      return data;
-    }
+    return trace.map(it -> SagaSize.withIfSpace(data, LocalStep.TRACE, it)).orElse(data);
   }
 
   private OutcomeUnknownException unknown(Request<T> request, String what) {

@@ -164,7 +164,8 @@ public final class Sagas<T> {
   /**
    * Returns a saga's state; empty if it was never started, or has outlived {@code
    * troupe.saga.finished-ttl}. Without the cluster journal, only the last {@code max-finished}
-   * sagas of a shard keep their data and steps.
+   * sagas of a shard keep their data and steps. A large saga may lose them as soon as it has
+   * finished.
    */
   public CompletionStage<Optional<Saga.Standing>> find(String key) {
     return call(it -> find(it, id(key)));
@@ -341,7 +342,9 @@ public final class Sagas<T> {
     try {
       return Facts.of(DATA, json.write(data));
     } catch (IllegalArgumentException e) {
-      throw RejectedException.byTroupe("The saga's data is too large: " + e.getMessage());
+      throw RejectedException.byTroupe(
+          "The %s is too large for a saga: ".formatted(json.type().getSimpleName())
+              + e.getMessage());
     }
   }
 

@@ -10,7 +10,7 @@ import org.apiguardian.api.API;
  * A message from outside for which a saga can wait, such as an approval or a payment's webhook.
  *
  * @param name unique within a definition
- * @param type the class of its value, which has up to 4 kB of JSON
+ * @param type the class of its value, which has up to 64 kB of JSON
  */
 @API(status = API.Status.STABLE)
 public record Signal<V>(String name, Class<V> type) {

@@ -103,7 +103,7 @@ final class SignalSender<V> {
                 about(
                     "was not sent %s, because it has not accepted this node's earlier ones in time. Send it again later"));
           }
-          return requests.get();
+          return LargeValues.whenReadable(actor, facts).thenCompose(readable -> requests.get());
         });
   }
 
@@ -131,6 +131,8 @@ final class SignalSender<V> {
       case ACCEPTED -> CompletableFuture.completedStage(Signal.Delivery.ACCEPTED);
       case EVICTED -> CompletableFuture.completedStage(Signal.Delivery.FINISHED);
       case TOO_LATE -> ignoredUnlessStored();
+      case TOO_LARGE ->
+          throw LargeValues.tooLarge(subject.strip(), "the signal '%s'".formatted(signal.name()));
       case TOO_EARLY -> sendLater();
       case NO_SUCH_SAGA -> throw RejectedException.byTroupe(about(Sagas.NOT_FOUND));
       case NO_SUCH_SIGNAL ->

@@ -28,11 +28,11 @@ class FactsTest {
 
   @Test
   void tooManyOrTooLongAreRefusedWithTheBound() {
-    assertThat(Facts.of("x", "y".repeat(Facts.MOST_BYTES - 1)).text("x")).hasSize(4095);
+    assertThat(Facts.of("x", "y".repeat(Facts.MOST_BYTES - 1)).text("x")).hasSize(65_535);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Facts.of("x", "y".repeat(Facts.MOST_BYTES)))
-        .withMessageContaining("4096");
-    assertThatIllegalArgumentException().isThrownBy(() -> Facts.of("x", "é".repeat(2048)));
+        .withMessageContaining("65536");
+    assertThatIllegalArgumentException().isThrownBy(() -> Facts.of("x", "é".repeat(32_768)));
     var many = new TreeMap<String, String>();
     for (int i = 0; i < Facts.MOST_ENTRIES; i++) {
       many.put("x" + i, "");

@@ -225,7 +225,7 @@ class LateSuccessTest extends OneNodeOfSagas {
   @Test
   void resultThatCannotBeStoredParksItsSagaUntilItIsCalledAgain() {
     var payment =
-        flow.step("charge", String.class, it -> keys.add("first") ? charge(it).repeat(999) : "id")
+        flow.step("charge", String.class, it -> keys.add("first") ? charge(it).repeat(9_999) : "id")
             .retried(RetryPolicy.DEFAULT.withMaxAttempts(1), ofMinutes(2))
             .asPivot();
     flow.step("ship", it -> calls.add("ship " + it.get(payment)));

@@ -107,13 +107,13 @@ class RepeatedStepsTest extends OneNodeOfSagas {
 
   @Test
   void tooManyElementsRefuseTheStepAndALargeResultParksIt() {
-    flow.step("label", String.class, it -> "x".repeat(it.data() == 2 ? 600 : 1))
-        .forEach(Integer.class, it -> upTo(it.data() == 1 ? 201 : 200))
+    flow.step("label", String.class, it -> "x".repeat(it.data() == 2 ? 66_000 : 1))
+        .forEach(Integer.class, it -> upTo(it.data() == 1 ? 1_001 : 200))
         .leavingNothing();
     start(3);
 
     assertThat(after(ofMinutes(1), 0).status()).isEqualTo(COMPLETED);
-    assertThat(after(ofSeconds(1), 1).note()).contains("201 elements: use at most 200");
+    assertThat(after(ofSeconds(1), 1).note()).contains("1001 elements: use at most 1000");
     assertThat(after(ofSeconds(1), 2).status()).isEqualTo(PARKED);
   }
 

@@ -186,7 +186,7 @@ class SagasTest {
           .contains("other data");
       assertThat(pay(sim, " ", 2)).isInstanceOf(RejectedException.class);
       assertThat(pay(sim, "\ud800", 2)).isInstanceOf(RejectedException.class);
-      assertThat(call(sim, it -> payments(it).start("big", new Payment("x".repeat(5_000), 2))))
+      assertThat(call(sim, it -> payments(it).start("big", new Payment("x".repeat(66_000), 2))))
           .isInstanceOf(RejectedException.class);
       assertThat(call(sim, it -> payments(it).find("big"))).isEqualTo(Optional.empty());
 

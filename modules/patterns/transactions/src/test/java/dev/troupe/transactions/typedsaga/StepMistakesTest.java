@@ -36,7 +36,7 @@ class StepMistakesTest extends OneNodeOfSagas {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void unstorableResultParksTheSagaUntilItIsResumed(boolean isNull) {
-    text = isNull ? null : "x".repeat(5_000);
+    text = isNull ? null : "x".repeat(66_000);
     flow.step("label", String.class, it -> slowly(ofSeconds(1), text)).leavingNothing();
     start(1);
     assertThat(after(ofMinutes(10), 0).note()).contains("its result cannot be stored");

@@ -6,6 +6,7 @@ import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.Endpoints.BodyLimit;
 import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.RequestParams;
 import dev.troupe.management.api.Response;
@@ -85,6 +86,9 @@ public final class SagaEndpoints {
 
   public static final List<Endpoint<SagaEndpoints>> ENDPOINTS =
       Stream.concat(queries("/sagas").stream(), FOR_OPERATORS.stream()).toList();
+
+  public static final BodyLimit LIMIT =
+      BodyLimit.ofTexts(Facts.MOST_BYTES, "a value of a saga has at most 64 kB of JSON");
 
   /** The unfinished statuses, most urgent first. */
   private static final List<SagaStatus> OPEN =
