@@ -3,6 +3,7 @@ package dev.troupe.transactions.saga;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apiguardian.api.API;
 
 /**
@@ -37,15 +38,25 @@ public final class Elements {
   }
 
   /** Returns the JSON of the element of a step such as {@code reserve[0]}. */
-  public static Optional<String> of(String step, Known known) {
+  public static Optional<String> of(String step, Function<String, Facts> resultOf) {
     return StepNames.element(step).stream()
         .boxed()
         .findFirst()
         .flatMap(
             index -> {
               String list = LocalStep.EACH + step.substring(0, step.lastIndexOf('['));
-              return in(known.of(list)).map(it -> it.get(index));
+              return resultOf.apply(list).find(ENTRY).map(it -> at(index, it));
             });
+  }
+
+  /** Splitting the list would copy all elements for each one. */
+  private static String at(int index, String list) {
+    int from = 0;
+    for (int i = 0; i < index; i++) {
+      from = list.indexOf(SEPARATOR, from) + 1;
+    }
+    int to = list.indexOf(SEPARATOR, from);
+    return list.substring(from, to < 0 ? list.length() : to);
   }
 
   /** Returns the number of elements in all lists of a saga. */

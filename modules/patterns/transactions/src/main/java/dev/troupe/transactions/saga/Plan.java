@@ -104,7 +104,7 @@ final class Plan {
     }
     return action.withRequest(
         known -> {
-          var element = Facts.of(LocalStep.JSON, Elements.of(step, known).orElseThrow());
+          var element = Facts.of(LocalStep.JSON, Elements.of(step, known::of).orElseThrow());
           return action.request().apply(new Known(known.saga(), element, known.results()));
         });
   }
@@ -132,6 +132,24 @@ final class Plan {
 
   Step step(String name) {
     return position(name).step();
+  }
+
+  Stage stageOf(String step) {
+    return stages.get(position(step).stage());
+  }
+
+  /** Returns the stages up to the last one with a compensation that may be outstanding. */
+  List<Stage> stagesToCompensate(Progress saga) {
+    for (int i = positions.size() - 1; i >= 0; i--) {
+      StepProgress step = saga.steps().get(i);
+      if (step.status() != StepStatus.PENDING
+          && step.status() != StepStatus.COMPENSATED
+          && step.status() != StepStatus.REFUSED
+          && step(step.name()).undo().isPresent()) {
+        return stages.subList(0, position(step.name()).stage() + 1);
+      }
+    }
+    return List.of();
   }
 
   /** Returns the index of a step among those of a saga with this plan. */

@@ -9,10 +9,14 @@ import java.util.SequencedMap;
 final class PlanCache {
   private static final int MAX_SIZE = 64;
 
+  /** Bounds the heap of plans with long lists, of which each length has its own. */
+  private static final int MAX_STEPS = 16_000;
+
   private record Key(String definition, int version, List<String> steps) {}
 
   private final Definitions definitions;
   private final SequencedMap<Key, Optional<Plan>> plans = new LinkedHashMap<>();
+  private int steps;
 
   PlanCache(Definitions definitions) {
     this.definitions = definitions;
@@ -21,16 +25,15 @@ final class PlanCache {
   /** Returns empty if this build lacks the saga's version. */
   Optional<Plan> find(Progress saga) {
     var key = new Key(saga.definition(), saga.version(), saga.stepNames());
-    Optional<Plan> plan =
-        plans.computeIfAbsent(
-            key,
-            any ->
-                definitions
-                    .find(key.definition(), key.version())
-                    .map(it -> Plan.of(it, key.steps())));
-    if (plans.size() > MAX_SIZE) {
-      plans.pollFirstEntry();
+    Optional<Plan> plan = plans.computeIfAbsent(key, this::create);
+    while (plans.size() > MAX_SIZE || steps > MAX_STEPS) {
+      steps -= plans.pollFirstEntry().getKey().steps().size();
     }
     return plan;
+  }
+
+  private Optional<Plan> create(Key key) {
+    steps += key.steps().size();
+    return definitions.find(key.definition(), key.version()).map(it -> Plan.of(it, key.steps()));
   }
 }

@@ -75,10 +75,12 @@ final class Planner {
 
   /** Starts each stage when the previous one has succeeded. */
   private List<Event> forward(Progress saga) {
-    for (int i = 0; i < definition.stages().size(); i++) {
-      List<StepProgress> steps = definition.progress(saga, definition.stages().get(i));
-      if (!steps.stream().allMatch(step -> step.status() == StepStatus.DONE)) {
-        return stage(saga, steps, i - definition.pivot());
+    for (StepProgress step : saga.steps()) {
+      if (step.status() != StepStatus.DONE) {
+        return stage(
+            saga,
+            definition.progress(saga, definition.stageOf(step.name())),
+            definition.place(step.name()));
       }
     }
     boolean hasPivot = definition.pivot() < definition.stages().size();
@@ -124,7 +126,7 @@ final class Planner {
           irrelevant.toList(),
           it -> new StepUnknown(saga.id(), it.name(), "cancelled", false, now));
     }
-    for (Stage stage : definition.stages().reversed()) {
+    for (Stage stage : definition.stagesToCompensate(saga).reversed()) {
       List<StepProgress> steps =
           definition.progress(saga, stage).stream()
               .filter(step -> definition.step(step.name()).undo().isPresent())
@@ -202,10 +204,14 @@ final class Planner {
     return Callbacks.call(
         () -> {
           Facts facts =
-              action.request() instanceof LocalStep.Wait it
-                  ? Request.until(it.end(now, () -> resultBefore(saga, step)))
-                  : Objects.requireNonNull(
-                      action.request().apply(saga.known()), "the request is null");
+              switch (action.request()) {
+                case LocalStep.Wait it ->
+                    Request.until(it.end(now, () -> resultBefore(saga, step)));
+                case LocalStep.Call it -> Facts.NONE;
+                default ->
+                    Objects.requireNonNull(
+                        action.request().apply(saga.known()), "the request is null");
+              };
           var problem = sizes.problemOfLevel(saga, facts);
           if (problem.isPresent()) {
             throw new IllegalArgumentException(problem.get());
@@ -252,7 +258,8 @@ final class Planner {
   }
 
   private static List<StepProgress> having(List<StepProgress> steps, StepStatus... wanted) {
-    return steps.stream().filter(step -> List.of(wanted).contains(step.status())).toList();
+    List<StepStatus> statuses = List.of(wanted);
+    return steps.stream().filter(step -> statuses.contains(step.status())).toList();
   }
 
   private static List<Event> all(List<StepProgress> steps, Function<StepProgress, Event> decision) {

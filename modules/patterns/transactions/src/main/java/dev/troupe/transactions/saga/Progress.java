@@ -63,10 +63,9 @@ public record Progress(
     Instant at = event.at();
     return switch (event) {
       case SagaStarted e -> of(e);
-      case StepEvent e when turned ->
-          withEach(s -> s.name().equals(e.step()) ? s.applyBackward(e) : s);
+      case StepEvent e when turned -> withStep(e.step(), s -> s.applyBackward(e));
       case StepDone e when changesSteps(e) -> with(stepsAfter(e), pastDeadline);
-      case StepEvent e -> withEach(s -> s.name().equals(e.step()) ? s.apply(e) : s);
+      case StepEvent e -> withStep(e.step(), s -> s.apply(e));
       case DeadlinePassed e -> with(steps, true);
       case SagaTurned e -> to(SagaStatus.COMPENSATING, true, e.reason(), at);
       case SagaParked e ->
@@ -91,13 +90,34 @@ public record Progress(
   }
 
   private List<StepProgress> stepsAfter(StepDone event) {
-    var done = withEach(s -> s.name().equals(event.step()) ? s.apply(event) : s).steps();
+    var done = withStep(event.step(), s -> s.apply(event)).steps();
     if (Elements.areListedBy(event)) {
       return Elements.expand(done, event);
     } else if (Rounds.isEndedBy(event)) {
       return Rounds.afterRound(done, event);
     }
     return findStep(event.step()).isPresent() ? done : Rounds.withKeptSignal(done, event);
+  }
+
+  private Progress withStep(String name, UnaryOperator<StepProgress> change) {
+    int index = indexOf(name);
+    if (index < 0) {
+      return this;
+    }
+    var changed = steps.toArray(StepProgress[]::new);
+    changed[index] = change.apply(changed[index]);
+    return with(List.of(changed), pastDeadline);
+  }
+
+  /** The names of elements differ only at their ends, so their cached hashes are compared first. */
+  private int indexOf(String name) {
+    for (int i = 0; i < steps.size(); i++) {
+      String other = steps.get(i).name();
+      if (other.hashCode() == name.hashCode() && other.equals(name)) {
+        return i;
+      }
+    }
+    return -1;
   }
 
   private Progress withEach(UnaryOperator<StepProgress> change) {
@@ -196,15 +216,11 @@ public record Progress(
 
   /** Returns empty for a step of an earlier round. */
   Optional<StepProgress> findStep(String name) {
-    for (StepProgress step : steps) {
-      if (step.name().equals(name)) {
-        return Optional.of(step);
-      }
-    }
-    return Optional.empty();
+    int index = indexOf(name);
+    return index < 0 ? Optional.empty() : Optional.of(steps.get(index));
   }
 
-  List<String> stepNames() {
+  public List<String> stepNames() {
     var names = new ArrayList<String>(steps.size());
     steps.forEach(it -> names.add(it.name()));
     return names;
@@ -223,9 +239,13 @@ public record Progress(
     if (status.ended()) {
       return List.of();
     }
-    return steps.stream()
-        .filter(step -> step.status().inFlight() || status == SagaStatus.PARKED && step.open())
-        .toList();
+    var awaiting = new ArrayList<StepProgress>();
+    for (StepProgress step : steps) {
+      if (step.status().inFlight() || (status == SagaStatus.PARKED && step.open())) {
+        awaiting.add(step);
+      }
+    }
+    return awaiting;
   }
 
   Known known() {

@@ -401,7 +401,10 @@ final class SagaState {
     boolean needsUndo =
         progress.status() == StepStatus.COMPENSATING
             || progress.status() == StepStatus.COMPENSATION_FAILED;
-    String asked = progress.request().map(Request::participant).orElse(step.participant());
+    String asked =
+        progress.request().isPresent()
+            ? progress.request().get().participant()
+            : step.participant();
     return step.name().equals(progress.name())
         && (step.undo().isPresent() || !needsUndo)
         && (asked.equals(step.participant())

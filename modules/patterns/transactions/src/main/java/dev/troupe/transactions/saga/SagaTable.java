@@ -252,7 +252,9 @@ final class SagaTable {
     versions.addResident(saga, 1);
     largeFinishedBytes += saga.status().ended() ? SagaSize.largeBytes(saga) : 0;
     for (StepProgress step : saga.steps()) {
-      sequence = Math.max(sequence, step.request().map(r -> r.key().sequence()).orElse(0L));
+      if (step.request().isPresent()) {
+        sequence = Math.max(sequence, number(step));
+      }
     }
     saga.awaitingReply().forEach(step -> awaited.put(number(step), new PendingRequest(saga, step)));
   }

@@ -2,6 +2,7 @@ package dev.troupe.transactions.saga;
 
 import dev.troupe.core.idempotent.RequestKey;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
@@ -27,8 +28,13 @@ public interface StepCalls {
       Request request,
       int attempt,
       boolean isResent) {
-    public Known input() {
-      return saga.known();
+    /** Returns the result of the step with exactly this name; empty if there is none. */
+    public Facts resultOf(String name) {
+      return saga.findStep(name).map(StepProgress::usableResults).orElse(Facts.NONE);
+    }
+
+    public List<String> stepNames() {
+      return saga.stepNames();
     }
 
     /** Returns whether nothing of this request can have run before. */

@@ -44,10 +44,11 @@ public final class StepNames {
 
   /** Returns the name that a step has in its current round. */
   public static Optional<String> find(String declared, Collection<String> steps) {
+    String prefix = declared + "#";
     return steps.contains(declared)
         ? Optional.of(declared)
         : steps.stream()
-            .filter(it -> it.startsWith(declared + "#") && it.equals(inRound(declared, round(it))))
+            .filter(it -> it.startsWith(prefix) && it.equals(inRound(declared, round(it))))
             .findFirst();
   }
 

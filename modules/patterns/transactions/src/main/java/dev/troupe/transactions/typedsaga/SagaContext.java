@@ -26,15 +26,14 @@ import org.apiguardian.api.API;
 public final class SagaContext<T> {
 
   private final ActorSystem<?> system;
-  private final Known known;
   private final StepCalls.Invocation invocation;
   private final T data;
 
   SagaContext(ActorSystem<?> system, Class<T> type, StepCalls.Invocation invocation) {
     this.system = system;
-    this.known = invocation.input();
     this.invocation = invocation;
-    this.data = JsonValues.of(system, type).readOfAnyBuild(known.facts().text(Sagas.DATA));
+    this.data =
+        JsonValues.of(system, type).readOfAnyBuild(invocation.saga().facts().text(Sagas.DATA));
   }
 
   /** Returns the data with which the saga was started. */
@@ -94,7 +93,7 @@ public final class SagaContext<T> {
   public <R> Optional<R> previous(String step, Class<R> type) {
     String name =
         Stream.of(step, LocalStep.SIGNAL + step, LocalStep.EACH + step)
-            .filter(it -> StepNames.find(it, known.results().keySet()).isPresent())
+            .filter(it -> StepNames.find(it, invocation.saga().stepNames()).isPresent())
             .findFirst()
             .orElseThrow(
                 () ->
@@ -138,7 +137,7 @@ public final class SagaContext<T> {
    */
   public <E> E element(Class<E> type) {
     String step = invocation.step().name();
-    return Elements.of(step, known)
+    return Elements.of(step, invocation::resultOf)
         .map(JsonValues.of(system, type)::readOfAnyBuild)
         .orElseThrow(
             () ->
@@ -157,7 +156,7 @@ public final class SagaContext<T> {
   }
 
   private StepResults results() {
-    return new StepResults(system, known.results());
+    return new StepResults(system, invocation.stepNames(), invocation::resultOf);
   }
 
   /**

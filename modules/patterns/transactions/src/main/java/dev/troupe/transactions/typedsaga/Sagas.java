@@ -190,7 +190,9 @@ public final class Sagas<T> {
   public <R> Optional<R> result(Saga.Standing saga, FlowStep<T, R> step) {
     var results = new TreeMap<String, Facts>();
     saga.steps().forEach(it -> results.put(it.name(), it.results()));
-    return new StepResults(placement.system(), results).of(step);
+    return new StepResults(
+            placement.system(), results.keySet(), it -> results.getOrDefault(it, Facts.NONE))
+        .of(step);
   }
 
   /**

@@ -5,14 +5,16 @@ import dev.troupe.transactions.saga.Elements;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.StepNames;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Finds the results of a flow's steps among those of one saga, in their latest rounds. */
-record StepResults(ActorSystem<?> system, Map<String, Facts> byStep) {
+record StepResults(
+    ActorSystem<?> system, Collection<String> steps, Function<String, Facts> byStep) {
 
   /** Ignores a signal that arrived before its step was skipped. */
   <R> Optional<R> of(FlowStep<?, R> step) {
@@ -40,7 +42,7 @@ record StepResults(ActorSystem<?> system, Map<String, Facts> byStep) {
 
   /** Returns the result of the step that has exactly this name in the saga. */
   <R> Optional<R> named(String step, Class<R> type) {
-    return read(byStep.getOrDefault(step, Facts.NONE), type);
+    return read(byStep.apply(step), type);
   }
 
   private <R> Optional<R> read(Facts result, Class<R> type) {
@@ -48,10 +50,10 @@ record StepResults(ActorSystem<?> system, Map<String, Facts> byStep) {
   }
 
   private Facts facts(String declared) {
-    return byStep.getOrDefault(current(declared), Facts.NONE);
+    return byStep.apply(current(declared));
   }
 
   private String current(String declared) {
-    return StepNames.find(declared, byStep.keySet()).orElse(declared);
+    return StepNames.find(declared, steps).orElse(declared);
   }
 }
