@@ -42,7 +42,7 @@ public record SagaSize(boolean allowsLarge) {
     }
     return problemOfLevel(value)
         .or(() -> Elements.in(value).flatMap(it -> problemOfCount(saga, it)))
-        .filter(any -> largeBytes(saga) == 0);
+        .filter(any -> !hasUsedLevel5(saga));
   }
 
   /** Checks only the feature level, for a value that no saga has yet. */
@@ -99,15 +99,19 @@ public record SagaSize(boolean allowsLarge) {
     return value.bytes() > SMALL_BYTES;
   }
 
-  /** Returns the size of a saga that exceeds a limit of version 0.5, and 0 for any other. */
+  private static boolean hasUsedLevel5(Progress saga) {
+    return isLarge(saga.facts())
+        || saga.steps().stream().anyMatch(it -> isLarge(it.results()))
+        || Elements.count(saga) > SMALL_ELEMENTS;
+  }
+
+  /** Returns the size of a saga, or 0 if version 0.5 could have sent it in a message. */
   static int largeBytes(Progress saga) {
     int total = saga.facts().bytes();
-    boolean isLarge = total > SMALL_BYTES;
     for (StepProgress step : saga.steps()) {
       total += Standings.STEP_BYTES + step.results().bytes();
-      isLarge |= isLarge(step.results());
     }
-    return isLarge || Elements.count(saga) > SMALL_ELEMENTS ? total : 0;
+    return total > Standings.MAX_BYTES || hasUsedLevel5(saga) ? total : 0;
   }
 
   /** Adds an optional entry, unless that makes the value large or exceeds its limit. */

@@ -15,7 +15,7 @@ public final class Standings {
   static final int STEP_BYTES = 116;
 
   /** The rest of a frame of 256 KiB is for the saga's other fields, the added notes and Pekko. */
-  private static final int MAX_BYTES = 248 << 10;
+  static final int MAX_BYTES = 248 << 10;
 
   private Standings() {}
 

@@ -3,6 +3,7 @@ package dev.troupe.transactions.choreography;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.trace.TraceEvent;
+import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Service;
@@ -47,6 +48,19 @@ class EnsembleTest {
       play.check();
       assertThat(play.status(3))
           .isEqualTo(refused.isEmpty() ? SagaStatus.COMPLETED : SagaStatus.COMPENSATED);
+    }
+  }
+
+  @Test
+  void largestDataReachesEveryParticipantAlthoughItsJsonIsTwiceAsLong() {
+    try (var shop =
+        new ChoreographedShop(1, refusing("ship"), UnaryOperator.identity(), event -> {})) {
+      shop.observed.data = Facts.of("item", "\"".repeat(Facts.MOST_BYTES - 4));
+      for (int i = 1; i <= 5; i++) {
+        shop.order(i);
+      }
+      shop.check();
+      assertThat(shop.status(5)).isEqualTo(SagaStatus.COMPENSATED);
     }
   }
 

@@ -43,6 +43,7 @@ public final class Customer extends AbstractBehavior<Object> {
     public final Map<RequestKey, Standing> standings = new TreeMap<>(SagaTable.BY_ID);
     Saga.Page page;
     public boolean lost;
+    public Facts data = Facts.of("item", "book");
 
     @Override
     public String toString() {
@@ -100,7 +101,7 @@ public final class Customer extends AbstractBehavior<Object> {
     observed.placed.forEach(
         (id, acknowledged) -> {
           if (!acknowledged) {
-            send(new Saga.Start(id, "order", Facts.of("item", "book"), self()));
+            send(new Saga.Start(id, "order", observed.data, self()));
           } else if (!observed.isSettled(id)) {
             send(new Saga.Get(id, self()));
           }

@@ -49,6 +49,11 @@ class FinishedSagasTest {
     }
 
     @Override
+    public boolean allowsLargeValues() {
+      return true;
+    }
+
+    @Override
     public boolean isRefused() {
       return false;
     }

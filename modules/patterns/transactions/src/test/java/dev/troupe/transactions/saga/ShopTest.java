@@ -86,4 +86,15 @@ class ShopTest {
       assertThat(shop.observed.page.counts()).containsEntry(SagaStatus.COMPLETED, 8L).hasSize(1);
     }
   }
+
+  @Test
+  void largestDataReachesEveryParticipant() {
+    try (var shop = new Shop(1, 1, new Service.Faults() {}, event -> {})) {
+      shop.observed.data = Facts.of("item", "x".repeat(Facts.MOST_BYTES - 4));
+      shop.order(1);
+      shop.settle(SOON);
+      shop.check(false);
+      assertThat(shop.standing(1).status()).isEqualTo(SagaStatus.COMPLETED);
+    }
+  }
 }

@@ -129,6 +129,21 @@ class SizeLimitsTest extends OneNodeOfSagas {
   }
 
   @Test
+  void largeWaitingSagasContinueFromPagesAndSnapshots() {
+    settings = "troupe.saga { shards = 1, max-resident-sagas = 2, snapshot-every = 20 }";
+    var quote = flow.step("quote", String.class, it -> it.data() + LARGE).leavingNothing();
+    flow.step("more", String.class, it -> it.data() % 2 == 0 ? LARGE : "").leavingNothing();
+    flow.sleep("pause", ofDays(1));
+    flow.step("ship", it -> calls.add(it.get(quote).replace(LARGE, ""))).asPivot();
+    start(12);
+
+    SagaFlowTest.restartAfter(sim, ofDays(2));
+
+    assertThat(after(ofMinutes(1), 11).status()).isEqualTo(COMPLETED);
+    assertThat(calls).hasSize(12).doesNotHaveDuplicates();
+  }
+
+  @Test
   void largeFinishedSagasAreReducedToTheirOutcomesEarly() {
     settings = "troupe.saga.shards = 1";
     fill();

@@ -102,6 +102,24 @@ class LargeSagasTest {
   }
 
   @Test
+  void largeWaitingSagasContinueFromRowsAndSnapshots() {
+    flow.step(Step.of("notes", "write").undoneBy("erase"));
+    flow.step("quote", String.class, it -> it.data().startsWith("1") ? large("quote") : "")
+        .leavingNothing();
+    flow.await(SIGNED, ofDays(1));
+    shop.restartAfter(ofSeconds(1), Shop.SMALL_HEAP);
+    deploy();
+    shop.each(0, 40, (it, i) -> sagas(it).start("" + i, large(i)));
+    shop.sim.runFor(ofSeconds(10));
+    shop.restartAfter(ofSeconds(1), "");
+    deploy();
+
+    shop.each(0, 40, (it, i) -> sagas(it).signal("" + i, SIGNED, large("s" + i)));
+
+    assertThat(find(40)).extracting(Saga.Standing::status).containsOnly(COMPLETED);
+  }
+
+  @Test
   void thousandIdsAreCompensatedWithTheirResults() {
     List<UUID> ids = IntStream.range(0, 1_000).mapToObj(it -> new UUID(7, it)).toList();
     flow.step(
