@@ -71,7 +71,7 @@ final class SagaState {
     this.environment = environment;
     this.settings = settings;
     this.definitions = definitions;
-    this.plans = new PlanCache(definitions);
+    this.plans = new PlanCache(definitions, this::fits);
     this.client = client;
     this.host = host;
     this.finished = new FinishedSagas(settings.sessions(), host);
@@ -360,7 +360,7 @@ final class SagaState {
   }
 
   Optional<Plan> definition(Progress saga) {
-    return plans.find(saga).filter(it -> fits(it, saga));
+    return plans.find(saga);
   }
 
   /** Returns empty also if the saga's steps cannot be known from its definition. */

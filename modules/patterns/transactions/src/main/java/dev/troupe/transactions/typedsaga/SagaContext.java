@@ -7,7 +7,6 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.Elements;
 import dev.troupe.transactions.saga.Facts;
-import dev.troupe.transactions.saga.Known;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Rounds;
 import dev.troupe.transactions.saga.SagaSize;

@@ -168,6 +168,9 @@ record SagaRepairs(Placement placement, String name, List<SagaDefinition> versio
                 "needs the result of '%s': supply the %s that it would have returned"
                     .formatted(
                         label, resultType(step.name()).map(Class::getSimpleName).orElse("value")));
+        case TOO_LARGE ->
+            rejected(
+                key, "has no space for this result of '%s': supply a smaller one".formatted(label));
         case CANNOT_SETTLE ->
             rejected(
                 key,
