@@ -1,7 +1,6 @@
 package dev.troupe.membership;
 
 import static java.time.Duration.ofHours;
-import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -157,7 +156,7 @@ class PromisesSweepTest {
         cluster.sim.runFor(ofSeconds(15));
         cluster.sim.network().healAll();
         cluster.awaitAgreement(ofSeconds(15));
-        cluster.sim.runFor(ofMillis(50)); // Gossip does not wait for its write of those positions.
+        awaitStoredPositions(cluster);
       }
       var victims = minority(cluster);
       victims.forEach(SimulatedNode::crash);
@@ -174,6 +173,26 @@ class PromisesSweepTest {
       victims.forEach(it -> it.disk().replace());
       restartBehindPartition(cluster, victims);
     }
+  }
+
+  /**
+   * Returns in the step in which the leader has stored the highest position. Equal snapshots do not
+   * imply that: they look the same while it still has the entries of former incarnations. Until
+   * then only clocks order the two sides, which is the limit that the page states.
+   */
+  private static void awaitStoredPositions(FarCluster cluster) {
+    String leader = cluster.leader().id().name();
+    long highest =
+        cluster.events("gossip-stored").stream()
+            .mapToLong(it -> it.number("position"))
+            .max()
+            .orElseThrow();
+    cluster.sim.eventually(
+        ofSeconds(3),
+        "the leader has stored the highest position",
+        () ->
+            cluster.events("gossip-stored").stream()
+                .anyMatch(it -> it.node().equals(leader) && it.number("position") >= highest));
   }
 
   private static void restartBehindPartition(FarCluster cluster, List<SimulatedNode> victims) {

@@ -56,7 +56,8 @@ public record Marks(List<Sign> signs, List<String> unlisted, String written) {
   /** The symbols for leadership, node lifecycle, membership, hints and sagas. */
   public static final Marks GENERAL =
       new Marks(List.of(), List.of("write-accepted", "write-refused", "protocol-step"), "what")
-          .unlisted("dot-given", "partition-copied", "gossip-traffic", "heartbeat-received")
+          .unlisted("dot-given", "partition-copied", "heartbeat-received")
+          .unlisted("gossip-traffic", "gossip-stored")
           .sign("candidate", Symbol.DIAMOND, Colour.HOLLOW, "candidate")
           .sign("elected", Symbol.DIAMOND, Colour.SOLID, "leader-elected")
           .sign("stepped down", Symbol.DOWN, Colour.SOLID, "stepped-down")

@@ -106,6 +106,7 @@ final class GossipJournal {
     sequenceNr = event.sequenceNr();
     isIdle = true;
     isFailing = false;
+    node.trace().emit("gossip-stored", "position", stored.lastPosition());
     if (sequenceNr % DELETE_EVERY == 0) {
       journal.deleteEvents(sequenceNr - 1);
     }

@@ -86,8 +86,9 @@
  * that concludes a failure itself; {@code refuted} on the accused; {@code gossip-traffic} every ten
  * seconds, with messages and bytes sent, messages withheld, and rejections by reason; {@code
  * gossip-refused} with reason, sender and origin, for the first eight rejections in every ten
- * seconds, and {@code gossip-rejections} with their number by reason; {@code gossip-not-stored}
- * when the journal starts to fail.
+ * seconds, and {@code gossip-rejections} with their number by reason; {@code gossip-stored} with
+ * the highest join position, when an event is durable; {@code gossip-not-stored} when the journal
+ * starts to fail.
  *
  * <p><b>Persisted.</b> With {@code GossipKeeper.persistent}, an event in {@code
  * troupe.gossip-journal} for each change of the incarnation, the highest join position, or the
