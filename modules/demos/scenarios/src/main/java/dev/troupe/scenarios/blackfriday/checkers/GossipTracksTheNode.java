@@ -14,21 +14,26 @@ public final class GossipTracksTheNode extends NamedChecker {
   public CheckResult check(History history) {
     var findings = findings();
     int checked = 0;
-    for (Crash crash : Crash.isolated(history, findings)) {
-      if (!crash.isHealed()) {
-        findings.skip(1, "crashes after which a node stayed down");
-        continue;
-      }
-      for (String member : crash.observers()) {
-        checked++;
-        if (crash.whenDue(crash.statuses(member)).filter(it -> !isUp(it)).isEmpty()) {
-          findings.add("%s still listed %s as up 15 s after its crash", member, crash.node());
-        } else if (crash.afterwards(crash.statuses(member)).noneMatch(GossipTracksTheNode::isUp)) {
-          findings.add("%s never listed %s as up after its restart", member, crash.node());
+    for (Observation it : Observation.all(history)) {
+      if (it.verdict(it.statuses()).filter(GossipTracksTheNode::isGone).isEmpty()) {
+        if (it.allHadTime()) { // Gossip needs the other members as accusers.
+          findings.add("%s still listed %s as up 15 s after its crash", it.observer(), it.node());
+        } else {
+          findings.skip(1, Observation.INTERRUPTED);
         }
+      } else if (it.afterRestart(it.statuses(), GossipTracksTheNode::isUp)) {
+        checked++;
+      } else if (it.crash().isHealed()) {
+        findings.add("%s never listed %s as up after its restart", it.observer(), it.node());
+      } else {
+        findings.skip(1, "recoveries while a fault lasted");
       }
     }
     return findings.elseHolds(checked, "%d members listed it as down, and later as up", checked);
+  }
+
+  private static boolean isGone(Fields change) {
+    return change.text("status").equals("down") || change.text("status").equals("left");
   }
 
   private static boolean isUp(Fields change) {

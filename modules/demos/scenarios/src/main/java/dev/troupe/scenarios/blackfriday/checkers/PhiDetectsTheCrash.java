@@ -1,7 +1,6 @@
 package dev.troupe.scenarios.blackfriday.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.form.Fields;
 import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 
@@ -15,23 +14,21 @@ public final class PhiDetectsTheCrash extends NamedChecker {
   public CheckResult check(History history) {
     var findings = findings();
     int checked = 0;
-    for (Crash crash : Crash.isolated(history, findings)) {
-      for (String observer : crash.observers()) {
+    for (Observation it : Observation.all(history)) {
+      var suspicion = it.verdict(it.levels()).filter(level -> !level.text("to").equals("HEALTHY"));
+      // After a suspicion below the threshold, phi is next recorded with the failure. An observer
+      // that has lost other nodes too may withhold that.
+      boolean isDue = suspicion.isPresent() ? it.allHadTime() : it.hadTime();
+      if (suspicion.filter(level -> level.number("phi") >= THRESHOLD).isPresent()) {
         checked++;
-        if (crash
-            .whenDue(crash.levels(observer))
-            .filter(PhiDetectsTheCrash::isDetection)
-            .isEmpty()) {
-          findings.add(
-              "%s did not reach a phi of 8 for %s within 15 s of its crash",
-              observer, crash.node());
-        }
+      } else if (isDue) {
+        findings.add(
+            "%s did not reach a phi of 8 for %s within 15 s of its crash",
+            it.observer(), it.node());
+      } else {
+        findings.skip(1, Observation.INTERRUPTED);
       }
     }
     return findings.elseHolds(checked, "%d observers suspected the crashed node", checked);
-  }
-
-  private static boolean isDetection(Fields change) {
-    return !change.text("to").equals("HEALTHY") && change.number("phi") >= THRESHOLD;
   }
 }
