@@ -2,7 +2,6 @@ package dev.troupe.scenarios;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Checker;
-import dev.troupe.checkers.Verdict;
 import dev.troupe.harness.run.Run;
 import dev.troupe.harness.script.Script;
 import dev.troupe.reports.outcome.RunResult;
@@ -68,24 +67,9 @@ public final class RunChecker {
                   .formatted(script.settle().toSeconds())));
     }
     for (String name : script.expect()) {
-      CheckResult check = checker(name).check(result.recording().history());
-      checks.add(check.verdict() == Verdict.BROKEN ? unlessBeyondAssumptions(check) : check);
+      checks.add(checker(name).check(result.recording().history()));
     }
     return checks;
-  }
-
-  private CheckResult unlessBeyondAssumptions(CheckResult broken) {
-    for (var assumption : job.assumptions()) {
-      for (var fault : script.faults()) {
-        if (assumption.excludes(fault.action(), broken.name())) {
-          return CheckResult.unknown(
-              broken.name(),
-              "%s. But the script has '%s', and the workload assumes that %s"
-                  .formatted(broken.detail(), fault.text(), assumption.text()));
-        }
-      }
-    }
-    return broken;
   }
 
   private Map<String, Long> reached() {

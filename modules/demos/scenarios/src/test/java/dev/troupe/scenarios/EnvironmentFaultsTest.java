@@ -44,7 +44,7 @@ class EnvironmentFaultsTest {
   @Test
   void emptyDiskLosesAllData() throws IOException {
     CompletedRun run = run(NOTES, "{ at = 2s, empty-disk = node-1, for = 1s }");
-    assertLossIsReported(run);
+    assertThat(run.verdicts().verdict()).isEqualTo(RunVerdict.BROKEN);
     assertThat(recoveries(run)).singleElement().matches(event -> event.number("replayed") == 0);
   }
 
@@ -52,7 +52,7 @@ class EnvironmentFaultsTest {
   void oldDiskHasTheDataOfItsBackup() throws IOException {
     CompletedRun run =
         run(NOTES, "{ at = 1s, backup-disk = node-1 }, { at = 3s, old-disk = node-1, for = 1s }");
-    assertLossIsReported(run);
+    assertThat(run.verdicts().verdict()).isEqualTo(RunVerdict.BROKEN);
     long acknowledged =
         events(run, "noted").stream()
             .filter(event -> seconds(run, event) < 1)
@@ -170,12 +170,6 @@ class EnvironmentFaultsTest {
     assertThat(Files.readString(Path.of(outcome.report())))
         .contains("give node-1 an empty disk, down for 1s at 1s", "down while its disk is replaced")
         .contains("outage of 3d, down for 1s at 3s", "outage of all nodes");
-  }
-
-  private static void assertLossIsReported(CompletedRun run) {
-    assertThat(run.verdicts().verdict()).isEqualTo(RunVerdict.INCONCLUSIVE);
-    assertThat(run.verdicts().checks().getLast().detail())
-        .contains("had acknowledged notes", "assumes that no disk is replaced");
   }
 
   private Script script(String workload, String faults) throws IOException {

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,7 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs every fault against every workload in the simulation, with all the workload's checks. Each
- * pair must hold, be inconclusive, or be rejected with a reason.
+ * pair must hold, be inconclusive, or be rejected with a reason. Only a fault that destroys the
+ * only copy of acknowledged data must be reported as broken, by exactly the checks that see that
+ * loss.
  *
  * <p>{@code -Dtroupe.pairs=REGEX} selects pairs by their names, such as {@code gossiping/leave}.
  * Each subclass runs a share of the workloads.
@@ -34,6 +37,19 @@ abstract class FaultMatrix {
 
   private static final int SHARES = 5;
   private static final Pattern SELECTED = Pattern.compile(System.getProperty("troupe.pairs", ""));
+
+  /** These workloads have no replicas. The values are the checks that must report the loss. */
+  private static final Map<String, List<String>> DATA_LOSS =
+      Map.of(
+          "noting/empty-disk", List.of("nothing-noted-is-lost"),
+          "noting/old-disk", List.of("nothing-noted-is-lost"),
+          "ordering/empty-disk", List.of("nothing-acknowledged-is-lost"),
+          "ordering/old-disk", List.of("nothing-acknowledged-is-lost"),
+          "choreographing/empty-disk", List.of("nothing-acknowledged-is-lost"),
+          // Orders in the backup wait for events that the lost disk had acknowledged.
+          "choreographing/old-disk", List.of("nothing-acknowledged-is-lost", "every-order-ends"),
+          "transferring/empty-disk", List.of("bank"),
+          "transferring/old-disk", List.of("bank"));
 
   private final Stage stage = SimulatedStage.fast();
   private final int share;
@@ -45,7 +61,7 @@ abstract class FaultMatrix {
   }
 
   @TestFactory
-  Stream<DynamicTest> noFaultBreaksAWorkload() {
+  Stream<DynamicTest> onlyDataLossBreaksAWorkload() {
     var kinds = List.copyOf(JobRegistry.vocabulary().kinds().keySet());
     var shipped =
         Scripts.names(ScriptsTest.FOLDER).stream()
@@ -68,10 +84,10 @@ abstract class FaultMatrix {
 
   private DynamicTest pair(Script template, FaultKeyword fault) {
     String name = template.workload().kind() + "/" + fault.key();
-    return dynamicTest(name, () -> System.out.println(name + ": " + run(template, fault)));
+    return dynamicTest(name, () -> System.out.println(name + ": " + run(name, template, fault)));
   }
 
-  private String run(Script template, FaultKeyword fault) throws IOException {
+  private String run(String pair, Script template, FaultKeyword fault) throws IOException {
     var checks = JobRegistry.vocabulary().kinds().get(template.workload().kind()).checkers();
     String text =
         ScriptWriter.text(template.withFaults(List.of()))
@@ -89,12 +105,12 @@ abstract class FaultMatrix {
     }
     var result = ScenarioRunner.pattern(script, stage, 1).verdicts();
     assertThat(result.checks())
-        .as(ScriptWriter.text(script))
         .filteredOn(check -> check.verdict() == Verdict.BROKEN)
-        .map(
-            check ->
-                check.name() + ": " + check.detail() + check.evidence().stream().limit(2).toList())
-        .isEmpty();
+        .as(
+            "%s%s",
+            ScriptWriter.text(script), result.checks().stream().map(CheckResult::detail).toList())
+        .map(CheckResult::name)
+        .containsExactlyInAnyOrderElementsOf(DATA_LOSS.getOrDefault(pair, List.of()));
     return result.verdict().label()
         + " "
         + result.checks().stream()

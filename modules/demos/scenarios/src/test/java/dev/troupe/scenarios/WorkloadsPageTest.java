@@ -4,7 +4,6 @@ import dev.troupe.checkers.Checker;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.Vocabulary;
 import dev.troupe.scenarios.diagrams.Pages;
-import dev.troupe.scenarios.stage.Assumption;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,7 +57,6 @@ class WorkloadsPageTest {
     names("Targets", words.roles());
     names("Extra faults", words.faults());
     names("Twins", words.twins());
-    item("Assumes", job.assumptions().stream().map(Assumption::text).toList());
   }
 
   private static String link(Checker checker) {

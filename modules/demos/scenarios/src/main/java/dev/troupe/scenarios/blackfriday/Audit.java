@@ -36,7 +36,8 @@ final class Audit extends FinalReader {
         new Listener(context, "level-changed", "peer", "to", "phi")
             .and("member-changed", "member", "status")
             .and("step-decided", "saga")
-            .and("saga-ended", "saga");
+            .and("saga-ended", "saga")
+            .withNodes();
   }
 
   @Override
@@ -55,10 +56,6 @@ final class Audit extends FinalReader {
   @Override
   public void begin() {
     events.begin();
-    context
-        .world()
-        .nodes()
-        .forEach(node -> context.faults().note(0, "node", object().put("node", node)));
   }
 
   @Override

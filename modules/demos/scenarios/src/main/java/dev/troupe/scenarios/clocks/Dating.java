@@ -2,17 +2,13 @@ package dev.troupe.scenarios.clocks;
 
 import dev.troupe.core.clock.ClockStamps;
 import dev.troupe.harness.run.Clients;
-import dev.troupe.harness.script.Fault;
 import dev.troupe.node.Roles;
 import dev.troupe.scenarios.clocks.checkers.AnswersAfterQuestions;
 import dev.troupe.scenarios.clocks.checkers.DatesRise;
 import dev.troupe.scenarios.clocks.checkers.LaterIsLater;
-import dev.troupe.scenarios.stage.Assumption;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.Listener;
-import dev.troupe.simulation.fault.FaultAction.ClockJump;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -20,32 +16,25 @@ import java.util.function.Function;
 /** The workloads of this package. */
 public final class Dating {
 
-  private static final Duration MAX_OFFSET = Duration.ofMillis(1500);
-
-  private static final Assumption CLOCKS_AGREE =
-      new Assumption(
-          "no clock jumps away from the others by more than %d ms".formatted(MAX_OFFSET.toMillis()),
-          action ->
-              action instanceof Fault.OnNodes(var target, ClockJump(var by))
-                  && !target.names("all")
-                  && by.abs().compareTo(MAX_OFFSET) > 0,
-          List.of());
-
   private Dating() {}
 
   /** Nodes exchange requests and replies. */
   public static Job talking() {
-    return job("talking", context -> new Listener(context, "said", "about", "part", "date"))
+    return job("talking", Dating::messages)
         .running(Roles.standard().with("dating", Talk::hybrid))
         .twin(
             "hybrid",
             "timestamps come from the wall clock",
             Roles.standard().with("dating", Talk::byTheWall))
         .nodeSetting(
-            "troupe.clock.max-offset",
-            MAX_OFFSET.toMillis() + "ms") // one clock repeats a second before another
+            "troupe.clock.max-offset", "1500ms") // one clock repeats a second before another
         .checkedBy(new AnswersAfterQuestions(), new DatesRise())
         .figures(run -> Map.of("said", run.history().calls("said").size()));
+  }
+
+  private static Clients messages(ClientContext context) {
+    return new Listener(context, "said", "about", "part", "date", "max-offset-ms")
+        .and("clock-jumped", "by-ms");
   }
 
   /** Nodes write without communicating. */
@@ -63,7 +52,6 @@ public final class Dating {
   private static Job job(String name, Function<ClientContext, Clients> clients) {
     return new Job(name, clients)
         .hosting("dating")
-        .assuming(CLOCKS_AGREE)
         .keepingMembers()
         .nodeSetting("troupe.heartbeat.nodes", nodes -> nodes)
         .nodeSetting(

@@ -43,16 +43,22 @@ final class Talk {
     return (node, spawner) ->
         spawner.spawn(
             HybridClock.keeping(
-                node, settings, clock -> talking(node, others, () -> clock.now().packed())),
+                node,
+                settings,
+                clock -> talking(node, settings, others, () -> clock.now().packed())),
             "talk");
   }
 
   static Starter byTheWall(NodeId id, Config config) {
+    var settings = ClockSettings.from(config);
     var others = others(id, config);
     return (node, spawner) ->
         spawner.spawn(
             talking(
-                node, others, () -> ChronoUnit.MICROS.between(Instant.EPOCH, node.wall().now())),
+                node,
+                settings,
+                others,
+                () -> ChronoUnit.MICROS.between(Instant.EPOCH, node.wall().now())),
             "talk");
   }
 
@@ -64,7 +70,7 @@ final class Talk {
   }
 
   private static Behavior<Message> talking(
-      NodeContext node, List<NodeId> others, LongSupplier now) {
+      NodeContext node, ClockSettings settings, List<NodeId> others, LongSupplier now) {
     return Actors.withTimers(
         (context, timers) -> {
           node.discovery().announce(KEY, context.getSelf());
@@ -78,17 +84,20 @@ final class Talk {
                 switch (message) {
                   case Next next -> {
                     String about = "%s/%d/%d".formatted(node.id(), incarnation, ++asked[0]);
-                    say(node, about, "question", now);
+                    say(node, settings, about, "question", now);
                     peers.tell(others.get(asked[0] % others.size()), new Question(about));
                   }
-                  case Question(String about) -> say(node, about, "answer", now);
+                  case Question(String about) -> say(node, settings, about, "answer", now);
                 }
                 return Behaviors.same();
               });
         });
   }
 
-  private static void say(NodeContext node, String about, String part, LongSupplier now) {
-    node.trace().emit("said", "about", about, "part", part, "date", now.getAsLong());
+  private static void say(
+      NodeContext node, ClockSettings settings, String about, String part, LongSupplier now) {
+    long date = now.getAsLong();
+    long limit = settings.maxOffset().toMillis();
+    node.trace().emit("said", "about", about, "part", part, "date", date, "max-offset-ms", limit);
   }
 }

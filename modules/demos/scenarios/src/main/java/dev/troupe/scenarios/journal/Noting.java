@@ -15,7 +15,6 @@ import dev.troupe.scenarios.journal.checkers.StartsStayShort;
 import dev.troupe.scenarios.journal.checkers.ViewMissesNothing;
 import dev.troupe.scenarios.noting.Notebook;
 import dev.troupe.scenarios.stage.ApplicationCode;
-import dev.troupe.scenarios.stage.Assumption;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.Listener;
 import dev.troupe.simulation.fault.UserCodeFault;
@@ -62,7 +61,6 @@ public final class Noting {
         .twin("segment", "no snapshots: each recovery replays all events", roles(Lack.SNAPSHOTS))
         .twin("watermark", "the view does not report its offset", roles(Lack.MARK))
         .twin("reserve", "the journal reserves no disk space", "troupe.journal.reserve", 0)
-        .assuming(Assumption.DISKS_SURVIVE)
         .checkedBy(
             new NothingNotedIsLost(),
             new StartsStayShort(),

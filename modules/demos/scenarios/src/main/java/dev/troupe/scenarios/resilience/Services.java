@@ -40,6 +40,7 @@ final class Services {
                 new Listener(context, "called", "alone", "ok", "took")
                     .and("arrived")
                     .and("worked")
+                    .withNodes()
                     .staying(Duration.ofSeconds(8)))
         .fewest(2)
         .hosting("service")

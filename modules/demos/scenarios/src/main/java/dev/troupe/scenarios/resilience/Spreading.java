@@ -3,8 +3,6 @@ package dev.troupe.scenarios.resilience;
 import com.typesafe.config.Config;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.harness.script.Fault;
-import dev.troupe.harness.script.Target;
 import dev.troupe.node.Roles;
 import dev.troupe.replication.balance.Balancer;
 import dev.troupe.replication.balance.Balancer.Policy;
@@ -15,9 +13,7 @@ import dev.troupe.scenarios.resilience.Service.One;
 import dev.troupe.scenarios.resilience.Service.Others;
 import dev.troupe.scenarios.resilience.Users.Wants;
 import dev.troupe.scenarios.resilience.checkers.Served;
-import dev.troupe.scenarios.stage.Assumption;
 import dev.troupe.scenarios.stage.Job;
-import dev.troupe.simulation.fault.LinkRule;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,25 +25,14 @@ public final class Spreading {
 
   private static final int FEWEST = 3;
 
-  private static final Assumption BACKEND_REACHABLE =
-      new Assumption("node-1 can reach a backend", Spreading::isolatesTheCaller, List.of());
-
   private Spreading() {}
-
-  private static boolean isolatesTheCaller(Fault.Action action) {
-    return action instanceof Fault.Link link
-        && !(link.rule() instanceof LinkRule.Slow || link.rule() instanceof LinkRule.Reset)
-        && link.targets().stream()
-            .allMatch(end -> end.names("all") || end.equals(new Target.Node(1)));
-  }
 
   /** The backends are equivalent. */
   public static Job balancing() {
     return Services.job("balancing", balanced(Policy.POWER_OF_TWO_CHOICES))
         .fewest(FEWEST)
         .twin("balance", "backends are chosen round-robin", balanced(Policy.ROUND_ROBIN))
-        .checkedBy(Served.most())
-        .assuming(BACKEND_REACHABLE);
+        .checkedBy(Served.most());
   }
 
   private static Roles balanced(Policy policy) {
@@ -72,8 +57,7 @@ public final class Spreading {
             "gather",
             "there is no reply until all partitions have replied",
             Services.fan(wants, Spreading::whole))
-        .checkedBy(Served.most())
-        .assuming(BACKEND_REACHABLE);
+        .checkedBy(Served.most());
   }
 
   private static Others whatComes(

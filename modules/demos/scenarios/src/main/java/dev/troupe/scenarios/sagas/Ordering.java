@@ -13,7 +13,6 @@ import dev.troupe.scenarios.sagas.checkers.NothingAcknowledgedIsLost;
 import dev.troupe.scenarios.sagas.checkers.views.ViewEqualsEvents;
 import dev.troupe.scenarios.sagas.checkers.views.ViewKeepsAnswering;
 import dev.troupe.scenarios.sagas.checkers.views.ViewNeverGoesBack;
-import dev.troupe.scenarios.stage.Assumption;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.Job;
@@ -181,7 +180,6 @@ public final class Ordering {
     return shop.hosting("orders")
         .others(SERVICES.stream().map(service -> new NodeSpec(service, List.of(service))).toList())
         .keepingMembers()
-        .assuming(Assumption.DISKS_SURVIVE)
         .nodeSetting("troupe.orders.owners", Ordering::owners);
   }
 

@@ -49,7 +49,6 @@ public final class Job {
   private List<NodeSpec> others = List.of();
   private Roles roles = NodeProgram.STANDARD.roles();
   private boolean inCluster;
-  private final List<Assumption> assumptions = new ArrayList<>();
   private Optional<String> schema = Optional.empty();
   private Duration slack = Duration.ZERO;
   private final List<Checker> checkers = new ArrayList<>();
@@ -201,12 +200,6 @@ public final class Job {
     return this;
   }
 
-  /** Declares faults that the workload is not built to survive. */
-  public Job assuming(Assumption assumption) {
-    assumptions.add(assumption);
-    return this;
-  }
-
   /** A condition: counts how often it was met since the clients began. */
   public Job reached(String condition, ToLongFunction<Recording> times) {
     reached.put(condition, times);
@@ -306,10 +299,6 @@ public final class Job {
 
   public SortedMap<String, Twin> twins() {
     return Collections.unmodifiableSortedMap(twins);
-  }
-
-  public List<Assumption> assumptions() {
-    return Collections.unmodifiableList(assumptions);
   }
 
   public List<Checker> checkers() {

@@ -1,5 +1,7 @@
 package dev.troupe.scenarios.stage;
 
+import static dev.troupe.harness.support.Tooling.object;
+
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.run.Clients;
 import java.time.Duration;
@@ -10,6 +12,7 @@ public final class Listener implements Clients {
   private final ClientContext context;
   private Duration last = Duration.ofSeconds(1);
   private boolean waits;
+  private boolean listsNodes;
   private boolean done;
 
   /**
@@ -39,6 +42,12 @@ public final class Listener implements Clients {
     return this;
   }
 
+  /** Also records each node's name at the start, as a call of {@code node}. */
+  public Listener withNodes() {
+    listsNodes = true;
+    return this;
+  }
+
   private void see(TraceEvent seen, String event, String... details) {
     if (seen.what().equals(event)) {
       var what = context.faults().about(seen);
@@ -56,6 +65,11 @@ public final class Listener implements Clients {
   @Override
   public void begin() {
     context.faults().begin();
+    if (listsNodes) {
+      for (String node : context.world().nodes()) {
+        context.faults().note(0, "node", object().put("node", node));
+      }
+    }
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.troupe.scenarios.stage;
 
 import com.typesafe.config.Config;
+import dev.troupe.core.clock.ClockOffsetException;
+import dev.troupe.core.clock.ClockSettings;
 import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.simulated.SimulatedWorld;
@@ -8,6 +10,7 @@ import dev.troupe.node.NodeConfig;
 import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.pekko.PluginAccess;
 import dev.troupe.simulation.fault.DiskChange;
+import dev.troupe.simulation.fault.FaultAction.ClockJump;
 import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.simulation.network.Messages;
 import java.io.IOException;
@@ -121,9 +124,8 @@ public final class SimulatedStage implements Stage {
     if (side.faults().stream().anyMatch(SimulatedStage::isBitRot)) {
       world.allowFailure(IOException.class); // refusing damaged data is the correct reaction
     }
-    if (side.job().assumptions().stream()
-        .anyMatch(it -> side.faults().stream().anyMatch(it.isViolatedBy()))) {
-      world.allowFailure(IllegalStateException.class); // a node may notice it, and refuse to go on
+    if (side.faults().stream().anyMatch(it -> exceedsMaxOffset(it, config))) {
+      world.allowFailure(ClockOffsetException.class); // stopping is the correct reaction
     }
     if (side.isTwin()) {
       world.allowFailure(Throwable.class);
@@ -143,6 +145,12 @@ public final class SimulatedStage implements Stage {
         .schema()
         .or(() -> isPaid ? Optional.of("") : Optional.empty())
         .map(sql -> SharedDatabase.open(sql, false));
+  }
+
+  private static boolean exceedsMaxOffset(Fault.Action action, Config config) {
+    return action instanceof Fault.OnNodes(var target, ClockJump(var by))
+        && !target.names("all")
+        && by.abs().compareTo(ClockSettings.from(config).maxOffset()) > 0;
   }
 
   private static boolean isBitRot(Fault.Action action) {

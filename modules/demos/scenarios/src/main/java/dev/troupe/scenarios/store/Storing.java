@@ -8,7 +8,6 @@ import dev.troupe.checkers.session.Guarantee;
 import dev.troupe.checkers.session.SessionGuarantee;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.harness.run.Clients;
-import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Workload.Setting;
 import dev.troupe.node.Roles;
 import dev.troupe.node.StoreRole;
@@ -16,7 +15,6 @@ import dev.troupe.node.StoreRole.Parts;
 import dev.troupe.replication.antientropy.AntiEntropyKeeper;
 import dev.troupe.replication.store.Ring;
 import dev.troupe.replication.store.Store;
-import dev.troupe.scenarios.stage.Assumption;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.Job;
@@ -30,9 +28,7 @@ import dev.troupe.scenarios.store.checkers.OnlyConcurrentSiblings;
 import dev.troupe.scenarios.store.checkers.OnlyDifferencesMove;
 import dev.troupe.scenarios.store.checkers.OnlyTheShareMoves;
 import dev.troupe.scenarios.store.checkers.QuorumReadsSeeWrites;
-import dev.troupe.simulation.fault.DiskChange;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -55,12 +51,6 @@ public final class Storing {
     new NothingInvented()
   };
 
-  private static final Assumption NO_RESTORE =
-      new Assumption(
-          "no old disk is restored, which only anti-entropy repairs, every 10 minutes",
-          action -> action instanceof Fault.OnNodes nodes && nodes.fault() == DiskChange.OLD_DISK,
-          List.of("nobody-is-stale"));
-
   private Storing() {}
 
   /** {@code storing}: each client reads and writes its own keys with quorums. */
@@ -70,7 +60,7 @@ public final class Storing {
 
   /** {@code roaming}: like {@code storing}, through a different node for each request. */
   public static Job roaming() {
-    return job("roaming", it -> clients(it, StoredValues.NOTES, true), new QuorumReadsSeeWrites())
+    return job("roaming", it -> onlyHints(it, StoredValues.NOTES, true), new QuorumReadsSeeWrites())
         .nodeSetting(REPAIR, "off")
         .twin(
             "store",
@@ -174,8 +164,7 @@ public final class Storing {
 
   /** Disables read repair, so that only hints bring a replica up to date. */
   private static Job hinted(String name, StoredValues values, Checker... checkers) {
-    return job(name, it -> clients(it, values, false), checkers)
-        .assuming(NO_RESTORE)
+    return job(name, it -> onlyHints(it, values, false), checkers)
         .nodeSetting(REPAIR, "off")
         .twin(
             "hints",
@@ -217,6 +206,12 @@ public final class Storing {
         .reached("hints-replayed", run -> new RunStatistics(run).hintsReplayed())
         .tracePoints("dot-given", "hints-replayed", "hints-left-over", "level-changed")
         .figures(run -> new RunStatistics(run).figures());
+  }
+
+  /** Records restored disks for {@link NobodyIsStale}, because no hint repairs those. */
+  private static Clients onlyHints(ClientContext context, StoredValues values, boolean roam) {
+    new Listener(context, "disk-changed", "change");
+    return clients(context, values, roam);
   }
 
   private static Clients clients(ClientContext context, StoredValues values, boolean roam) {

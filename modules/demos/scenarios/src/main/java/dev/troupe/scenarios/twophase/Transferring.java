@@ -4,7 +4,6 @@ import dev.troupe.checkers.bank.Bank;
 import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.demos.accounts.AccountsRole;
 import dev.troupe.node.Roles;
-import dev.troupe.scenarios.stage.Assumption;
 import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.transactions.twophase.TwoPhase;
@@ -33,7 +32,6 @@ public final class Transferring {
             "twophase",
             "only the coordinator knows the outcome; a participant that cannot reach it aborts",
             Roles.standard().with("accounts", new AccountsRole(Memory::create)))
-        .assuming(Assumption.DISKS_SURVIVE)
         .checkedBy(new Bank(false))
         .reached("transaction-in-doubt", run -> run.later("transaction-in-doubt"))
         .tracePoints("transaction-promised", "transaction-decided", "leader-elected")

@@ -117,8 +117,7 @@ public final class HybridClock {
   /**
    * Traces an alarm if the clock offset has become large. Called once per second.
    *
-   * @throws IllegalStateException if this clock disagrees with most others in two consecutive
-   *     checks
+   * @throws ClockOffsetException if this clock disagrees with most others in two consecutive checks
    */
   void check() {
     long apart = skew().toMillis();
@@ -126,7 +125,7 @@ public final class HybridClock {
     boolean wasWrong = isWrong;
     isWrong = skew.isOutlier();
     if (wasWrong && isWrong) { // in one check, it may just be first to repeat a leap second
-      throw new IllegalStateException(
+      throw new ClockOffsetException(
           "this node's clock differs by up to %d ms from those of most others, but only %d ms are allowed (troupe.clock.max-offset): synchronize the clock"
               .formatted(apart, maxOffset));
     }

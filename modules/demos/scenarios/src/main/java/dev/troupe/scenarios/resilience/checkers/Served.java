@@ -2,55 +2,74 @@ package dev.troupe.scenarios.resilience.checkers;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.Fields;
 import dev.troupe.checkers.form.Findings;
 import dev.troupe.checkers.history.History;
+import dev.troupe.scenarios.timeline.FaultTimeline;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.BiFunction;
 
 /**
  * Checks that a minimum share of the selected calls succeeds.
  *
  * @param minPercent the minimum, in percent
- * @param alone whether to check the calls that need only the first service, or the others
- * @param some selects among those calls
+ * @param calls selects the calls to check, and reports those that it skips
  */
-public record Served(String name, int minPercent, boolean alone, UnaryOperator<List<UserCall>> some)
+public record Served(
+    String name, int minPercent, BiFunction<History, Findings, List<UserCall>> calls)
     implements Checker {
 
   /** Checks the calls that need only the first service. */
   public static Served others() {
-    return new Served("others-are-served", 90, true, UnaryOperator.identity());
+    return new Served("others-are-served", 90, (history, findings) -> UserCall.in(history, true));
   }
 
-  /** Checks all calls that need downstream services. */
+  /** Checks the calls that need a backend, and began while at least one was reachable. */
   public static Served most() {
-    return new Served("most-are-served", 85, false, UnaryOperator.identity());
+    return new Served("most-are-served", 85, Served::withReachableBackend);
   }
 
   /** Checks the last calls, after all faults have healed. */
   public static Served inTheEnd() {
-    return new Served("served-in-the-end", 90, false, UserCall::last);
+    return new Served(
+        "served-in-the-end", 90, (history, findings) -> UserCall.last(UserCall.in(history, false)));
+  }
+
+  private static List<UserCall> withReachableBackend(History history, Findings findings) {
+    var faults = FaultTimeline.of(history);
+    var nodes = history.calls("node").stream().map(it -> Fields.argument(it).text("node")).toList();
+    List<UserCall> all = UserCall.in(history, false);
+    List<UserCall> possible =
+        all.stream()
+            .filter(call -> nodes.stream().anyMatch(it -> call.couldReach(it, faults)))
+            .toList();
+    findings.skip(all.size() - possible.size(), "calls while no backend was reachable");
+    return possible;
   }
 
   @Override
   public CheckResult check(History history) {
-    List<UserCall> calls = some.apply(UserCall.in(history, alone));
+    var findings = new Findings(name);
+    List<UserCall> checked = calls.apply(history, findings);
     return atLeast(
-        name, minPercent, UserCall.answered(calls), calls.size(), "%d of %d calls were answered");
+        findings,
+        minPercent,
+        UserCall.answered(checked),
+        checked.size(),
+        "%d of %d calls were answered");
   }
 
   /**
    * @param minPercent the minimum share, in percent
    * @param what a format for the two numbers, such as {@code %d of %d calls}
    */
-  static CheckResult atLeast(String name, int minPercent, long part, long whole, String what) {
-    if (whole == 0) {
-      return CheckResult.unknown(name, "nothing to check: no calls were made");
-    }
+  static CheckResult atLeast(
+      Findings findings, int minPercent, long part, long whole, String what) {
     String detail =
         what.formatted(part, whole) + "; at least %d %% are required".formatted(minPercent);
-    return 100 * part >= minPercent * whole
-        ? new Findings(name).elseHolds(whole, detail)
-        : CheckResult.broken(name, detail, List.of(detail));
+    if (100 * part < minPercent * whole) {
+      findings.add(detail);
+    }
+    return findings.elseHolds(whole, detail);
   }
 }

@@ -3,6 +3,7 @@ package dev.troupe.scenarios.resilience.checkers;
 import dev.troupe.checkers.form.Fields;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
+import dev.troupe.scenarios.timeline.FaultTimeline;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,6 +47,14 @@ record UserCall(String node, long begun, long ended, boolean alone, boolean ok) 
     return calls.stream()
         .filter(call -> call.begun() > until - LAST && call.begun() <= until)
         .toList();
+  }
+
+  /** Returns whether this is another node that ran and was connected when the call began. */
+  boolean couldReach(String backend, FaultTimeline faults) {
+    return !backend.equals(node)
+        && faults.node(backend).at(begun) == FaultTimeline.Condition.UP
+        && faults.link(node, backend).at(begun).open()
+        && faults.link(backend, node).at(begun).open();
   }
 
   /** Counts the successful calls. */

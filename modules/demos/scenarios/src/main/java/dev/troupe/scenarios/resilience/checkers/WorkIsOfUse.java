@@ -20,7 +20,7 @@ public final class WorkIsOfUse extends NamedChecker {
     calls = calls.stream().sorted(Comparator.comparingLong(UserCall::begun)).toList();
     UserCall first = calls.getFirst();
     return Served.atLeast(
-        name(),
+        findings(),
         70,
         UserCall.answered(calls),
         UserCall.atEach(history, "worked", first.begun(), calls.getLast().begun())

@@ -9,6 +9,9 @@ import java.util.Optional;
  * Checks that at the end each replica has every acknowledged write, and no value that such a write
  * replaced.
  *
+ * <p>Skips a write that a replica lacks because of a recorded {@link Restore}. The replica had
+ * acknowledged it, so there is no hint, and a run usually ends before anti-entropy repairs it.
+ *
  * <p>Unknown if nothing was acknowledged, or a node did not respond.
  */
 public final class NobodyIsStale extends NamedChecker {
@@ -16,18 +19,20 @@ public final class NobodyIsStale extends NamedChecker {
   @Override
   public CheckResult check(History history) {
     var store = StoreHistory.of(history);
+    var restores = Restore.all(history);
     var findings = findings();
     int compared = 0;
     for (ReadResult look : store.looks()) {
       for (Written write : store.key(look.key()).acknowledged()) {
         if (write.call().endedBefore(look.call())) {
-          stale(store.key(look.key()), look, write)
-              .ifPresent(
-                  reason ->
-                      findings
-                          .add("%s: %s", look, reason)
-                          .context(write.call())
-                          .culprit(look.call()));
+          Optional<String> staleness = stale(store.key(look.key()), look, write);
+          if (staleness.isPresent() && restores.stream().anyMatch(it -> it.erased(write, look))) {
+            findings.skip(1, "writes that a restored disk lacks until anti-entropy runs");
+            continue;
+          }
+          staleness.ifPresent(
+              reason ->
+                  findings.add("%s: %s", look, reason).context(write.call()).culprit(look.call()));
           compared++;
         }
       }

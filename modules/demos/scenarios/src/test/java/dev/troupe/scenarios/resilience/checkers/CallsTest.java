@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.Lines;
 import dev.troupe.checkers.Verdict;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Each check on both sides of its limit, and where it has nothing to say. */
@@ -52,8 +53,35 @@ class CallsTest {
     assertThat(verdict(Served.others())).isEqualTo(Verdict.BROKEN);
   }
 
+  private void threeNodes() {
+    List.of("n1", "n2", "n3").forEach(node -> did("node", node, 1));
+  }
+
+  private void link(int call, String from, String to, String rule) {
+    lines.call(
+        0,
+        "fault",
+        "{'what':'link','at':%d,'node':'%s','to':'%s','rule':'%s'}"
+            .formatted(call * EACH, from, to, rule));
+  }
+
+  @Test
+  void onlyCallsWithoutAnyReachableBackendAreSkipped() {
+    threeNodes();
+    link(0, "n1", "n2", "drop");
+    link(0, "n3", "n1", "drop");
+    calls(0, 500, false, 100);
+    assertThat(verdict(Served.most())).isEqualTo(Verdict.UNKNOWN);
+    link(500, "n3", "n1", "pass");
+    calls(500, 600, false, 15);
+    assertThat(verdict(Served.most())).isEqualTo(Verdict.HOLDS);
+    calls(600, 601, false, 100);
+    assertThat(verdict(Served.most())).isEqualTo(Verdict.BROKEN);
+  }
+
   @Test
   void mostCallsAreAnswered() {
+    threeNodes();
     calls(0, 1000, false, 15);
     assertThat(verdict(Served.most())).isEqualTo(Verdict.HOLDS);
     calls(1000, 1100, false, 16);
