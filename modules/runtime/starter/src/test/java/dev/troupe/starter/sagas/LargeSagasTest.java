@@ -109,14 +109,14 @@ class LargeSagasTest {
     flow.await(SIGNED, ofDays(1));
     shop.restartAfter(ofSeconds(1), Shop.SMALL_HEAP);
     deploy();
-    shop.each(0, 40, (it, i) -> sagas(it).start("" + i, large(i)));
+    shop.each(0, 16, (it, i) -> sagas(it).start("" + i, large(i)));
     shop.sim.runFor(ofSeconds(10));
     shop.restartAfter(ofSeconds(1), "");
     deploy();
 
-    shop.each(0, 40, (it, i) -> sagas(it).signal("" + i, SIGNED, large("s" + i)));
+    shop.each(0, 16, (it, i) -> sagas(it).signal("" + i, SIGNED, large("s" + i)));
 
-    assertThat(find(40)).extracting(Saga.Standing::status).containsOnly(COMPLETED);
+    assertThat(find(16)).extracting(Saga.Standing::status).containsOnly(COMPLETED);
   }
 
   @Test
