@@ -61,7 +61,10 @@ class MarketSwarmTest {
       mustReach = {
         "a cancellation during a call",
         "a payment past its deadline",
-        "a queue at the provider"
+        "a queue at the provider",
+        "a refused retry of a paid step",
+        "a pivot settled as done",
+        "a pivot settled as undone"
       })
   void ledgerOfASlowProviderAgreesWithEverySaga(long seed) {
     Run.check(Choices.payments(seed));

@@ -30,6 +30,9 @@ final class PaymentBursts {
       payments.provider.stall(between(60, 180));
     }
     burst(run.has(Feature.LARGE_BURST) ? 230 : 15);
+    if (run.has(Feature.PROVIDER_ERRORS)) {
+      burst(30); // so that some pivots fail
+    }
     var faults = new ArrayList<Runnable>();
     if (run.has(Feature.PLANNED_RESTART)) {
       faults.add(() -> restart(anyNode()));

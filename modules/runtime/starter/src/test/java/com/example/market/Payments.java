@@ -24,6 +24,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -31,10 +32,12 @@ import java.util.function.Supplier;
 
 /**
  * A saga whose four steps each take money at the {@link Provider}: a blocking function, a function
- * that returns a stage, and a service, in the seed's order, and then a blocking pivot.
+ * that returns a stage, and a service, in the seed's order, and then a blocking pivot. Some check
+ * the customer's {@link Funds} first, and an operator settles the pivots that this leaves in doubt.
  */
 final class Payments extends Part<Sagas<Long>> {
-  private static final List<String> STEPS = List.of("charge", "fee", "hold", "settle");
+  static final String PIVOT = "settle";
+  private static final List<String> STEPS = List.of("charge", "fee", "hold", PIVOT);
 
   private record Request(Target target, String key, Supplier<String> operation) {}
 
@@ -44,6 +47,8 @@ final class Payments extends Part<Sagas<Long>> {
   final Provider provider = new Provider(run);
   final ProviderCalls calls = new ProviderCalls(run, limit);
   private final ProviderLedger ledger = new ProviderLedger();
+  private final Funds funds = new Funds(ledger);
+  private final boolean hasPivotResult = run.swarm.enabled("pivot with a result");
   private final Calls starts = new Calls(run, "payment");
   private final Calls cancels = new Calls(run, "cancellation of a payment");
   private final Set<Long> requested = new TreeSet<>();
@@ -63,7 +68,11 @@ final class Payments extends Part<Sagas<Long>> {
     steps.add(() -> addHold(node, flow));
     Collections.shuffle(steps, run.swarm.random("steps"));
     steps.forEach(Runnable::run);
-    limited(flow.step("settle", it -> call(node, payment("settle", it)))).asPivot();
+    FlowStep<Long, ?> pivot =
+        hasPivotResult
+            ? flow.step(PIVOT, String.class, it -> call(node, payment(PIVOT, it)))
+            : flow.step(PIVOT, it -> call(node, payment(PIVOT, it)));
+    limited(pivot).asPivot();
     return Transactions.get(node.system()).sagas(flow);
   }
 
@@ -109,7 +118,7 @@ final class Payments extends Part<Sagas<Long>> {
         key,
         () -> {
           if (isDeclined(order, step)) {
-            throw new RejectedException("the card is declined");
+            throw RejectedException.conclusive("the card is declined");
           }
           return ledger.pay(order, step, reference);
         });
@@ -134,7 +143,7 @@ final class Payments extends Part<Sagas<Long>> {
 
   private String call(Instance node, Request request) throws Exception {
     var call = calls.begin(node, request.target());
-    var response = provider.send(node, request.key(), request.operation());
+    var response = send(node, request, call);
     try {
       String id = run.has(Feature.INTERRUPTIBLE_CLIENT) ? response.get() : response.join();
       call.ended(Optional.empty());
@@ -148,9 +157,22 @@ final class Payments extends Part<Sagas<Long>> {
 
   private CompletionStage<String> callAsync(Instance node, Request request) {
     var call = calls.begin(node, request.target());
-    return provider
-        .send(node, request.key(), request.operation())
+    return send(node, request, call)
         .whenComplete((id, failure) -> call.ended(Optional.ofNullable(failure)));
+  }
+
+  private CompletableFuture<String> send(Instance node, Request request, ProviderCalls.Call call) {
+    Target target = request.target();
+    if (!Funds.areCheckedBy(target)) {
+      return provider.send(node, request.key(), request.operation());
+    } else if (funds.check(target)) {
+      return provider.send(node, request.key(), request.operation(), 2);
+    }
+    call.refusedAsRetry();
+    if (!target.step().equals(PIVOT) && ledger.find(target.order(), target.step()).isPresent()) {
+      run.sim.reached("a refused retry of a paid step");
+    }
+    return CompletableFuture.failedFuture(new RejectedException("insufficient funds"));
   }
 
   private static boolean isDeclined(long order, String step) {
@@ -206,12 +228,37 @@ final class Payments extends Part<Sagas<Long>> {
       for (long id : missing(requested, outcomes.keySet())) {
         var saga = ask(it -> it.find("p" + id));
         if (saga.isPresent() && !saga.get().status().ended()) {
+          if (saga.get().status() == SagaStatus.PARKED && provider.inProgress().isEmpty()) {
+            settlePivot(id, saga.get());
+          }
           return List.of(saga.get());
         }
         outcomes.put(id, saga);
       }
     }
     return provider.inProgress();
+  }
+
+  /** Acts as the operator. The provider must be idle, or its ledger could still change. */
+  private void settlePivot(long id, Saga.Standing saga) {
+    require(
+        Promise.GOOD_WORK_SUCCEEDS,
+        calls.hasRefusedRetry(id, PIVOT),
+        "p%d is parked: %s",
+        id,
+        saga.note());
+    String key = "p" + id;
+    ask(it -> it.stop(key, "to consult the ledger"));
+    Optional<String> payment = ledger.find(id, PIVOT);
+    if (payment.isEmpty()) {
+      ask(it -> it.settleAsUndone(key, PIVOT, "not in the ledger"));
+    } else if (hasPivotResult) {
+      ask(it -> it.settleAsDone(key, PIVOT, "in the ledger", payment.get()));
+    } else {
+      ask(it -> it.settleAsDone(key, PIVOT, "in the ledger"));
+    }
+    ask(it -> it.deadLetterQueue().retry(key));
+    run.sim.reached(payment.isPresent() ? "a pivot settled as done" : "a pivot settled as undone");
   }
 
   private void checkOutcome(long id, Saga.Standing saga) {
@@ -222,7 +269,9 @@ final class Payments extends Part<Sagas<Long>> {
         "p%d has completed despite its cancellation",
         id);
     boolean mayBeCancelled = cancelReplies.getOrDefault(id, isCancelled(id));
-    if (!isCompleted && !mayBeCancelled && STEPS.stream().noneMatch(it -> isDeclined(id, it))) {
+    boolean isRefused =
+        STEPS.stream().anyMatch(it -> isDeclined(id, it) || calls.hasRefusedRetry(id, it));
+    if (!isCompleted && !mayBeCancelled && !isRefused) {
       require(
           Promise.GOOD_WORK_SUCCEEDS, saga.pastDeadline(), "p%d has failed: %s", id, saga.note());
       run.sim.reached("a payment past its deadline");

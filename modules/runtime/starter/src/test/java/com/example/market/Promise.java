@@ -18,7 +18,9 @@ enum Promise {
   CALLED_ONCE,
   /** While a call is open, neither another attempt nor its compensation starts. */
   ONE_OPEN_CALL,
-  /** A compensation lacks its step's result only if the last attempt failed. */
+  /**
+   * A compensation lacks its step's result only if the last attempt failed, or was a refused retry.
+   */
   COMPENSATION_HAS_THE_RESULT,
   REPLICAS_AGREE,
   /** A read reflects every write that was acknowledged before it began. */

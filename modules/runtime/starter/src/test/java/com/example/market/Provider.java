@@ -52,8 +52,14 @@ final class Provider {
 
   /** Returns the response, which arrives in a step of the client unless that has exited. */
   CompletableFuture<String> send(Instance client, String key, Supplier<String> operation) {
+    return send(client, key, operation, 6);
+  }
+
+  /** With {@link Feature#PROVIDER_ERRORS}, one in {@code requestsPerError} requests fails. */
+  CompletableFuture<String> send(
+      Instance client, String key, Supplier<String> operation, int requestsPerError) {
     var reply = new CompletableFuture<String>();
-    if (run.has(Feature.PROVIDER_ERRORS) && random.nextInt(6) == 0) {
+    if (run.has(Feature.PROVIDER_ERRORS) && random.nextInt(requestsPerError) == 0) {
       if (random.nextBoolean()) {
         accept(key, operation); // It takes effect before or after the error.
       }

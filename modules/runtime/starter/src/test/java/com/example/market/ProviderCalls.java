@@ -32,6 +32,7 @@ final class ProviderCalls {
     private final Duration start = run.sim.time();
     private Optional<Duration> end = Optional.empty();
     private boolean hasFailed;
+    private boolean isRefusedRetry;
 
     private Call(Instance node, Target target) {
       this.node = node;
@@ -50,6 +51,15 @@ final class ProviderCalls {
       if (isLate) {
         run.sim.reached(hasFailed ? "an interrupted call" : "a response after the timeout");
       }
+    }
+
+    /** Notes a refusal that says nothing about the earlier attempts. It justifies no retry. */
+    void refusedAsRetry() {
+      isRefusedRetry = true;
+    }
+
+    private boolean leavesDoubt() {
+      return hasFailed || isRefusedRetry;
     }
 
     private boolean isOlderThan(Duration age) {
@@ -153,14 +163,20 @@ final class ProviderCalls {
             && muchLater.anyMatch(it -> it.end.isPresent()));
   }
 
-  /** Returns whether the last attempt of a compensation's step has failed. */
+  /**
+   * Returns whether the last attempt of a compensation's step has failed, or was a refused retry.
+   */
   boolean hasStepFailed(Target compensation) {
     // A partitioned node may start an old attempt after the last one of the saga's new owner.
     return ofStep(compensation).toList().reversed().stream()
-        .filter(it -> !it.target.isCompensation() && (it.hasFailed || !it.isCutOff()))
+        .filter(it -> !it.target.isCompensation() && (it.leavesDoubt() || !it.isCutOff()))
         .findFirst()
-        .filter(it -> it.hasFailed)
+        .filter(Call::leavesDoubt)
         .isPresent();
+  }
+
+  boolean hasRefusedRetry(long order, String step) {
+    return ofStep(new Target(order, step, false)).anyMatch(it -> it.isRefusedRetry);
   }
 
   boolean hasOpenStep(long order) {

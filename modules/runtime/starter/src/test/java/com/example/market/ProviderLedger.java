@@ -3,6 +3,7 @@ package com.example.market;
 import dev.troupe.core.extension.RejectedException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -37,6 +38,14 @@ final class ProviderLedger {
     return payments.values().removeIf(it -> it.reference().equals(reference))
         ? "refunded"
         : "not found";
+  }
+
+  /** Returns the id of an order's payment. */
+  Optional<String> find(long order, String purpose) {
+    return payments.entrySet().stream()
+        .filter(it -> it.getValue().order() == order && it.getValue().purpose().equals(purpose))
+        .map(Map.Entry::getKey)
+        .findFirst();
   }
 
   /** Returns the purposes of an order's payments, sorted. */

@@ -64,6 +64,8 @@ class SagaSwarmTest {
         "COMPLETED",
         "COMPENSATED",
         "saga-resumed",
+        "reserve retried when done",
+        "charge retried when done",
         "overloaded",
         "evicted",
         "input rejected",
@@ -110,7 +112,13 @@ class SagaSwarmTest {
 
   @SimulationTest(
       seeds = 12,
-      mustReach = {"COMPLETED", "COMPENSATED", "several nodes down"})
+      mustReach = {
+        "COMPLETED",
+        "COMPENSATED",
+        "several nodes down",
+        "reserve retried when done",
+        "charge retried when done"
+      })
   @Tag("slow")
   void sagasOfDistantNodesSurviveOverlappingFailures(long seed) {
     var swarm = Swarm.of(seed).without("corruption");

@@ -256,6 +256,9 @@ final class SagaWorkload implements Workload {
 
   @Override
   public void check() {
+    if (!deployment.choreographed) {
+      deployment.services.retriedWhenDone().forEach(it -> sim.reached(it + " retried when done"));
+    }
     orders.forEach(
         (id, order) -> {
           if (order.isAccepted && isChecked(order)) {

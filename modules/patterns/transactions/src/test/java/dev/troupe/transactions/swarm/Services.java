@@ -14,10 +14,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A model of correct participants with a database that never fails. Actions whose names start with
  * "un" are compensations; "approve" is never answered.
+ *
+ * <p>An action checks before it acts, and its stock or credit suffices only once. As the protocol
+ * demands, a known key gets its first reply. So a retry under another key is refused while the
+ * effect stands.
  */
 final class Services {
 
@@ -27,6 +32,7 @@ final class Services {
   private final Map<String, Answered> byKey = new HashMap<>();
   private final Set<String> done = new HashSet<>();
   private final Set<String> compensated = new HashSet<>();
+  private final Set<String> retriedWhenDone = new TreeSet<>();
 
   Services(HostileInput input) {
     this.input = input;
@@ -35,6 +41,9 @@ final class Services {
   void perform(Perform perform) {
     if (perform.what().equals("approve")) {
       return;
+    }
+    if (!perform.what().startsWith("un") && done.contains(perform.saga() + " " + perform.step())) {
+      retriedWhenDone.add(perform.step());
     }
     String request = perform.what() + " of " + perform.saga();
     Answered first =
@@ -51,12 +60,18 @@ final class Services {
     if (perform.what().startsWith("un")) {
       compensated.add(step);
     } else if (compensated.contains(step)
+        || done.contains(step)
         || perform.facts().find("refuse").orElse(perform.what()).equals(perform.what())) {
       return new Refused(perform.key(), input.string(Saga.LONGEST_REASON));
     } else {
       done.add(step);
     }
     return new Done(perform.key(), Facts.NONE);
+  }
+
+  /** Returns the steps that were retried after they had been done. */
+  Set<String> retriedWhenDone() {
+    return retriedWhenDone;
   }
 
   /** Checks whether an action of a saga is in effect: performed and not compensated. */
