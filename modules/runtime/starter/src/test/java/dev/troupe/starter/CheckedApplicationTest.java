@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.coordination.extension.JobQueue;
+import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.simulation.ClusterCheck;
 import dev.troupe.simulation.ClusterStage;
@@ -25,6 +26,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -159,6 +161,28 @@ class CheckedApplicationTest {
     assertThatThrownBy(() -> startingSagas(sagas).run(1))
         .hasMessageContainingAll("a saga was parked", "cannot be stored");
     startingSagas(sagas).allowParkedSagas().run(1);
+  }
+
+  @Test
+  @ResourceLock(Resources.SYSTEM_OUT)
+  void pivotInDoubtIsReportedWithItsRemedies() {
+    var keys = new HashSet<String>();
+    var flow = new SagaFlow<>("order", 1, String.class);
+    flow.step(
+            "charge",
+            it -> {
+              throw keys.add(it.idempotencyKey())
+                  ? new IOException("read timed out")
+                  : new RejectedException("declined ".repeat(100));
+            })
+        .asPivot();
+    var check =
+        startingSagas(it -> Transactions.get(it).sagas(flow))
+            .workload(List.of("o"), (it, id) -> Transactions.get(it).sagas(flow).start(id, "data"));
+
+    assertThat(reportOf(check))
+        .contains(
+            "charge may have been done", "settle it", "RejectedException.conclusive", "declined");
   }
 
   @Test

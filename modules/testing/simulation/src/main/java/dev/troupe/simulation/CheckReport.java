@@ -56,7 +56,12 @@ record CheckReport(
             ? "lost or repeated data, unless your assertions notice it"
             : "requests and their data: there is no workload");
     all.add("failures that your code catches");
-    count(all, sim.timesReached("saga-parked"), "what becomes of the sagas that were parked");
+    var parked = sim.events().stream().filter(it -> it.what().equals("saga-parked")).toList();
+    if (!parked.isEmpty()) {
+      all.add(
+          "what becomes of the sagas that were parked: %d. The first: %s"
+              .formatted(parked.size(), parked.getFirst().text("reason")));
+    }
     // Each replica reports a job, and does so again when it recovers.
     long deadJobs =
         sim.events().stream()

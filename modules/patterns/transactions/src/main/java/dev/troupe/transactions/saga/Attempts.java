@@ -186,7 +186,7 @@ final class Attempts {
     boolean isInDoubt =
         !outcome.isConclusive() && mayHaveRun(pending, attempt) && state.mayLeaveEffect(pending);
     return isInDoubt
-        ? pending.refusedInDoubt(outcome.reason(), now)
+        ? pending.refusedInDoubt(outcome.reason(), state.isPivot(pending), now)
         : pending.refused(outcome.reason(), now);
   }
 

@@ -67,9 +67,16 @@ record PendingRequest(Progress saga, StepProgress step) {
             id(), name(), reason.isEmpty() ? "refused" : Saga.cut(reason), false, now);
   }
 
-  Event refusedInDoubt(String reason, Instant now) {
+  Event refusedInDoubt(String reason, boolean isPivot, Instant now) {
+    // It precedes the reason, which may be truncated.
+    String remedy =
+        isPivot
+            ? " (settle it as done or undone; a callee that deduplicates can use RejectedException.conclusive)"
+            : "";
     return lost(
-        Saga.cut("an attempt had an unknown outcome, and its retry was refused: " + reason),
+        Saga.cut(
+            "an attempt had an unknown outcome%s, and its retry was refused: %s"
+                .formatted(remedy, reason)),
         true,
         now);
   }
