@@ -11,7 +11,11 @@ public final class Baskets {
 
   public record Basket(String id, List<Order> lines) {}
 
-  public static final Signal<Boolean> CONFIRMED = new Signal<>("confirmed", Boolean.class);
+  /** With the basket's id, a repeated request gets the reply of the first. */
+  public record Confirmation(String signalId) implements Signal.Identified {}
+
+  public static final Signal<Confirmation> CONFIRMED =
+      new Signal<>("confirmed", Confirmation.class);
 
   private Baskets() {}
 
@@ -24,7 +28,7 @@ public final class Baskets {
         .onlyIf(it -> it.find(confirmed).isEmpty() && it.round() < 3)
         .leavingNothing();
     flow.repeatFrom(confirmed, it -> it.find(confirmed).isEmpty() && it.round() < 3);
-    flow.check("is confirmed", it -> it.find(confirmed).orElse(false));
+    flow.check("is confirmed", it -> it.find(confirmed).isPresent());
     flow.step(
             "charge",
             String.class,

@@ -16,7 +16,11 @@ public final class Subscriptions {
     }
   }
 
-  public static final Signal<Boolean> CANCELLED = new Signal<>("cancelled", Boolean.class);
+  /** With the subscription's id, a repeated request gets the reply of the first. */
+  public record Cancellation(String signalId) implements Signal.Identified {}
+
+  public static final Signal<Cancellation> CANCELLED =
+      new Signal<>("cancelled", Cancellation.class);
 
   private Subscriptions() {}
 

@@ -127,9 +127,18 @@ final class ShopFlows extends Part<ShopFlows.Handle> {
     purchases.put(id, purchase);
     CompletionStage<?> start =
         purchase.isBasket()
-            ? start(handle.baskets(), purchase, purchase.basket(), Baskets.CONFIRMED)
+            ? start(
+                handle.baskets(),
+                purchase,
+                purchase.basket(),
+                Baskets.CONFIRMED,
+                purchase.confirmation())
             : start(
-                handle.subscriptions(), purchase, purchase.subscription(), Subscriptions.CANCELLED);
+                handle.subscriptions(),
+                purchase,
+                purchase.subscription(),
+                Subscriptions.CANCELLED,
+                purchase.cancellation());
     boolean isRefused = node.release() == FORGETS && node.usesTransactions();
     starts
         .track(node, id, start)
@@ -144,10 +153,10 @@ final class ShopFlows extends Part<ShopFlows.Handle> {
             });
   }
 
-  private static <T> CompletionStage<?> start(
-      Sagas<T> sagas, Purchase purchase, T data, Signal<Boolean> signal) {
+  private static <T, V> CompletionStage<?> start(
+      Sagas<T> sagas, Purchase purchase, T data, Signal<V> signal, V value) {
     return purchase.signalsFirst()
-        ? sagas.startWithSignal(purchase.key(), data, signal, true)
+        ? sagas.startWithSignal(purchase.key(), data, signal, value)
         : sagas.start(purchase.key(), data);
   }
 
@@ -185,7 +194,18 @@ final class ShopFlows extends Part<ShopFlows.Handle> {
               ? find(it)
               : Optional.<Saga.Standing>empty();
       if (saga.isPresent()) {
-        var reply = ask(handle -> handle.baskets().signal(it.key(), Baskets.CONFIRMED, true));
+        var reply =
+            ask(handle -> handle.baskets().signal(it.key(), Baskets.CONFIRMED, it.confirmation()));
+        var again =
+            ask(
+                "n2",
+                handle -> handle.baskets().signal(it.key(), Baskets.CONFIRMED, it.confirmation()));
+        require(
+            Promise.APPLIED_ONCE,
+            reply != Signal.Delivery.ACCEPTED || again == reply,
+            "the repeated confirmation of %s is %s",
+            it.key(),
+            again);
         ledger.confirmed(it, reply);
         if (isAfterAnUnpreparedRollback && saga.get().version() == 2) {
           run.sim.reached("a signal for a version that no node has");
@@ -276,7 +296,10 @@ final class ShopFlows extends Part<ShopFlows.Handle> {
             ? ask(node, it -> it.baskets().cancel(purchase.key(), "not confirmed"))
             : ask(
                     node,
-                    it -> it.subscriptions().signal(purchase.key(), Subscriptions.CANCELLED, true))
+                    it ->
+                        it.subscriptions()
+                            .signal(
+                                purchase.key(), Subscriptions.CANCELLED, purchase.cancellation()))
                 == Signal.Delivery.ACCEPTED;
     require(Promise.REQUESTS_TAKE_EFFECT, isAccepted, "%s could not be ended", purchase.key());
   }
