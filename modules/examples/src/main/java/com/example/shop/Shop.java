@@ -102,7 +102,8 @@ final class Shop {
         .thenAccept(
             isPaid -> {
               if (!isPaid) {
-                throw new RejectedException(order.customer() + " has too little credit");
+                // Conclusive: the customer recognizes a paid order, and credit never rises.
+                throw RejectedException.conclusive(order.customer() + " has too little credit");
               }
             });
   }

@@ -93,7 +93,7 @@ final class ShopLedger {
         "%s is charged before it is due",
         key);
     if (purchase.isDeclined(number)) {
-      throw new RejectedException("the card is declined");
+      throw RejectedException.conclusive("the card is declined");
     }
     return payments.pay(purchase.id(), number + ": " + cents, key);
   }

@@ -69,7 +69,7 @@ public final class Application {
       throws IOException, InterruptedException {
     String reply = http.post("127.0.0.1", providerPort, operation + "/" + order.number(), key);
     if (reply.equals(Provider.REFUSED)) {
-      throw new RejectedException("the provider has refused to " + operation);
+      throw RejectedException.conclusive("the provider has refused to " + operation);
     }
   }
 

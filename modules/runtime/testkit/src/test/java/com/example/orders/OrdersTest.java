@@ -28,7 +28,7 @@ class OrdersTest {
   }
 
   private static void refuse(String key, String address) {
-    throw new RejectedException("parcel " + key + " cannot be shipped to " + address);
+    throw RejectedException.conclusive("parcel " + key + " cannot be shipped to " + address);
   }
 
   private static final class FakeCards implements Orders.Cards {

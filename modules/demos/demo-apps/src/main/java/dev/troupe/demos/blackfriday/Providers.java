@@ -56,7 +56,7 @@ public final class Providers {
 
   void ship(String key, Order order) throws SQLException {
     if (order.address().contains(UNREACHABLE)) {
-      throw new RejectedException("no carrier delivers to " + UNREACHABLE);
+      throw RejectedException.conclusive("no carrier delivers to " + UNREACHABLE);
     }
     record(key, order, "shipped");
   }

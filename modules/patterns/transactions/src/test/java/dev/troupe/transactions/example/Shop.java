@@ -70,7 +70,7 @@ final class Shop {
 
   private static void requireAccepted(boolean isAccepted) {
     if (!isAccepted) {
-      throw new RejectedException("the order has no price");
+      throw RejectedException.conclusive("the order has no price");
     }
   }
 
