@@ -180,7 +180,7 @@ class CheckedApplicationTest {
         startingSagas(it -> Transactions.get(it).sagas(flow))
             .workload(List.of("o"), (it, id) -> Transactions.get(it).sagas(flow).start(id, "data"));
 
-    assertThat(reportOf(check))
+    assertThat(reportOf(check.allowParkedSagas()))
         .contains(
             "charge may have been done", "settle it", "RejectedException.conclusive", "declined");
   }
