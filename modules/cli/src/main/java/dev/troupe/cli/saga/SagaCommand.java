@@ -3,6 +3,7 @@ package dev.troupe.cli.saga;
 import static dev.troupe.cli.remote.NodeClient.encoded;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.cli.remote.NodeClient;
 import dev.troupe.cli.remote.RemoteCommands;
 import java.util.Map;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "saga",
     description =
-        "Lists, shows and cancels the sagas of a running cluster; resumes or abandons parked ones.")
+        "Lists, shows, cancels and stops the sagas of a running cluster; repairs parked ones.")
 public final class SagaCommand extends RemoteCommands {
 
   private static final String ID = "ID";
@@ -47,7 +48,7 @@ public final class SagaCommand extends RemoteCommands {
   }
 
   /** Shows one saga with its steps. */
-  @Command(name = "show", description = "Shows one, step by step.")
+  @Command(name = "show", description = "Shows one, step by step, and the commands that apply.")
   int show(@Parameters(paramLabel = ID) String saga) {
     return print(node.client().get("/sagas/" + id(saga)), SagaTable::show);
   }
@@ -71,7 +72,8 @@ public final class SagaCommand extends RemoteCommands {
       description = "Lets a parked one try again, the way it was going, or all of them.")
   int resume(
       @Parameters(paramLabel = ID, arity = "0..1") Optional<String> saga,
-      @Option(names = "--all", description = "in place of an id") boolean all,
+      @Option(names = "--all", description = "in place of an id; skips stopped and settled ones")
+          boolean all,
       @Option(names = "--by", paramLabel = "NAME", defaultValue = "${user.name}") String by) {
     if (all == saga.isPresent()) {
       throw new ParameterException(
@@ -106,6 +108,45 @@ public final class SagaCommand extends RemoteCommands {
             });
   }
 
+  @Command(name = "stop", description = "Parks an unfinished one, so that nothing more is sent.")
+  int stop(
+      @Parameters(paramLabel = ID) String saga,
+      @Option(names = "--reason", paramLabel = "TEXT", required = true) String reason,
+      @Option(names = "--by", paramLabel = "NAME", defaultValue = "${user.name}") String by) {
+    return operate(
+        saga,
+        "stop",
+        Map.of("by", by, "reason", reason),
+        "is stopped. An open attempt may still succeed: wait until 'show' offers to settle it");
+  }
+
+  @Command(name = "settle", description = "Records what has become of a step of a parked one.")
+  int settle(
+      @Parameters(paramLabel = ID) String saga,
+      @Parameters(paramLabel = "STEP", description = "as 'show' names it") String step,
+      @Parameters(
+              paramLabel = "done|undone",
+              description = "done: its effect stands; undone: it had none, or you undid it")
+          String as,
+      @Option(names = "--result", paramLabel = "JSON", description = "of a done step that has one")
+          Optional<String> result,
+      @Option(names = "--reason", paramLabel = "TEXT", required = true) String reason,
+      @Option(names = "--by", paramLabel = "NAME", defaultValue = "${user.name}") String by) {
+    if (!as.equals("done") && !as.equals("undone")) {
+      throw new ParameterException(
+          spec.subcommands().get("settle"),
+          "settle a step as done or undone, not '%s'".formatted(as));
+    }
+    var body =
+        object(Map.of("step", step, "as", as, "by", by, "reason", reason))
+            .put("result", result.orElse(null));
+    return post(
+        saga,
+        "settle",
+        body,
+        "has '%s' settled as %s, and stays parked until you resume it".formatted(step, as));
+  }
+
   /** Abandons a parked saga. */
   @Command(
       name = "abandon",
@@ -132,8 +173,16 @@ public final class SagaCommand extends RemoteCommands {
   }
 
   private int operate(String saga, String what, Map<String, String> said, String done) {
+    return post(saga, what, object(said), done);
+  }
+
+  private static ObjectNode object(Map<String, String> fields) {
     var body = JsonNodeFactory.instance.objectNode();
-    said.forEach(body::put);
+    fields.forEach(body::put);
+    return body;
+  }
+
+  private int post(String saga, String what, ObjectNode body, String done) {
     return print(
         node.client()
             .within(NodeClient.CHANGE_TIMEOUT)

@@ -6,6 +6,7 @@ import dev.troupe.text.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Formats sagas for a terminal. */
 final class SagaTable {
@@ -79,7 +80,41 @@ final class SagaTable {
         text.append("    result: " + TextFormat.clean(step.path("result").asText()) + "\n");
       }
     }
-    return text.toString();
+    return text + commands(saga.path("remedies"));
+  }
+
+  /** A finished saga has no remedies, and a node of version 0.5 reports none. */
+  private static String commands(JsonNode remedies) {
+    var commands = new ArrayList<String>();
+    Stream.of("stop", "cancel")
+        .filter(it -> remedies.path(it).asBoolean())
+        .forEach(it -> commands.add(it + " ID --reason TEXT"));
+    remedies.path("signals").forEach(it -> commands.add("signal ID %s JSON".formatted(quoted(it))));
+    remedies
+        .path("settle_done")
+        .forEach(
+            it ->
+                commands.add(
+                    "settle ID %s done [--result JSON] --reason TEXT".formatted(quoted(it))));
+    remedies
+        .path("settle_undone")
+        .forEach(it -> commands.add("settle ID %s undone --reason TEXT".formatted(quoted(it))));
+    if (remedies.path("resume").asBoolean()) {
+      commands.add("resume ID");
+    }
+    if (remedies.path("abandon").asBoolean()) {
+      commands.add("abandon ID --reason TEXT");
+    }
+    var text = new StringBuilder(commands.isEmpty() ? "" : "commands that apply now:\n");
+    commands.forEach(it -> text.append("  troupe saga " + it + "\n"));
+    String caveat = TextFormat.clean(remedies.path("caveat").asText());
+    return text + (caveat.isEmpty() ? "" : caveat + "\n");
+  }
+
+  /** Returns a name as one word of a shell. */
+  private static String quoted(JsonNode name) {
+    String text = TextFormat.clean(name.asText());
+    return text.matches("[\\w.-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 
   static String history(JsonNode history) {

@@ -101,6 +101,14 @@ class SagaCommandTest {
   }
 
   @Test
+  void settleSendsTheResultAndRejectsAnUnknownOutcome() {
+    node.answers(202, "{\"saga\":\"order:a/1\"}");
+    assertThat(node.run("settle", "order:a", "pay", "gone", "--reason=r")).isEqualTo(2);
+    assertThat(node.run("settle", "order:a", "pay", "done", "--result=7", "--reason=r")).isZero();
+    assertThat(node.asked()).singleElement().asString().contains("/1/settle", "\"result\":\"7\"");
+  }
+
+  @Test
   void rejectedRequestExitsWithOne() {
     node.answers(409, "{\"error\":\"shop/7 is completed: only what is parked can be resumed\"}");
     assertThat(node.run("resume", "shop/7")).isEqualTo(1);

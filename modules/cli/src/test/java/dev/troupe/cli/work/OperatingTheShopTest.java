@@ -193,6 +193,19 @@ class OperatingTheShopTest {
       browser.click("History of return:%s/1".formatted(markup));
       sees(browser, "sagas", "json: \"" + markup);
       assertThat(browser.value("document.images.length")).isEqualTo("0");
+      act(browser, "Stop return:%s/1".formatted(markup));
+      sees(browser, "sagas", "stopped by the live page");
+      assertThat(browser.value("document.getElementById('sagas').innerText"))
+          .doesNotContain("Stop", "Cancel", "Settle as undone");
+      look(browser, "stopped", 1200, false);
+      browser.click("Settle as done the step confirm of return:%s/1".formatted(markup));
+      browser.value("document.getElementById('reason').value = 'sent by hand'");
+      browser.value("document.getElementById('result').value = '7'");
+      browser.click("Confirm");
+      sees(browser, "failure", "an object of strings");
+      browser.click("Close");
+      act(browser, "Settle as done the step confirm of return:%s/1".formatted(markup));
+      sees(browser, "sagas", "was settled as done");
       act(browser, "Abandon return:%s/1".formatted(markup));
       act(browser, "Drop %s of pickups".formatted(deadJob()));
       act(browser, "Drop customer|ada of receipts");
@@ -223,13 +236,21 @@ class OperatingTheShopTest {
     assertThat(troupe("view drop sales", failingEvent())).isEqualTo("0 dropped\n");
     shop.setBroken(false);
     assertThat(troupe("view rebuild sales")).startsWith("0");
+    assertThat(troupe("saga stop --reason checking", saga)).startsWith("0");
+    assertThat(troupe("saga show", saga))
+        .contains("settle ID confirm done", "resume ID")
+        .doesNotContain("stop ID", "undone");
+    assertThat(troupe("saga settle --reason lost", saga, "confirm", "undone"))
+        .startsWith("1")
+        .contains("'confirm' as done");
+    assertThat(troupe("saga settle --reason phoned", saga, "confirm", "done")).startsWith("0");
     assertThat(troupe("saga resume --by ada", saga)).startsWith("0");
     assertThat(troupe("jobs retry pickups", job)).isEqualTo("0 redriven: 1\n");
     assertThat(troupe("outbox retry receipts --all")).isEqualTo("0 redriven: 1\n");
 
     awaitRepaired(ODD_KEY, "completed");
     assertThat(troupe("saga history", saga))
-        .containsSubsequence("started", "refused", "parked", "by ada", "done", "completed");
+        .containsSubsequence("started", "refused", "parked", "done", "by ada", "completed");
     assertThat(troupe("saga cancel --reason late", saga)).startsWith("1 troupe: 409");
   }
 

@@ -130,6 +130,10 @@ class ShopClusterTest {
   private static void parkedOrderIsAbandoned(LocalCluster cluster) throws Exception {
     cluster.post("node-1", "/orders", order("b", 3, "rope", 1, "good"));
     cluster.await("node-2", "/sagas/b/3", 200, "\"state\":\"parked\"");
+    assertThat(cluster.get("node-2", "/sagas/b/3").body())
+        .contains("\"stop\":false", "\"cancel\":false", "\"resume\":true", "\"abandon\":true");
+    assertThat(cluster.post("node-2", "/sagas/b/3/stop", "{\"by\":\"a\",\"reason\":\"b\"}").body())
+        .contains("Resume or abandon it");
     String path = "/sagas/b/3/abandon";
     assertThat(cluster.post("node-2", path, "{\"by\":\"ada\",\"reason\":\" \"}").body())
         .contains("reason: describe what was repaired by hand");

@@ -53,16 +53,31 @@ function historyOf({ facts = {}, history: { error, complete, events } }) {
   ];
 }
 
-function actions({ id, state, steps = [] }) {
-  const post = (verb, body) => request(`${pathOf(id)}/${verb}`, 'POST', body);
-  const signals = steps.filter(it => it.signal && it.state === 'waiting').map(({ signal }) =>
-    action('Signal', `${signal} to ${id}`, 'The saga continues as if your application had sent this value.',
-      value => post(path`signals/${signal}`, { value }), 'Value, as JSON: true, 17, "text" or {"field": 1}'));
-  if (state === 'running') return [...signals, action('Cancel', id, 'Its steps are compensated, unless it has reached its pivot.', reason => post('cancel', { by, reason }))];
-  return state !== 'parked' ? [] : [
-    action('Resume', id, 'Its failed steps are tried again. Fix the cause first.', () => post('resume', { by })),
-    action('Abandon', id, 'It finishes as it is, without compensation. Repair its effects by hand first.', reason => post('abandon', { by, reason })),
-  ];
+const post = (id, verb, body) => request(`${pathOf(id)}/${verb}`, 'POST', body);
+const STOP = 'It stays parked until you resume it, and "Resume all" skips it. An attempt that is open may still succeed.';
+
+/** Returns the buttons of a saga's row. A signal is offered once the saga has reached its wait. */
+function actions({ id, steps = [], remedies = {} }) {
+  const withReason = verb => reason => post(id, verb, { by, reason });
+  return [
+    ...steps.filter(it => remedies.signals?.includes(it.signal) && ['waiting', 'refused'].includes(it.state)).map(({ signal }) =>
+      action('Signal', `${signal} to ${id}`, 'The saga takes this value as if your application had sent it.',
+        value => post(id, path`signals/${signal}`, { value }), 'Value, as JSON: true, 17, "text" or {"field": 1}')),
+    remedies.cancel && action('Cancel', id, 'Its steps are compensated, unless it has reached its pivot.', withReason('cancel')),
+    remedies.stop && action('Stop', id, STOP, withReason('stop')),
+    remedies.resume && action('Resume', id, 'It continues, and tries its failed steps again. First open its row, and settle each step that you have done or undone by hand.', () => post(id, 'resume', { by })),
+    remedies.abandon && action('Abandon', id, 'It finishes as it is, and no further step is compensated. To skip only one step, open its row and settle that step.', withReason('abandon')),
+  ].filter(Boolean);
+}
+
+/** Returns a line for each step that can be settled. */
+function settlements({ id, remedies: { settle_done: done = [], settle_undone: undone = [] } = {} }) {
+  const settle = (step, as, reason, result) => post(id, 'settle', { step, as, result: result || null, by, reason });
+  return [...new Set([...done, ...undone])].map(step => el('p', { class: 'row settle' }, el('b', {}, step),
+    done.includes(step) ? action('Settle as done', `the step ${step} of ${id}`, 'Its effect stands, so it is not called again. The saga stays parked.',
+      (reason, result) => settle(step, 'done', reason, result)) : '',
+    undone.includes(step) ? action('Settle as undone', `the step ${step} of ${id}`, 'It had no effect, or you have undone it. The saga stays parked; resuming it compensates only its other steps.',
+      reason => settle(step, 'undone', reason)) : ''));
 }
 
 /** Returns the word and the colour for a saga, and the step that it is at. */
@@ -90,7 +105,8 @@ function item(saga) {
       el('span', { class: 'detail', title: detail }, detail),
       el('time', {}, time(saga.since)),
       el('span', { class: 'row' }, ...actions(saga))),
-    ...(saga.history ? [el('div', { class: 'opened' }, detail ? note(detail) : '', stepsOf(saga), ...historyOf(saga))] : []));
+    ...(saga.history ? [el('div', { class: 'opened' }, detail ? note(detail) : '', stepsOf(saga),
+      saga.remedies?.caveat ? note(saga.remedies.caveat) : '', ...settlements(saga), ...historyOf(saga))] : []));
 }
 
 function conditions({ failing, waiting }) {
@@ -98,7 +114,7 @@ function conditions({ failing, waiting }) {
   return all.length ? ` Of those that have not finished: ${all.join(', ')}.` : '';
 }
 
-const resumeAll = () => action('Resume all', 'parked sagas', 'Their failed steps are tried again. Fix the cause first.', () => request(path`sagas/resume?by=${by}`, 'POST'));
+const resumeAll = () => action('Resume all', 'parked sagas', 'Their failed steps are tried again. Fix the cause first. Sagas that an operator has stopped or settled stay parked.', () => request(path`sagas/resume?by=${by}`, 'POST'));
 
 function versionsOf(versions) {
   const count = it => `${it.unfinished} of ${it.definition} version ${it.version}`;
@@ -125,7 +141,7 @@ export const sagas = {
     note(unlisted ?? totals(counts) + conditions({ failing, waiting }) + (more && !state ? ' Choose a state to see them all.' : '')),
     ...versionsOf(versions),
     omission ? note(omission) : '',
-    counts.parked > 1 ? el('p', { class: 'row' }, resumeAll()) : '',
+    counts.parked > 1 && all.some(it => it.remedies?.resume && it.id.includes(':')) ? el('p', { class: 'row' }, resumeAll()) : '',
     el('ul', { class: 'sagas' }, ...all.map(item)),
     more && state ? el('h3', {}, el('button', { 'aria-label': 'Next page', onclick: () => show({ state, after: all.at(-1).id }) }, 'Next page')) : '',
   ],

@@ -22,14 +22,14 @@ export async function request(target, method = 'GET', body) {
   throw Object.assign(new Error(message), { status: response.status });
 }
 
-/** A button that asks for confirmation. If `send` takes an argument, it gets what the operator enters at the prompt. */
+/** A button that asks for confirmation. If `send` takes an argument, it gets what the operator enters at the prompt; a second one gets a step's result. */
 export function action(verb, subject, effect, send, prompt = 'Reason, for the record') {
   const label = `${verb} ${subject}`;
   async function submit(event) {
     event.preventDefault();
     $('proceed').disabled = true;
     try {
-      await send($('reason').value);
+      await send($('reason').value, $('result').value);
       if ($('confirm').onsubmit === submit) $('dialog').close();
     } catch (error) {
       $('failure').textContent = `${label}: ${error.message}`;
@@ -43,6 +43,7 @@ export function action(verb, subject, effect, send, prompt = 'Reason, for the re
     $('effect').textContent = effect;
     $('failure').textContent = '';
     Object.assign($('reason'), { value: '', placeholder: prompt, ariaLabel: prompt, hidden: !send.length, required: send.length > 0 });
+    Object.assign($('result'), { value: '', hidden: send.length < 2 });
     $('confirm').onsubmit = submit;
     $('close').onclick = () => $('dialog').close();
     $('dialog').showModal();

@@ -20,7 +20,7 @@ import java.util.Optional;
  * <p>A saga that was compensated without the result is parked once its other compensations have
  * ended, even if it had finished. Only the provider knows whether the refund came before the charge
  * or after it. A second refund with the same key might be ignored, and one with a new key might pay
- * twice. So resuming parks it again, and an operator must abandon it.
+ * twice. So resuming parks it again, until an operator has settled the step.
  *
  * <p>A saga that has expired, or whose version was removed, cannot be reopened. The success then
  * becomes a dead letter of its own.
@@ -305,7 +305,8 @@ record LateSuccesses(SagaState state, Instant now) {
     if (late.getFirst().note().equals(StepProgress.SAGA_IS_GONE)) {
       return reasonOfDeadLetter(names);
     }
-    String remedy = "If the effect remains, undo it by hand. Then abandon the saga";
+    String remedy =
+        "If the effect remains, undo it by hand. Then settle the step as undone, and resume";
     return Saga.cut(
         "%s after the saga had given up%s. %s"
             .formatted(

@@ -8,16 +8,23 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
+import dev.troupe.transactions.saga.Remedies;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.ShardSurvey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import org.apache.pekko.Done;
+import dev.troupe.text.Texts;
 import org.apiguardian.api.API;
 
 /** What the live page and the command do with sagas, without knowing the application's types. */
@@ -28,6 +35,7 @@ public final class SagaOperator {
       new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
   private final Sagas<?> sagas;
+  private final SagaRepairs repairs;
   private final Placement placement;
   private final String name;
   private final SortedMap<String, Signal<?>> signals = new TreeMap<>();
@@ -35,8 +43,10 @@ public final class SagaOperator {
   /**
    * @param versions if they give one signal different types, that of the first counts
    */
-  SagaOperator(Sagas<?> sagas, Placement placement, List<SagaDefinition> versions) {
+  SagaOperator(
+      Sagas<?> sagas, SagaRepairs repairs, Placement placement, List<SagaDefinition> versions) {
     this.sagas = sagas;
+    this.repairs = repairs;
     this.placement = placement;
     this.name = versions.getFirst().name();
     versions.stream()
@@ -64,9 +74,43 @@ public final class SagaOperator {
         .thenApply(it -> it.outlook().orElse(Outlook.busyWith("a node of an earlier release")));
   }
 
-  /** Resumes the parked sagas, and returns their number. */
+  /** Resumes the parked sagas that no operator has stopped, and returns their number. */
   public CompletionStage<Integer> resumeAll(String operator) {
     return new ParkedSagas(placement, name, operator).retryAll();
+  }
+
+  /** Returns what would work now; empty if the saga's shard may run version 0.5. */
+  public CompletionStage<Optional<Remedies>> remedies(RequestKey id) {
+    return repairs.remedies(id);
+  }
+
+  /** Fails like {@link Sagas#stop}. */
+  public CompletionStage<Done> stop(String key, String by, String reason) {
+    return repairs.stop(key, by, reason);
+  }
+
+  /** Settles a step whose result is given as JSON. Fails like {@link Sagas#settleAsDone}. */
+  public CompletionStage<Done> settle(
+      String key, String step, boolean isDone, Optional<String> result, String by, String reason) {
+    var settlement =
+        new SagaRepairs.Settlement(
+            step, isDone, result.map(json -> type -> result(step, type, json)));
+    return repairs.settle(key, settlement, by, reason);
+  }
+
+  /** Rejects an unknown field, because a misspelled one would reach later steps as null. */
+  private Object result(String step, Class<?> type, String json) {
+    String subject = "The result of '%s'".formatted(step);
+    if (type != Facts.class) {
+      return parse(subject, type, json, JsonValues::readOfAnyBuild);
+    }
+    try {
+      return ONE_VALUE.readValue("{\"entries\":" + json + "}", Facts.class);
+    } catch (JsonProcessingException e) {
+      throw RejectedException.byTroupe(
+          "%s cannot be %s: omit it, or give its participant's reply as an object of strings, in at most %d bytes"
+              .formatted(subject, Texts.cut(json, 60), Facts.MOST_BYTES));
+    }
   }
 
   /** Sends a signal whose value is given as JSON. Fails like {@link Sagas#signal}. */
@@ -85,20 +129,25 @@ public final class SagaOperator {
   }
 
   private <V> CompletionStage<Signal.Delivery> send(String key, Signal<V> signal, String json) {
-    V value;
+    String subject = "The signal '%s'".formatted(signal.name());
+    return sagas.signal(key, signal, parse(subject, signal.type(), json, JsonValues::read));
+  }
+
+  private <V> V parse(
+      String subject, Class<V> type, String json, BiFunction<JsonValues<V>, String, V> read) {
     try {
-      var values = JsonValues.plain(placement.system(), signal.type());
+      var values = JsonValues.plain(placement.system(), type);
       var kind = ONE_VALUE.readTree(json).getNodeType();
-      value = values.read(json);
+      V value = read.apply(values, json);
       // Jackson would take 7 for true.
       if (kind != ONE_VALUE.readTree(values.write(value)).getNodeType()) {
         throw new IllegalArgumentException("that is a " + kind.name().toLowerCase(Locale.ROOT));
       }
+      return value;
     } catch (JsonProcessingException | RuntimeException e) {
       throw RejectedException.byTroupe(
-          "The signal '%s' needs the JSON of a %s (a text needs double quotes): %s"
-              .formatted(signal.name(), signal.type().getSimpleName(), e.getMessage()));
+          "%s needs the JSON of a %s (a text needs double quotes): %s"
+              .formatted(subject, type.getSimpleName(), e.getMessage()));
     }
-    return sagas.signal(key, signal, value);
   }
 }

@@ -58,7 +58,7 @@ public final class SagaRegistry {
     var own = versions.stream().filter(it -> it.name().equals(name)).toList();
     var repairs = new SagaRepairs(placement, name, own);
     var sagas = new Sagas<>(name, json, placement, running.get(name), repairs);
-    var operator = new SagaOperator(sagas, placement, own);
+    var operator = new SagaOperator(sagas, repairs, placement, own);
     Handles.register(placement.system(), name, operator);
     DueWork.register(placement.system(), "the saga " + name, operator::outlook);
     return Handles.register(placement.system(), name, sagas);

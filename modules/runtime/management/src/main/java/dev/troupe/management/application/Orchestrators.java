@@ -107,6 +107,28 @@ public final class Orchestrators {
     return Handles.all(system, SagaOperator.class);
   }
 
+  /** Returns empty for a saga of the low-level orchestrator. */
+  Optional<SagaOperator> operator(RequestKey id) {
+    return handle(id)
+        .filter(any -> id.sequence() == 1)
+        .map(any -> operators().get(id.client().split(":", 2)[0]));
+  }
+
+  /** Returns the commands that apply to an unfinished saga. It never fails. */
+  CompletionStage<RemediesBody> remedies(Saga.Standing saga) {
+    Optional<SagaOperator> operator = operator(saga.id());
+    if (operator.isEmpty()) {
+      return completedStage(RemediesBody.ofLowLevel(saga));
+    }
+    String upgrading = "not all nodes are known to have feature level 5";
+    return operator
+        .get()
+        .remedies(saga.id())
+        .thenApply(
+            it -> it.map(RemediesBody::of).orElseGet(() -> RemediesBody.presumed(saga, upgrading)))
+        .exceptionally(timeout -> RemediesBody.presumed(saga, "its shard did not reply"));
+  }
+
   /** Resumes the parked sagas of the extension, and returns their number. */
   CompletionStage<Integer> resumeAll(String operator) {
     if (started.isEmpty()) {

@@ -48,9 +48,10 @@ final class SagaBodies {
       @JsonUnwrapped SummaryBody summary,
       @JsonInclude Optional<Instant> deadline,
       Map<String, String> facts,
-      List<StepBody> steps) {
+      List<StepBody> steps,
+      Optional<RemediesBody> remedies) {
 
-    static SagaBody of(Standing it) {
+    static SagaBody of(Standing it, Optional<RemediesBody> remedies) {
       var summary =
           new SummaryBody(
               it.id().toString(),
@@ -65,7 +66,8 @@ final class SagaBodies {
           summary,
           it.deadline(),
           it.facts().entries(),
-          it.steps().stream().map(StepBody::of).toList());
+          it.steps().stream().map(StepBody::of).toList(),
+          remedies);
     }
   }
 
@@ -171,6 +173,13 @@ final class SagaBodies {
   record Changed(String saga, String state, String see) {}
 
   record ByOperator(String by) {}
+
+  /**
+   * @param as done or undone
+   * @param result JSON, or null if the step has none
+   */
+  record Settlement(
+      String step, String as, @JsonInclude Optional<String> result, String by, String reason) {}
 
   record WithReason(String by, String reason) {}
 }

@@ -16,6 +16,7 @@ import dev.troupe.management.application.SagaBodies.Overview;
 import dev.troupe.management.application.SagaBodies.PageBody;
 import dev.troupe.management.application.SagaBodies.Resumed;
 import dev.troupe.management.application.SagaBodies.SagaBody;
+import dev.troupe.management.application.SagaBodies.Settlement;
 import dev.troupe.management.application.SagaBodies.SignalValue;
 import dev.troupe.management.application.SagaBodies.Signaled;
 import dev.troupe.management.application.SagaBodies.SummaryBody;
@@ -37,6 +38,7 @@ import dev.troupe.transactions.saga.SagaHistory;
 import dev.troupe.transactions.saga.SagaLabels;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.ShardSurvey;
+import dev.troupe.transactions.typedsaga.SagaOperator;
 import dev.troupe.transactions.typedsaga.Sagas;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -48,12 +50,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** The endpoints that show and cancel sagas, and that resume or abandon parked ones. */
+/** The endpoints that show, cancel and stop sagas, and that repair parked ones. */
 public final class SagaEndpoints {
 
   private static final String ONE = "/sagas/{client}/{sequence}";
@@ -75,6 +78,11 @@ public final class SagaEndpoints {
           Endpoint.admin(
               Endpoint.post(
                   Changed.class, ONE + "/resume", ByOperator.class, SagaEndpoints::resume)),
+          Endpoint.admin(
+              Endpoint.post(Changed.class, ONE + "/stop", WithReason.class, SagaEndpoints::stop)),
+          Endpoint.admin(
+              Endpoint.post(
+                  Changed.class, ONE + "/settle", Settlement.class, SagaEndpoints::settle)),
           Endpoint.admin(
               Endpoint.idempotent(
                   Endpoint.post(
@@ -151,8 +159,17 @@ public final class SagaEndpoints {
             : sagas
                 .<GetReply>ask(id, to -> new Saga.AwaitEnd(id, to))
                 .exceptionallyCompose(timeout -> get(id));
-    return reply.thenApply(
-        it -> it instanceof Standing saga ? Response.ok(SagaBody.of(saga)) : unknown(id));
+    return reply.thenCompose(
+        it ->
+            it instanceof Standing saga
+                ? withRemedies(saga).thenApply(Response::ok)
+                : completedStage(unknown(id)));
+  }
+
+  private CompletionStage<SagaBody> withRemedies(Standing saga) {
+    return saga.status().ended()
+        ? completedStage(SagaBody.of(saga, Optional.empty()))
+        : sagas.remedies(saga).thenApply(it -> SagaBody.of(saga, Optional.of(it)));
   }
 
   private CompletionStage<Response> versions(RequestParams params) {
@@ -221,12 +238,12 @@ public final class SagaEndpoints {
   }
 
   private CompletionStage<SagaBody> withSteps(Summary saga) {
+    var summary =
+        new SagaBody(SummaryBody.of(saga), Optional.empty(), Map.of(), List.of(), Optional.empty());
     return get(saga.id())
-        .handle(
-            (reply, failure) ->
-                reply instanceof Standing it
-                    ? SagaBody.of(it)
-                    : new SagaBody(SummaryBody.of(saga), Optional.empty(), Map.of(), List.of()));
+        .thenCompose(
+            reply -> reply instanceof Standing it ? withRemedies(it) : completedStage(summary))
+        .exceptionally(timeout -> summary);
   }
 
   private CompletionStage<Response> resume(RequestParams params, ByOperator body) {
@@ -270,12 +287,54 @@ public final class SagaEndpoints {
       throw new RequestFailed(
           409, id + " cannot be cancelled: it is not a saga of this node's Transactions extension");
     }
-    String tooLate = id + " cannot be cancelled: it has finished, or has requested its pivot";
+    String tooLate =
+        id
+            + " cannot be cancelled: it has finished, or has requested its pivot, or is parked and must be resumed first";
     return handle
         .get()
         .cancel(id.client().split(":", 2)[1], reason)
         .thenApply(
             isCancelled -> isCancelled ? accepted(id, "cancelled") : Response.error(409, tooLate));
+  }
+
+  private CompletionStage<Response> stop(RequestParams params, WithReason body) {
+    String by = operator(body.by());
+    String reason = text("reason", body.reason(), 500, "say why it is stopped");
+    return repair(id(params), "stopped", (it, key) -> it.stop(key, by, reason));
+  }
+
+  private CompletionStage<Response> settle(RequestParams params, Settlement body) {
+    String by = operator(body.by());
+    String reason = text("reason", body.reason(), 500, "say what you found or repaired");
+    String step = text("step", body.step(), 500, "name a step of the saga");
+    boolean isDone = "done".equals(body.as());
+    if (!isDone && !"undone".equals(body.as())) {
+      throw new BadRequest("as: done or undone, not '%s'".formatted(body.as()));
+    } else if (!isDone && body.result().isPresent()) {
+      throw new BadRequest("result: an undone step has none, so omit --result, or send null");
+    }
+    return repair(
+        id(params),
+        "settled",
+        (it, key) -> it.settle(key, step, isDone, body.result(), by, reason));
+  }
+
+  private CompletionStage<Response> repair(
+      RequestKey id, String done, BiFunction<SagaOperator, String, CompletionStage<?>> command) {
+    String lowLevel =
+        "%s cannot be %s: it is not a saga of the Transactions extension. Resume or abandon it once it is parked"
+            .formatted(id, done);
+    return get(id)
+        .thenCompose(
+            reply -> {
+              if (reply instanceof NoSuchSaga) {
+                return completedStage(unknown(id));
+              }
+              var operator = sagas.operator(id).orElseThrow(() -> new RequestFailed(409, lowLevel));
+              return command
+                  .apply(operator, id.client().split(":", 2)[1])
+                  .thenApply(any -> accepted(id, done));
+            });
   }
 
   private CompletionStage<Response> change(
@@ -287,17 +346,22 @@ public final class SagaEndpoints {
                 switch (reply) {
                   case Accepted it -> accepted(id, done);
                   case NoSuchSaga it -> unknown(id);
-                  case NotParked it ->
-                      Response.error(
-                          409,
-                          "%s is %s: only a parked saga can be %s"
-                              .formatted(id, SagaLabels.name(it.status()), done));
+                  case NotParked it -> notParked(it, done);
                   case NotRegistered it ->
                       Response.error(
                           409,
                           "%s is a saga '%s' of version %d, which its owner node does not have: restart that node with this version"
                               .formatted(id, it.definition(), it.version()));
                 });
+  }
+
+  private Response notParked(NotParked saga, String done) {
+    boolean canStop = !saga.status().ended() && sagas.operator(saga.id()).isPresent();
+    return Response.error(
+        409,
+        "%s is %s: only a parked saga can be %s%s"
+            .formatted(
+                saga.id(), SagaLabels.name(saga.status()), done, canStop ? ". Stop it first" : ""));
   }
 
   private static Response accepted(RequestKey id, String done) {
