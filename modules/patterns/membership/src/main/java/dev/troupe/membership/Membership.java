@@ -10,6 +10,7 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.core.runner.StageTracker;
 import dev.troupe.membership.emergent.Emergent;
 import dev.troupe.membership.gossip.Entry;
 import dev.troupe.membership.gossip.Gossip;
@@ -182,10 +183,12 @@ public final class Membership implements Extension {
   }
 
   private CompletionStage<Done> change(Consumer<SortedMap<String, String>> change) {
-    return completedStage(change)
-        .thenAccept(this::describe)
-        .thenCompose(sent -> current())
-        .thenApply(shown -> Done.done());
+    return StageTracker.track(
+        () ->
+            completedStage(change)
+                .thenAccept(this::describe)
+                .thenCompose(sent -> current())
+                .thenApply(shown -> Done.done()));
   }
 
   private synchronized void describe(Consumer<SortedMap<String, String>> change) {

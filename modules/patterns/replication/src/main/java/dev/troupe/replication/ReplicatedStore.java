@@ -7,6 +7,7 @@ import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.runner.Runner;
+import dev.troupe.core.runner.StageTracker;
 import dev.troupe.replication.store.Level;
 import dev.troupe.replication.store.Store;
 import dev.troupe.time.version.Dot;
@@ -77,6 +78,10 @@ public final class ReplicatedStore<V> {
   }
 
   public CompletionStage<Entry<V>> get(String key) {
+    return StageTracker.track(() -> read(key));
+  }
+
+  private CompletionStage<Entry<V>> read(String key) {
     return node.read(prefix + key, level)
         .handle(
             (reply, timedOut) -> {
@@ -123,6 +128,10 @@ public final class ReplicatedStore<V> {
   }
 
   private CompletionStage<Store.Written> replace(Entry<V> read, V value) {
+    return StageTracker.track(() -> writeValue(read, value));
+  }
+
+  private CompletionStage<Store.Written> writeValue(Entry<V> read, V value) {
     return CompletableFuture.completedStage(value)
         .thenApply(
             it ->
@@ -139,7 +148,9 @@ public final class ReplicatedStore<V> {
 
   /** Deletes the values that were read. A concurrent write is kept. */
   public CompletionStage<Done> delete(Entry<V> read) {
-    return write(read, to -> new Store.Delete(prefix + read.key(), read.context(), level, to))
+    return StageTracker.track(
+            () ->
+                write(read, to -> new Store.Delete(prefix + read.key(), read.context(), level, to)))
         .thenApply(written -> Done.done());
   }
 

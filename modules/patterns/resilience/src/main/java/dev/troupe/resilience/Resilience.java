@@ -6,6 +6,7 @@ import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.runner.StageTracker;
 import dev.troupe.resilience.deadline.Deadline;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +49,11 @@ public final class Resilience implements Extension {
    *     on. Cancelling the stage stops the retries
    */
   public <T> CompletionStage<T> call(String dependency, Duration timeout, Guard.Call<T> call) {
+    return StageTracker.track(() -> callGuarded(dependency, timeout, call));
+  }
+
+  private <T> CompletionStage<T> callGuarded(
+      String dependency, Duration timeout, Guard.Call<T> call) {
     var inDoubt = new AtomicInteger(); // the attempts that may have had an effect
     Guard.Call<T> attempt =
         deadline -> {

@@ -7,6 +7,7 @@ import dev.troupe.core.monitoring.Spans;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,6 +35,7 @@ public final class Call<T extends @Nullable Object> {
     WITHDRAWN
   }
 
+  final Lane lane;
   private final Runner runner;
   private final CallEnvironment environment;
   private final Attempt attempt;
@@ -51,10 +53,12 @@ public final class Call<T extends @Nullable Object> {
 
   Call(
       Runner runner,
+      Lane lane,
       Attempt attempt,
       boolean isComputation,
       Function<Steps, CompletionStage<T>> code) {
     this.runner = runner;
+    this.lane = lane;
     this.environment = runner.environment;
     this.attempt = attempt;
     this.isComputation = isComputation;
@@ -189,10 +193,15 @@ public final class Call<T extends @Nullable Object> {
             attempt.step(),
             attempt.number(),
             attempt.trace());
-    return environment
-        .monitoring
-        .spans()
-        .around(subject, () -> Callbacks.stage(() -> code.apply(this::beginStep)));
+    return environment.monitoring.spans().around(subject, this::callCode);
+  }
+
+  private CompletionStage<T> callCode() {
+    Callable<CompletionStage<T>> body = () -> code.apply(this::beginStep);
+    return runner.isUnattended()
+        ? new StageTracker(environment, attempt.item(), () -> report("dropped-stage-pending"))
+            .run(body)
+        : Callbacks.stage(body);
   }
 
   private synchronized void beginStep(String step, Duration timeout) {
@@ -241,7 +250,7 @@ public final class Call<T extends @Nullable Object> {
 
   private void fail(Throwable failure) {
     runner.release(this, false);
-    if (runner.hasLimitHalved()) {
+    if (runner.hasLimitHalved(lane)) {
       report("call-limit-lowered");
     }
     result.completeExceptionally(failure);

@@ -35,6 +35,10 @@ public record CallLimit(int permits, int maxStragglers, Duration stragglerAfter)
     }
   }
 
+  boolean isStrict() {
+    return maxStragglers == 0;
+  }
+
   /** Returns a limit that stragglers count towards, as every limit that a user has chosen. */
   public static CallLimit strict(int permits) {
     return new CallLimit(permits, 0, Duration.ZERO);

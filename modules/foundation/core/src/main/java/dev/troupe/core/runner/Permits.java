@@ -85,7 +85,7 @@ final class Permits<C> {
       overtaken = Math.max(overtaken, grant.number() - (isProof ? 0 : 2L * limit.permits()));
       quietSince = now;
       window.succeeded(now - grant.time(), grant.timeout());
-    } else if (grant != null && grant.number() > overtaken && limit.maxStragglers() > 0) {
+    } else if (grant != null && grant.number() > overtaken && !limit.isStrict()) {
       window.failed(now - grant.time(), grant.timeout());
     }
   }

@@ -29,24 +29,25 @@ public final class Runner {
   private static final long MAX_TIMER_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * The kinds of calls that act on the outside world unasked, and so wait during a {@link Pause}.
+   * The kinds of calls that act on the outside world unasked. They wait during a {@link Pause}, and
+   * have a {@link StageTracker}.
    */
-  private static final List<String> PAUSED_KINDS =
+  private static final List<String> UNATTENDED_KINDS =
       List.of("saga", "service", "job", "outbox", "outbox-workers");
 
   final CallEnvironment environment;
   final String kind;
   final String name;
   final Turns turns;
-  private final Permits<Call<?>> permits;
-  private boolean wasLimitHalved;
+  private final CallLimit limit;
+  private final Lane defaultLane;
+  private final Map<String, Lane> lanes = new LinkedHashMap<>();
   private final Gauges.Part open;
   private final Gauges.Part waiting;
 
   /** The unfinished calls of each item. Only the first is open or waits for a permit. */
   private final Map<String, SequencedSet<Call<?>>> byItem = new LinkedHashMap<>();
 
-  private final WaitingCalls<Call<?>> awaitingPermit;
   private @Nullable CompletableFuture<Done> available;
   private boolean isTimerSet;
   private final Optional<Pause> pause;
@@ -69,12 +70,20 @@ public final class Runner {
     this.environment = CallEnvironment.INSTANCE.in(system);
     this.kind = kind;
     this.name = name;
-    this.pause = PAUSED_KINDS.contains(kind) ? Optional.of(Pause.of(system)) : Optional.empty();
+    this.pause = isUnattended() ? Optional.of(Pause.of(system)) : Optional.empty();
     this.turns = new Turns(environment, turn);
     this.open = environment.gauges.open(kind, name);
     this.waiting = environment.gauges.waiting(kind, name);
-    this.permits = new Permits<>(limit, environment.clock.nanos());
-    this.awaitingPermit = new WaitingCalls<>(permits);
+    this.limit = limit;
+    this.defaultLane = lane("");
+  }
+
+  boolean isUnattended() {
+    return UNATTENDED_KINDS.contains(kind);
+  }
+
+  private synchronized Lane lane(String action) {
+    return lanes.computeIfAbsent(action, any -> new Lane(limit, environment.clock.nanos()));
   }
 
   /** Returns a node's open and waiting calls of sagas, services, jobs and outboxes. */
@@ -82,7 +91,7 @@ public final class Runner {
     return !system.hasExtension(CallEnvironment.INSTANCE)
         ? List.of()
         : CallEnvironment.INSTANCE.in(system).unfinished().stream()
-            .filter(it -> PAUSED_KINDS.contains(it.kind()))
+            .filter(it -> UNATTENDED_KINDS.contains(it.kind()))
             .toList();
   }
 
@@ -127,7 +136,17 @@ public final class Runner {
   /** Like {@link #call}, for a function that returns a stage. It may block too. */
   public <T extends @Nullable Object> Call<T> callAsync(
       Attempt attempt, Callable<? extends CompletionStage<T>> code) {
-    return submit(new Call<T>(this, attempt, false, steps -> code.call()));
+    return submit(new Call<T>(this, defaultLane, attempt, false, steps -> code.call()));
+  }
+
+  /**
+   * Like {@link #callAsync}, for one of a few actions that can fail independently, such as charges
+   * and refunds. An adaptive limit applies to each action, and a strict one to all together.
+   */
+  public <T extends @Nullable Object> Call<T> callAction(
+      String action, Attempt attempt, Callable<? extends CompletionStage<T>> code) {
+    Lane lane = limit.isStrict() ? defaultLane : lane(action);
+    return submit(new Call<T>(this, lane, attempt, false, steps -> code.call()));
   }
 
   /**
@@ -137,7 +156,11 @@ public final class Runner {
   public <T> Call<T> compute(Attempt attempt, Function<Steps, T> code) {
     return submit(
         new Call<T>(
-            this, attempt, true, steps -> CompletableFuture.completedStage(code.apply(steps))));
+            this,
+            defaultLane,
+            attempt,
+            true,
+            steps -> CompletableFuture.completedStage(code.apply(steps))));
   }
 
   private <T extends @Nullable Object> Call<T> submit(Call<T> call) {
@@ -156,14 +179,14 @@ public final class Runner {
   }
 
   private void awaitPermit(Call<?> call) {
-    awaitingPermit.add(call, call.attempt().number() <= 1);
+    call.lane.waiting.add(call, call.attempt().number() <= 1);
   }
 
   /** Returns whether a call of another item would start at once. */
   public synchronized boolean isAvailable() {
     return !isPaused()
-        && awaitingPermit.isEmpty()
-        && permits.isAvailable(environment.clock.nanos());
+        && defaultLane.waiting.isEmpty()
+        && defaultLane.permits.isAvailable(environment.clock.nanos());
   }
 
   /**
@@ -171,12 +194,12 @@ public final class Runner {
    * CallLimit}.
    */
   public synchronized boolean isNextAProbe() {
-    return permits.isNextAProbe();
+    return defaultLane.permits.isNextAProbe();
   }
 
   /** Returns how many items a caller may fetch at once if {@link #isAvailable} is true. */
   public synchronized int availablePermits() {
-    return Math.max(1, permits.free());
+    return Math.max(1, defaultLane.permits.free());
   }
 
   /** Completes when {@link #isAvailable} is true, for a caller that fetches its items. */
@@ -195,9 +218,7 @@ public final class Runner {
   /** Frees the permit and the item of a call. {@link #dispatch} must follow. */
   synchronized void release(Call<?> call, boolean hasSucceeded) {
     environment.unregister(call);
-    permits.release(call, hasSucceeded, environment.clock.nanos());
-    wasLimitHalved &= permits.isHalved();
-    awaitingPermit.remove(call);
+    call.lane.release(call, hasSucceeded, environment.clock.nanos());
     var calls = Objects.requireNonNull(byItem.get(call.attempt().item()));
     boolean wasFirst = calls.getFirst().equals(call);
     calls.remove(call);
@@ -210,14 +231,12 @@ public final class Runner {
 
   /** Frees the permit of a call without lowering the limit. {@link #release} must follow. */
   synchronized void refused(Call<?> call) {
-    permits.releaseRefused(call);
+    call.lane.permits.releaseRefused(call);
   }
 
   /** Returns whether the limit has newly fallen to half. */
-  synchronized boolean hasLimitHalved() {
-    boolean was = wasLimitHalved;
-    wasLimitHalved = permits.isHalved();
-    return wasLimitHalved && !was;
+  synchronized boolean hasLimitHalved(Lane lane) {
+    return lane.hasLimitHalved();
   }
 
   /** Starts the calls that can start. No other code runs while the lock is held. */
@@ -230,24 +249,41 @@ public final class Runner {
     CompletableFuture<Done> notified = null;
     synchronized (this) {
       long now = environment.clock.nanos();
-      while (!awaitingPermit.isEmpty() && permits.isAvailable(now)) {
-        Call<?> call = awaitingPermit.take();
-        permits.acquire(call, Actors.capped(call.attempt().timeout()).toNanos(), now);
-        turns.add(call);
-      }
-      if (permits.isAvailable(now)) {
+      lanes.values().forEach(lane -> grantPermits(lane, now));
+      if (defaultLane.permits.isAvailable(now)) {
         notified = available;
         available = null;
-      } else if (!isTimerSet && (available != null || !awaitingPermit.isEmpty())) {
-        permits.nanosUntilAvailable(now).ifPresent(this::awaitStraggler);
+      } else if (available != null) {
+        awaitStraggler(defaultLane, now);
       }
-      open.set(permits.open());
-      waiting.set(awaitingPermit.size());
+      updateGauges();
     }
     turns.startNext();
     if (notified != null) {
       notified.complete(Done.done());
     }
+  }
+
+  private void grantPermits(Lane lane, long now) {
+    while (!lane.waiting.isEmpty() && lane.permits.isAvailable(now)) {
+      Call<?> call = lane.waiting.take();
+      lane.permits.acquire(call, Actors.capped(call.attempt().timeout()).toNanos(), now);
+      turns.add(call);
+    }
+    if (!lane.waiting.isEmpty()) {
+      awaitStraggler(lane, now);
+    }
+  }
+
+  private void updateGauges() {
+    int openCalls = 0;
+    int waitingCalls = 0;
+    for (Lane lane : lanes.values()) {
+      openCalls += lane.permits.open();
+      waitingCalls += lane.waiting.size();
+    }
+    open.set(openCalls);
+    waiting.set(waitingCalls);
   }
 
   private boolean isPaused() {
@@ -256,7 +292,7 @@ public final class Runner {
 
   private void dispatchAfterPause() {
     synchronized (this) {
-      waiting.set(awaitingPermit.size());
+      updateGauges();
     }
     if (!awaitsEndOfPause.getAndSet(true)) {
       pause
@@ -270,7 +306,13 @@ public final class Runner {
     }
   }
 
-  private void awaitStraggler(long nanos) {
+  private void awaitStraggler(Lane lane, long now) {
+    if (!isTimerSet) {
+      lane.permits.nanosUntilAvailable(now).ifPresent(this::dispatchAfter);
+    }
+  }
+
+  private void dispatchAfter(long nanos) {
     isTimerSet = true;
     environment.schedule(
         Duration.ofNanos(Math.min(nanos, MAX_TIMER_NANOS)).plusMillis(1),

@@ -10,6 +10,7 @@
  *   <li>Each attempt has a thread, whose MDC names it. In a simulation it blocks in simulated time.
  *   <li>A call is <i>open</i> until its function has returned and its stage has completed. Open
  *       calls are limited, and an item has at most one. Waiting uses none of the timeout.
+ *   <li>A step, job or send also awaits the stages of Troupe that it drops, and fails with them.
  *   <li>The timeout interrupts the thread, but the call stays open, and its real outcome is
  *       reported. A stage is never cancelled: that would hide its outcome and not stop its work.
  *   <li>A call that stays open long after its timeout is <i>abandoned</i>, with an error in the

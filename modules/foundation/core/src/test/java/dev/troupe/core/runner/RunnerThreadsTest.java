@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -35,6 +36,19 @@ class RunnerThreadsTest {
         IntStream.range(0, MORE_THAN_CARRIERS).mapToObj(it -> call(it, code)).toList()) {
       assertThat(call.result()).succeedsWithin(TIMEOUT).isEqualTo(true);
     }
+  }
+
+  @Test
+  void callWaitsForAnotherActionOfItsItem() {
+    var payments = new Runner(kit.system(), "saga", "test", new CallLimit(1, 1, TIMEOUT));
+    var charged = new CompletableFuture<Boolean>();
+    var attempt = new Attempt("order", "pay", 1, TIMEOUT);
+    payments.callAction("charge", attempt, () -> charged);
+
+    assertThat(payments.callAction("refund", attempt, () -> charged).withdraw()).isTrue();
+    var refund = payments.callAction("refund", attempt, () -> charged);
+    charged.complete(true);
+    assertThat(refund.result()).succeedsWithin(TIMEOUT);
   }
 
   @Test

@@ -89,9 +89,10 @@ public final class RecordMachine<S extends Record> {
    */
   public <R> CompletionStage<R> submit(String key, Command<S, R> command) {
     if (key == null || key.isEmpty() || key.length() > MAX_KEY_LENGTH) {
-      return CompletableFuture.failedFuture(
+      var invalid =
           RejectedException.byTroupe(
-              "an idempotency key needs 1 to %d characters".formatted(MAX_KEY_LENGTH)));
+              "an idempotency key needs 1 to %d characters".formatted(MAX_KEY_LENGTH));
+      return Stages.call(() -> CompletableFuture.failedStage(invalid));
     }
     return send(
         command,

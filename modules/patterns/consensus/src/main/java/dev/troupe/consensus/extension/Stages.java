@@ -2,6 +2,7 @@ package dev.troupe.consensus.extension;
 
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.runner.StageTracker;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -11,7 +12,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
-/** Makes the stages that pass between the extensions and the application's code. */
+/**
+ * Makes the stages that pass between the extensions and the application's code, and has the {@link
+ * StageTracker} track them.
+ */
 @API(status = API.Status.INTERNAL)
 public final class Stages {
 
@@ -27,6 +31,11 @@ public final class Stages {
 
   /** Like {@link #call}, for code that withdraws its request once the given future is cancelled. */
   public static <T> CompletionStage<T> cancellable(
+      Function<Future<?>, ? extends CompletionStage<T>> code) {
+    return StageTracker.track(() -> copyOf(code));
+  }
+
+  private static <T> CompletionStage<T> copyOf(
       Function<Future<?>, ? extends CompletionStage<T>> code) {
     var copy = new CompletableFuture<T>();
     CompletableFuture.completedFuture(copy)

@@ -20,6 +20,7 @@ import dev.troupe.core.extension.OpenedQueues;
 import dev.troupe.core.extension.RecordedUses;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.runner.ShutdownDrain;
+import dev.troupe.core.runner.StageTracker;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -150,7 +151,7 @@ public final class CoordinationService implements Extension {
     var call = new LockedCall(this, name);
     CompletionStage<T> result = Stages.call(() -> call.run(timeout, work));
     result.whenComplete((value, failure) -> call.withdraw());
-    return result;
+    return StageTracker.track(() -> result); // The listener above has ended its tracking.
   }
 
   /**

@@ -21,6 +21,7 @@ import dev.troupe.core.extension.Ownership;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.monitoring.Monitoring;
+import dev.troupe.core.runner.DroppedStageCheck;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.text.Texts;
 import java.time.Duration;
@@ -285,9 +286,10 @@ public final class JobQueue<T> {
   }
 
   /**
-   * Starts a worker, whose function may block. If it throws, the job is retried with backoff,
-   * unless it threw its own {@link RejectedException}. A job whose payload this node cannot read is
-   * left to other workers.
+   * Starts a worker, whose function may block. It must await any stage that it gets, with {@code
+   * toCompletableFuture().get()}. If it throws, the job is retried with backoff, unless it threw
+   * its own {@link RejectedException}. A job whose payload this node cannot read is left to other
+   * workers.
    *
    * <p>The function is interrupted at the timeout. The worker keeps its claim until the call has
    * ended, and a late success completes the job.
@@ -299,6 +301,7 @@ public final class JobQueue<T> {
    * @return stops the worker once its running jobs have ended
    */
   public Cancellable handle(Procedure<Attempt<T>> work) {
+    DroppedStageCheck.check(service.protocol().system(), "the queue '%s'".formatted(name), work);
     return start(
         worker,
         (attempt, claim) ->

@@ -21,7 +21,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** Has one runner for each service, and one for each step with its compensation. Thread-safe. */
+/**
+ * Has one runner for each service, and one for each step with its compensation. So a compensation
+ * waits for the open call of its step, even if each has its own limit. Thread-safe.
+ */
 final class StepRunners {
   private record Service(NodeCalls.Service code, Runner runner) {}
 
@@ -62,7 +65,8 @@ final class StepRunners {
             it.saga().facts().find(LocalStep.TRACE));
     var call =
         it.action().request() instanceof LocalStep.Call function
-            ? runnerOfStep(it).callAsync(attempt, () -> function.code().call(system, it))
+            ? runnerOfStep(it)
+                .callAction(it.action().what(), attempt, () -> function.code().call(system, it))
             : callService(request, attempt);
     return logged(call, it.saga().id().toString(), request);
   }
@@ -80,7 +84,8 @@ final class StepRunners {
     Service service = Objects.requireNonNull(services.get(request.participant()));
     return service
         .runner()
-        .callAsync(
+        .callAction(
+            request.what(),
             attempt,
             () ->
                 service

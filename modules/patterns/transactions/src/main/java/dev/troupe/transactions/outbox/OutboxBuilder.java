@@ -5,6 +5,7 @@ import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.runner.DroppedStageCheck;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.placement.Workers;
 import java.time.Duration;
@@ -133,10 +134,12 @@ public final class OutboxBuilder<P> {
   /**
    * Starts the outbox, which calls the handler at least once per message, in order per key. The
    * handler may block, and must be thread-safe: it is called for {@code
-   * troupe.outbox.max-in-flight} keys at once. A {@link RejectedException} dead-letters the
-   * message; other failures are retried.
+   * troupe.outbox.max-in-flight} keys at once. It must await any stage that it gets, with {@code
+   * toCompletableFuture().get()}. A {@link RejectedException} dead-letters the message; other
+   * failures are retried.
    */
   public Outbox handle(Procedure2<Message, P> handler) {
+    DroppedStageCheck.check(placement.system(), "the outbox '%s'".formatted(name), handler);
     Sink sink =
         (message, deadline) ->
             Callbacks.stage(

@@ -71,12 +71,13 @@ public record SagaDefinition(
     refuse(
         before && step.undo().isEmpty() && !step.leavesNothing(),
         "%s: '%s' may have to be compensated: add compensatedBy (on a Step, undoneBy) or"
-            + " leavingNothing, or make it the pivot",
+            + " leavingNothing, or make it the pivot. In compensatedBy, await any stage with"
+            + " toCompletableFuture().get()",
         name,
         step.name());
     refuse(
         !before && step.undo().isPresent(),
-        "%s: '%s' is never compensated, because it is not before the pivot: remove undoneBy",
+        "%s: '%s' is never compensated, because it is not before the pivot: remove its compensation",
         name,
         step.name());
     refuse(

@@ -75,35 +75,38 @@ public final class FlowStep<T, R> {
 
   /**
    * Sets the compensation of a function. It has the step's retry policy and timeout, and starts
-   * only when the step's call has ended.
+   * only when the step's call has ended. It must await any stage that it gets, with {@code
+   * toCompletableFuture().get()}.
    *
    * @param compensation receives the step's result. That is empty if the step has none, or if its
    *     last attempt failed. The callee may then have performed it, or may yet do so: find and
    *     block it by {@link SagaContext#stepId}
    */
   public FlowStep<T, R> compensatedBy(Procedure2<SagaContext<T>, Optional<R>> compensation) {
-    return compensation(
+    SagaFlow.Code<T> code =
         it -> {
           compensation.apply(it, it.ownResult(type));
           return CompletableFuture.completedStage(CallOutcome.done(Facts.NONE));
-        });
+        };
+    return compensation(flow.blocking(compensation, code, Void.class));
   }
 
   /** Like {@link #compensatedBy}, for a compensation that returns a stage. */
   public FlowStep<T, R> undoneBy(
       BiFunction<SagaContext<T>, Optional<R>, CompletionStage<?>> compensation) {
-    return compensation(
+    SagaFlow.Code<T> code =
         it ->
             compensation
                 .apply(it, it.ownResult(type))
-                .thenApply(any -> CallOutcome.done(Facts.NONE)));
+                .thenApply(any -> CallOutcome.done(Facts.NONE));
+    return compensation(flow.code(code, false, Void.class));
   }
 
-  private FlowStep<T, R> compensation(SagaFlow.Code<T> code) {
+  private FlowStep<T, R> compensation(LocalStep.Call code) {
     require(
         step.participant().equals(LocalStep.CALLS),
         "is not a function: use Step.undoneBy for a participant");
-    step = step.undoneBy("undo " + name(), flow.code(code, false, Void.class));
+    step = step.undoneBy("undo " + name(), code);
     return this;
   }
 
@@ -138,8 +141,8 @@ public final class FlowStep<T, R> {
   }
 
   /**
-   * Limits the open calls of this function and its compensation on each node, instead of {@code
-   * troupe.saga.concurrency}. Further sagas wait, which uses no attempt and no timeout.
+   * Limits the open calls of this function and its compensation together on each node, instead of
+   * {@code troupe.saga.concurrency}. Further sagas wait, which uses no attempt and no timeout.
    */
   public FlowStep<T, R> withConcurrency(int calls) {
     require(calls > 0, "has the concurrency %d: use 1 or more".formatted(calls));

@@ -4,6 +4,7 @@ import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.runner.StageTracker;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
@@ -154,7 +155,7 @@ record ParkedSagas(Placement placement, String name, String operator) implements
   }
 
   private <R> CompletionStage<R> call(Function<Resender, CompletionStage<R>> requests) {
-    return Resender.call(placement, "saga-" + name, requests);
+    return StageTracker.track(() -> Resender.call(placement, "saga-" + name, requests));
   }
 
   private OutcomeUnknownException unknown() {

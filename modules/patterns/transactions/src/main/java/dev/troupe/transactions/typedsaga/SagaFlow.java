@@ -7,6 +7,7 @@ import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.LocalStep.Wait;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Step;
+import java.io.Serializable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -79,31 +80,39 @@ public final class SagaFlow<T> {
       String step,
       Class<R> result,
       org.apache.pekko.japi.function.Function<SagaContext<T>, R> function) {
-    return add(
+    return addBlocking(
         result,
         step,
+        function,
         it -> CompletableFuture.completedStage(it.outcome(result, function.apply(it))));
   }
 
-  /** Adds a function without a result. */
+  /**
+   * Adds a function without a result, which returns once its effect is durable. It must await any
+   * stage that it gets, with {@code toCompletableFuture().get()}.
+   */
   public FlowStep<T, Void> step(String step, Procedure<SagaContext<T>> function) {
-    return step(
-        step,
+    return addBlocking(
         Void.class,
+        step,
+        function,
         it -> {
           function.apply(it);
-          return null;
+          return CompletableFuture.completedStage(it.outcome(Void.class, null));
         });
   }
 
-  /** Adds a function whose stage completes with the step's result once its effect is durable. */
+  /**
+   * Like {@code step}, for a function whose stage completes with the step's result. Prefer {@code
+   * step}, and await the stage in it.
+   */
   public <R> FlowStep<T, R> call(
       String step, Class<R> result, Function<SagaContext<T>, CompletionStage<R>> function) {
     return add(
         result, step, it -> function.apply(it).thenApply(value -> it.outcome(result, value)));
   }
 
-  /** Adds a function that returns a stage, and has no result. */
+  /** Like {@link #call}, without a result. */
   public FlowStep<T, Void> run(String step, Function<SagaContext<T>, CompletionStage<?>> function) {
     return call(step, Void.class, it -> function.apply(it).thenApply(any -> null));
   }
@@ -317,6 +326,17 @@ public final class SagaFlow<T> {
         isCondition,
         OptionalInt.empty(),
         result);
+  }
+
+  /** Returns code that calls this blocking function of the application. */
+  LocalStep.Call blocking(Serializable function, Code<T> caller, Class<?> result) {
+    var code = new BlockingCode(function, code(caller, false, result).code());
+    return new LocalStep.Call(code, false, OptionalInt.empty(), result);
+  }
+
+  private <R> FlowStep<T, R> addBlocking(
+      Class<R> result, String step, Serializable function, Code<T> caller) {
+    return add(result, Step.of(step, LocalStep.CALLS, step, blocking(function, caller, result)));
   }
 
   private <R> FlowStep<T, R> add(Class<R> result, String step, Code<T> function) {

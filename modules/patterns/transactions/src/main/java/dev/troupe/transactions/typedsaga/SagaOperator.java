@@ -9,6 +9,7 @@ import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.text.Texts;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
@@ -24,7 +25,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import org.apache.pekko.Done;
-import dev.troupe.text.Texts;
 import org.apiguardian.api.API;
 
 /** What the live page and the command do with sagas, without knowing the application's types. */

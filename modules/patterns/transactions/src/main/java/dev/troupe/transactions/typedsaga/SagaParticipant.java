@@ -10,6 +10,7 @@ import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RecordedUses;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.runner.StageTracker;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.text.Texts;
@@ -157,7 +158,8 @@ public final class SagaParticipant<T, S> {
   }
 
   private <R> CompletionStage<R> call(Function<Resender, CompletionStage<R>> requests) {
-    return Resender.call(built.placement, Participant.key(built.name).name(), requests);
+    return StageTracker.track(
+        () -> Resender.call(built.placement, Participant.key(built.name).name(), requests));
   }
 
   /** Returns the state of a key. Fails with {@link UnavailableException} after a minute. */

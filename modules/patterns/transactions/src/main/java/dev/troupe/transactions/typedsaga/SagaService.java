@@ -1,12 +1,11 @@
 package dev.troupe.transactions.typedsaga;
 
-import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.runner.DroppedStageCheck;
 import dev.troupe.transactions.calls.NodeCalls;
 import dev.troupe.transactions.saga.Participant;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.japi.function.Procedure2;
@@ -37,15 +36,11 @@ public interface SagaService<T> {
   }
 
   /**
-   * Returns a service whose function returns when its effect is durable. It may block and throw.
+   * Returns a service whose function returns when its effect is durable. It may block and throw. It
+   * must await any stage that it gets, with {@code toCompletableFuture().get()}.
    */
   static <T> SagaService<T> blocking(Procedure2<Call, T> function) {
-    return (call, data) ->
-        Callbacks.stage(
-            () -> {
-              function.apply(call, data);
-              return CompletableFuture.completedStage(call);
-            });
+    return new BlockingService<>(function);
   }
 
   /**
@@ -65,6 +60,9 @@ public interface SagaService<T> {
       Class<T> type,
       OptionalInt concurrency,
       SagaService<T> service) {
+    if (service instanceof BlockingService<T> it) {
+      DroppedStageCheck.check(system, "the service '%s'".formatted(name), it.function());
+    }
     var json = JsonValues.of(system, type);
     calls.register(
         name,

@@ -9,6 +9,7 @@ import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.runner.StageTracker;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.placement.Placement;
@@ -72,7 +73,7 @@ public final class Sagas<T> {
   }
 
   private <R> CompletionStage<R> call(Function<Resender, CompletionStage<R>> requests) {
-    return Resender.call(placement, "saga-" + name, requests);
+    return StageTracker.track(() -> Resender.call(placement, "saga-" + name, requests));
   }
 
   /**
@@ -82,18 +83,25 @@ public final class Sagas<T> {
    *     OutcomeUnknownException} after the timeout, which does not stop the saga
    */
   public CompletionStage<Saga.Standing> run(String key, T data, Duration timeout) {
+    // A step that drops this stage awaits only the start, which therefore needs its own reply.
+    boolean awaits = starts.mayAwait() && StageTracker.currentItem().isEmpty();
     var deadline = Deadline.in(placement.system(), Resender.bounded(timeout));
-    var request =
-        new SagaStarts.Request<>(key, data, Optional.empty(), deadline, starts.mayAwait());
+    var request = new SagaStarts.Request<>(key, data, Optional.empty(), deadline, awaits);
+    return StageTracker.trackUntilReleased(release -> run(request, release));
+  }
+
+  private CompletionStage<Saga.Standing> run(SagaStarts.Request<T> request, Runnable onStarted) {
     return call(
         it ->
             starts
                 .start(it, request)
                 .thenCompose(
-                    reply ->
-                        reply instanceof Saga.Standing saga && hasOutcome(saga)
-                            ? CompletableFuture.completedStage(saga)
-                            : await(it, key, deadline)));
+                    reply -> {
+                      onStarted.run();
+                      return reply instanceof Saga.Standing saga && hasOutcome(saga)
+                          ? CompletableFuture.completedStage(saga)
+                          : await(it, request.key(), request.deadline());
+                    }));
   }
 
   /**
@@ -204,11 +212,22 @@ public final class Sagas<T> {
    *     such signal, and with {@link OutcomeUnknownException} after a minute
    */
   public <V> CompletionStage<Signal.Delivery> signal(String key, Signal<V> signal, V value) {
-    return call(
+    return callUntrackedInOwnStep(
+        key,
         actor -> {
           var sender = sender(actor, key, signal, value);
           return sender.inTurn(sender::send);
         });
+  }
+
+  /** A signal can wait for its saga's next round, so a step of that saga must not wait for it. */
+  private <R> CompletionStage<R> callUntrackedInOwnStep(
+      String key, Function<Resender, CompletionStage<R>> requests) {
+    boolean isOwnStep =
+        StageTracker.currentItem()
+            .filter(it -> it.startsWith(name + ":" + key + "/1/"))
+            .isPresent();
+    return isOwnStep ? Resender.call(placement, "saga-" + name, requests) : call(requests);
   }
 
   private <V> SignalSender<V> sender(Resender actor, String key, Signal<V> signal, V value) {

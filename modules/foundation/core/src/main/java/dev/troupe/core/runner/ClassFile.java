@@ -1,0 +1,126 @@
+package dev.troupe.core.runner;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Reads which methods the code of a class calls; see chapter 4 of the JVM specification. Unlike a
+ * bytecode library, it accepts the class files of any later JDK.
+ */
+final class ClassFile {
+  /** A method, with the JVM's notation for its class and its type. */
+  record Method(String owner, String name, String descriptor) {
+    /** Returns the returned class; empty for void, a primitive type or an array. */
+    String returned() {
+      int start = descriptor.indexOf(")L");
+      return start < 0 ? "" : descriptor.substring(start + 2, descriptor.length() - 1);
+    }
+  }
+
+  record Invocation(Method method, boolean dropsResult) {}
+
+  private record MethodRef(int owner, int nameAndType) {}
+
+  private record NameAndType(int name, int descriptor) {}
+
+  @SuppressWarnings("ArrayRecordComponent") // It is private, and never compared.
+  private record Body(Method method, byte[] code) {}
+
+  private static final int POP = 0x57;
+  private static final int INVOKEVIRTUAL = 0xb6;
+  private static final int INVOKEINTERFACE = 0xb9;
+
+  private final DataInputStream in;
+  private final Object[] constants;
+  private final List<Body> bodies = new ArrayList<>();
+
+  ClassFile(byte[] bytes) throws IOException {
+    in = new DataInputStream(new ByteArrayInputStream(bytes));
+    in.skipNBytes(8); // magic number and version
+    constants = new Object[u2()];
+    readConstants();
+    in.skipNBytes(2); // access flags
+    String name = className(u2());
+    in.skipNBytes(2); // superclass
+    in.skipNBytes(2L * u2()); // interfaces
+    readMembers(name); // fields
+    readMembers(name); // methods
+  }
+
+  /** Returns the calls that these methods make, in the order of their code. */
+  List<Invocation> invocationsIn(Predicate<Method> methods) {
+    return bodies.stream()
+        .filter(it -> methods.test(it.method()))
+        .flatMap(it -> invocations(it.code()).stream())
+        .toList();
+  }
+
+  /** An invocation is recognized by its opcode together with a valid reference to a method. */
+  private List<Invocation> invocations(byte[] code) {
+    var found = new ArrayList<Invocation>();
+    for (int at = 0; at + 2 < code.length; at++) {
+      int opcode = Byte.toUnsignedInt(code[at]);
+      int index = Byte.toUnsignedInt(code[at + 1]) << 8 | Byte.toUnsignedInt(code[at + 2]);
+      int next = at + (opcode == INVOKEINTERFACE ? 5 : 3);
+      boolean invokes = opcode >= INVOKEVIRTUAL && opcode <= INVOKEINTERFACE && next < code.length;
+      if (invokes && index < constants.length && constants[index] instanceof MethodRef target) {
+        var type = (NameAndType) constants[target.nameAndType()];
+        var method =
+            new Method(className(target.owner()), text(type.name()), text(type.descriptor()));
+        found.add(new Invocation(method, code[next] == POP));
+      }
+    }
+    return found;
+  }
+
+  private void readConstants() throws IOException {
+    for (int i = 1; i < constants.length; i++) {
+      int tag = in.readUnsignedByte();
+      switch (tag) {
+        case 1 -> constants[i] = in.readUTF();
+        case 7 -> constants[i] = u2(); // a class, by the index of its name
+        case 10, 11 -> constants[i] = new MethodRef(u2(), u2());
+        case 12 -> constants[i] = new NameAndType(u2(), u2());
+        case 5, 6 -> constants[i++] = in.readLong(); // A long or a double takes two entries.
+        case 8, 16, 19, 20 -> in.skipNBytes(2);
+        case 15 -> in.skipNBytes(3);
+        case 3, 4, 9, 17, 18 -> in.skipNBytes(4);
+        default -> throw new IOException("Unknown constant pool tag " + tag);
+      }
+    }
+  }
+
+  private void readMembers(String owner) throws IOException {
+    for (int members = u2(); members > 0; members--) {
+      in.skipNBytes(2); // access flags
+      var member = new Method(owner, text(u2()), text(u2()));
+      for (int attributes = u2(); attributes > 0; attributes--) {
+        boolean isCode = text(u2()).equals("Code");
+        int left = in.readInt();
+        if (isCode) {
+          in.skipNBytes(4); // sizes of the stack and the local variables
+          byte[] code = in.readNBytes(in.readInt());
+          bodies.add(new Body(member, code));
+          left -= 8 + code.length;
+        }
+        in.skipNBytes(left);
+      }
+    }
+  }
+
+  private int u2() throws IOException {
+    return in.readUnsignedShort();
+  }
+
+  private String text(int index) {
+    return (String) constants[index];
+  }
+
+  private String className(int index) {
+    return text((Integer) constants[index]);
+  }
+}

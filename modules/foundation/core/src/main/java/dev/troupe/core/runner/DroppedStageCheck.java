@@ -1,0 +1,131 @@
+package dev.troupe.core.runner;
+
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.monitoring.Monitoring;
+import dev.troupe.core.runner.ClassFile.Invocation;
+import dev.troupe.core.runner.ClassFile.Method;
+import dev.troupe.core.settings.Keys;
+import java.io.IOException;
+import java.io.Serializable;
+import java.lang.invoke.SerializedLambda;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a call whose stage a blocking function drops, when that function is registered. Pekko's
+ * function types are serializable, so a lambda reveals the method that implements it. Only the
+ * bytecode of that method is read, not of those that it calls.
+ */
+@API(status = API.Status.INTERNAL)
+public final class DroppedStageCheck {
+  private static final String SETTING = "troupe.calls.dropped-stages";
+  private static final String ADVICE =
+      "Await it, as with toCompletableFuture().get(). To let it run in the background, handle its failure with whenComplete";
+  private static final List<String> STAGES =
+      List.of(
+          "java.util.concurrent.CompletionStage",
+          "java.util.concurrent.Future",
+          "scala.concurrent.Future",
+          "org.reactivestreams.Publisher");
+
+  /** The methods of a stage that show its failure to the code. */
+  private static final Pattern OBSERVERS =
+      Pattern.compile("get|join|onComplete|(whenComplete|handle|exceptionally|recover).*");
+
+  private final Serializable function;
+  private final ClassLoader loader;
+
+  private DroppedStageCheck(Serializable function) {
+    this.function = function;
+    this.loader = function.getClass().getClassLoader();
+  }
+
+  /**
+   * Logs a warning if the function drops a stage.
+   *
+   * @param subject such as "the queue 'mail'"
+   * @throws IllegalArgumentException instead, if the settings say so
+   */
+  public static void check(ActorSystem<?> system, String subject, Serializable function) {
+    String reaction = new Keys(system.settings().config()).choice(SETTING, "warn", "reject");
+    Optional<String> dropped = droppedBy(function);
+    if (dropped.isEmpty()) {
+      return;
+    }
+
+    String problem =
+        "The function of %s drops the stage that %s returns, and so does not see its failure"
+            .formatted(subject, dropped.get());
+    if (reaction.equals("reject")) {
+      throw new IllegalArgumentException(
+          "%s. %s. To only log this, set %s = warn".formatted(problem, ADVICE, SETTING));
+    }
+    Monitoring.get(system).emit("stage-dropped", "problem", problem, "advice", ADVICE);
+  }
+
+  /**
+   * Names a method whose stage is dropped. Code that cannot be read, such as a mock's, has none.
+   */
+  static Optional<String> droppedBy(Serializable function) {
+    Optional<Method> found =
+        Callbacks.call(new DroppedStageCheck(function)::find, unreadable -> Optional.empty());
+    return found.map(it -> it.owner().replace('/', '.') + "." + it.name());
+  }
+
+  private Optional<Method> find() throws IOException, ReflectiveOperationException {
+    Class<?> type = function.getClass();
+    if (!type.isSynthetic()) {
+      return findIn(type.getName().replace('.', '/'), it -> it.name().equals("apply"));
+    }
+
+    var writeReplace = type.getDeclaredMethod("writeReplace");
+    writeReplace.setAccessible(true);
+    var lambda = (SerializedLambda) writeReplace.invoke(function);
+    var target =
+        new Method(
+            lambda.getImplClass(), lambda.getImplMethodName(), lambda.getImplMethodSignature());
+    return isStage(target.returned())
+        ? Optional.of(target)
+        : findIn(target.owner(), target::equals);
+  }
+
+  private Optional<Method> findIn(String owner, Predicate<Method> methods) throws IOException {
+    try (var file = loader.getResourceAsStream(owner + ".class")) {
+      return file == null
+          ? Optional.empty()
+          : firstDropped(new ClassFile(file.readAllBytes()).invocationsIn(methods));
+    }
+  }
+
+  /** Code that observes a stage may drop a derived one, as in {@code f.thenRun(log); f.get()}. */
+  private Optional<Method> firstDropped(List<Invocation> calls) {
+    boolean observes =
+        calls.stream()
+            .map(Invocation::method)
+            .anyMatch(it -> OBSERVERS.matcher(it.name()).matches() && isStage(it.owner()));
+    return calls.stream()
+        .filter(Invocation::dropsResult)
+        .map(Invocation::method)
+        .filter(it -> isStage(it.returned()) && !(observes && isStage(it.owner())))
+        .findFirst();
+  }
+
+  private boolean isStage(String type) {
+    return !type.isEmpty()
+        && Callbacks.call(
+            () -> isStage(Class.forName(type.replace('/', '.'), false, loader)), missing -> false);
+  }
+
+  private static boolean isStage(@Nullable Class<?> type) {
+    return type != null
+        && (STAGES.contains(type.getName())
+            || isStage(type.getSuperclass())
+            || Stream.of(type.getInterfaces()).anyMatch(DroppedStageCheck::isStage));
+  }
+}

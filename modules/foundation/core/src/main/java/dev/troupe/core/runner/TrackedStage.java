@@ -1,0 +1,162 @@
+package dev.troupe.core.runner;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member of a {@link StageFamily}. Each method through which code can see a failure releases the
+ * family. So does {@link #toCompletableFuture}, by which other stages adopt this one.
+ */
+final class TrackedStage<T> extends CompletableFuture<T> {
+  private final StageFamily family;
+
+  /** The request's own future; null in a derived stage. */
+  private final @Nullable CompletableFuture<T> request;
+
+  private TrackedStage(StageFamily family, @Nullable CompletableFuture<T> request) {
+    this.family = family;
+    this.request = request;
+  }
+
+  /** Returns the first member of a family. */
+  static <T> CompletionStage<T> of(CompletableFuture<T> request, StageFamily family) {
+    var stage = new TrackedStage<>(family, request);
+    stage.mirror(request);
+    family.add(stage);
+    return stage;
+  }
+
+  /** Works in both directions, because completing the future of a request withdraws it. */
+  @SuppressWarnings("FutureReturnValueIgnored") // Completing a future cannot fail.
+  private void mirror(CompletableFuture<T> other) {
+    other.handle(completing(this));
+    super.handle(completing(other));
+  }
+
+  private static <T> BiFunction<T, Throwable, Boolean> completing(CompletableFuture<T> target) {
+    return (value, failure) ->
+        failure == null ? target.complete(value) : target.completeExceptionally(failure);
+  }
+
+  /** Releases the family, and returns an ordinary stage with the same outcome. */
+  private CompletionStage<T> untracked() {
+    family.release();
+    return request == null ? copy() : request;
+  }
+
+  @Override
+  public <U> CompletableFuture<U> newIncompleteFuture() {
+    if (!family.tracks(this)) {
+      return new CompletableFuture<>();
+    }
+    var derived = new TrackedStage<U>(family, null);
+    family.add(derived);
+    return derived;
+  }
+
+  @Override
+  public CompletableFuture<T> toCompletableFuture() {
+    family.release();
+    return request == null ? this : request;
+  }
+
+  @Override
+  public boolean cancel(boolean mayInterrupt) {
+    family.release();
+    return super.cancel(mayInterrupt);
+  }
+
+  @Override
+  public T get() throws InterruptedException, ExecutionException {
+    family.release();
+    return super.get();
+  }
+
+  @Override
+  public T get(long timeout, TimeUnit unit)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    family.release();
+    return super.get(timeout, unit);
+  }
+
+  @Override
+  public T join() {
+    family.release();
+    return super.join();
+  }
+
+  @Override
+  public CompletableFuture<T> whenComplete(BiConsumer<? super T, ? super Throwable> handler) {
+    return untracked().whenComplete(handler).toCompletableFuture();
+  }
+
+  @Override
+  public CompletableFuture<T> whenCompleteAsync(BiConsumer<? super T, ? super Throwable> handler) {
+    return untracked().whenCompleteAsync(handler).toCompletableFuture();
+  }
+
+  @Override
+  public CompletableFuture<T> whenCompleteAsync(
+      BiConsumer<? super T, ? super Throwable> handler, Executor executor) {
+    return untracked().whenCompleteAsync(handler, executor).toCompletableFuture();
+  }
+
+  @Override
+  public <U> CompletableFuture<U> handle(BiFunction<? super T, Throwable, ? extends U> handler) {
+    return untracked().<U>handle(handler).toCompletableFuture();
+  }
+
+  @Override
+  public <U> CompletableFuture<U> handleAsync(
+      BiFunction<? super T, Throwable, ? extends U> handler) {
+    return untracked().<U>handleAsync(handler).toCompletableFuture();
+  }
+
+  @Override
+  public <U> CompletableFuture<U> handleAsync(
+      BiFunction<? super T, Throwable, ? extends U> handler, Executor executor) {
+    return untracked().<U>handleAsync(handler, executor).toCompletableFuture();
+  }
+
+  @Override
+  public CompletableFuture<T> exceptionally(Function<Throwable, ? extends T> handler) {
+    return untracked().exceptionally(handler).toCompletableFuture();
+  }
+
+  @Override
+  public CompletableFuture<T> exceptionallyAsync(Function<Throwable, ? extends T> handler) {
+    return untracked().exceptionallyAsync(handler).toCompletableFuture();
+  }
+
+  @Override
+  public CompletableFuture<T> exceptionallyAsync(
+      Function<Throwable, ? extends T> handler, Executor executor) {
+    return untracked().exceptionallyAsync(handler, executor).toCompletableFuture();
+  }
+
+  @Override
+  public CompletableFuture<T> exceptionallyCompose(
+      Function<Throwable, ? extends CompletionStage<T>> handler) {
+    return untracked().exceptionallyCompose(handler).toCompletableFuture();
+  }
+
+  @Override
+  public CompletableFuture<T> exceptionallyComposeAsync(
+      Function<Throwable, ? extends CompletionStage<T>> handler) {
+    return untracked().exceptionallyComposeAsync(handler).toCompletableFuture();
+  }
+
+  @Override
+  public CompletableFuture<T> exceptionallyComposeAsync(
+      Function<Throwable, ? extends CompletionStage<T>> handler, Executor executor) {
+    return untracked().exceptionallyComposeAsync(handler, executor).toCompletableFuture();
+  }
+}

@@ -1,0 +1,74 @@
+package dev.troupe.core.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.japi.function.Procedure;
+import org.junit.jupiter.api.Test;
+
+@SuppressWarnings("FutureReturnValueIgnored") // That mistake is the subject.
+class DroppedStageCheckTest {
+  interface Client {
+    CompletionStage<String> post();
+
+    FutureTask<String> send();
+
+    scala.concurrent.Future<String> ask();
+
+    String read();
+  }
+
+  private static Optional<String> dropped(Procedure<Client> function) {
+    return DroppedStageCheck.droppedBy(function).map(it -> it.replaceAll(".*\\.", ""));
+  }
+
+  private static void postAndRead(Client client) {
+    client.post();
+    client.read();
+  }
+
+  @Test
+  void findsTheStageOfALambda() {
+    assertThat(dropped(it -> it.post())).contains("post");
+    assertThat(dropped(it -> it.send())).contains("send");
+    assertThat(dropped(it -> it.ask())).contains("ask");
+    assertThat(dropped(it -> it.post().thenApply(String::length))).contains("thenApply");
+    assertThat(dropped(it -> it.post().toCompletableFuture())).contains("toCompletableFuture");
+    assertThat(dropped(it -> CompletableFuture.runAsync(it::read))).contains("runAsync");
+  }
+
+  @Test
+  void findsTheStageOfAMethodReferenceOrAClass() {
+    class Poster implements Procedure<Client> {
+      @Override
+      public void apply(Client client) throws Exception {
+        client.post();
+        client.send().get();
+      }
+    }
+
+    assertThat(dropped(Client::post)).contains("post");
+    assertThat(dropped(DroppedStageCheckTest::postAndRead)).contains("post");
+    assertThat(dropped(new Poster())).contains("post");
+  }
+
+  @Test
+  void acceptsCodeThatAwaitsOrHandlesItsStage() {
+    Procedure<Client> withTimeout =
+        it -> {
+          var reply = it.post().toCompletableFuture();
+          reply.orTimeout(30, TimeUnit.SECONDS);
+          reply.join();
+        };
+
+    assertThat(dropped(withTimeout)).isEmpty();
+    assertThat(dropped(Client::read)).isEmpty();
+    assertThat(dropped(it -> it.post().toCompletableFuture().get())).isEmpty();
+    assertThat(dropped(it -> it.post().whenComplete((reply, failure) -> {}))).isEmpty();
+    assertThat(dropped(it -> it.post().exceptionally(Throwable::getMessage))).isEmpty();
+  }
+}

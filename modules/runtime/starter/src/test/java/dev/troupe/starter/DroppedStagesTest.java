@@ -1,0 +1,332 @@
+package dev.troupe.starter;
+
+import static dev.troupe.transactions.saga.SagaStatus.COMPENSATED;
+import static dev.troupe.transactions.saga.SagaStatus.COMPENSATING;
+import static dev.troupe.transactions.saga.SagaStatus.COMPLETED;
+import static dev.troupe.transactions.saga.SagaStatus.RUNNING;
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static java.util.concurrent.CompletableFuture.completedStage;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.replication.Replication;
+import dev.troupe.resilience.Resilience;
+import dev.troupe.simulation.Simulation;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.typedsaga.SagaFlow;
+import dev.troupe.transactions.typedsaga.SagaParticipant;
+import dev.troupe.transactions.typedsaga.SagaService;
+import dev.troupe.transactions.typedsaga.Sagas;
+import dev.troupe.transactions.typedsaga.Signal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Functions that drop a stage, on a node that only warns of them, as in production. */
+@Tag("slow")
+class DroppedStagesTest {
+  private static final String SETTINGS =
+      """
+      include required(classpath("troupe.conf"))
+      troupe.voters = [n1]
+      troupe.cluster-journal.nodes = [n1]
+      troupe.store { nodes = [n1], replication-factor = 1 }
+      troupe.calls.dropped-stages = warn
+      """;
+
+  private final Simulation sim =
+      Simulation.seeded(1).config(SETTINGS).nodes(1, node -> Behaviors.empty()).start();
+  private final SagaFlow<Long> flow = new SagaFlow<>("order", 1, Long.class);
+  private final List<String> calls = new ArrayList<>();
+  private ActorSystem<?> system;
+  private SagaParticipant<Long, Long> wallet;
+
+  @BeforeEach
+  void startWallet() {
+    sim.node("n1").call("test", it -> system = it);
+    sim.eventually(ofMinutes(1), "a cluster", sim.cluster()::isWhole).runFor(ofSeconds(10));
+    wallet =
+        onNode(
+            () ->
+                Transactions.get(system)
+                    .participant("wallet", Long.class, Long.class)
+                    .statePer(cents -> "ada", 100L)
+                    .action("debit", DroppedStagesTest::debited)
+                    .start());
+  }
+
+  @AfterEach
+  void close() {
+    sim.close();
+  }
+
+  private static long debited(long balance, long cents) {
+    if (cents > balance) {
+      throw new RejectedException("insufficient funds");
+    }
+    return balance - cents;
+  }
+
+  private CompletionStage<Done> overdraw() {
+    calls.add("debit");
+    return wallet.perform("key", "debit", 900L);
+  }
+
+  private static CompletionStage<String> post(Object request) {
+    return CompletableFuture.failedStage(new IOException("status 503 for " + request));
+  }
+
+  private <T> T await(Supplier<CompletionStage<T>> request) {
+    var sent = new CompletableFuture<ActorSystem<?>>();
+    var reply = sent.thenCompose(any -> request.get());
+    sim.node("n1").call("test", sent::complete);
+    sim.eventually(ofMinutes(1), "a reply", reply::isDone);
+    return reply.join();
+  }
+
+  private <T> T onNode(Supplier<T> code) {
+    return await(() -> completedStage(code.get()));
+  }
+
+  private SagaStatus statusAfter(Duration time) {
+    var orders = onNode(() -> Transactions.get(system).sagas(flow));
+    await(() -> orders.start("o1", 1L));
+    sim.runFor(time);
+    return await(() -> orders.find("o1")).orElseThrow().status();
+  }
+
+  private Sagas<Long> sleepers() {
+    var child = new SagaFlow<>("child", 1, Long.class);
+    child.sleep("wait", ofDays(1));
+    return onNode(() -> Transactions.get(system).sagas(child));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"participant", "derived", "enqueue", "lock", "guarded", "store", "start", "run"})
+  void stepThatDropsAFailingStageIsRetried(String request) {
+    var children = sleepers();
+    var coordination = onNode(() -> CoordinationService.get(system));
+    var store = onNode(() -> Replication.get(system).store("carts", String.class));
+    Supplier<CompletionStage<?>> failing =
+        () ->
+            switch (request) {
+              case "participant" -> overdraw();
+              case "derived" -> wallet.state("ada").thenCompose(it -> post(it)).thenApply(it -> 1);
+              case "enqueue" -> coordination.jobQueue("jobs", String.class).enqueue("", "no key");
+              case "lock" -> coordination.withLock("lock", ofSeconds(5), it -> post("lock"));
+              case "guarded" -> Resilience.get(system).call("bank", ofSeconds(1), it -> post(""));
+              case "store" -> store.update("key", values -> values.getFirst());
+              case "start" -> children.start("", 1L);
+              default -> children.run("", 1L, ofDays(2));
+            };
+    flow.step("pay", it -> failing.get()).asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
+    assertThat(sim.log()).anyMatch(it -> it.contains("dropped a stage, which failed"));
+  }
+
+  @Test
+  void nextStepWaitsForADroppedStageThatSucceeds() {
+    var coordination = onNode(() -> CoordinationService.get(system));
+    flow.step("pay", it -> coordination.callWithLock("lock", ofSeconds(5), lock -> paySlowly()))
+        .asPivot();
+    flow.step("ship", it -> calls.add("shipped"));
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
+    assertThat(calls).containsExactly("paid", "shipped");
+  }
+
+  private boolean paySlowly() throws InterruptedException {
+    Thread.sleep(ofSeconds(2));
+    return calls.add("paid");
+  }
+
+  @Test
+  void droppedRefusalDoesNotHideTheOtherEffectsOfItsStep() {
+    flow.step(
+            "pay",
+            it -> {
+              overdraw();
+              calls.add("reserve");
+            })
+        .retried(RetryPolicy.DEFAULT.withMaxAttempts(1), ofMinutes(1))
+        .compensatedBy((it, none) -> calls.add("release"));
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPENSATED);
+    assertThat(calls).containsExactly("debit", "reserve", "release");
+  }
+
+  @Test
+  void awaitedRefusalRefusesTheStep() {
+    flow.step("pay", it -> overdraw().toCompletableFuture().get()).asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPENSATED);
+  }
+
+  @Test
+  void compensationThatDropsAFailingStageIsRetried() {
+    flow.step("charge", it -> {}).compensatedBy((it, none) -> overdraw());
+    flow.check("in stock", it -> false);
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPENSATING);
+  }
+
+  @Test
+  void serviceThatDropsAFailingStageIsRetried() {
+    SagaService<Long> cards = SagaService.blocking((call, cents) -> overdraw());
+    sim.node("n1").call("test", it -> Transactions.get(it).service("cards", Long.class, cards));
+    flow.step(Step.of("cards", "charge")).asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
+    assertThat(calls).hasSizeGreaterThan(1);
+  }
+
+  @Test
+  void jobThatDropsAFailingStageIsRetried() {
+    var jobs = onNode(() -> CoordinationService.get(system).jobQueue("jobs", String.class));
+    onNode(() -> jobs.handle(job -> overdraw()));
+
+    await(() -> jobs.enqueue("payout"));
+
+    sim.eventually(ofSeconds(20), "a retry", () -> calls.size() > 1);
+  }
+
+  @Test
+  void sendThatDropsAFailingStageIsRetried() {
+    onNode(
+        () -> Transactions.get(system).outbox("mail", String.class).handle((to, it) -> overdraw()));
+
+    sim.node("n1").call("test", it -> it.systemActorOf(new Entity(), "e", Props.empty()).tell("a"));
+
+    sim.eventually(ofSeconds(20), "a retry", () -> calls.size() > 1);
+  }
+
+  @Test
+  void failureThatTheCodeHandlesDoesNotFailItsStep() {
+    flow.step("caught", it -> assertThatThrownBy(overdraw().toCompletableFuture()::get)).asPivot();
+    flow.step("cast", it -> assertThatThrownBy(((CompletableFuture<?>) overdraw())::join));
+    flow.step("recovered", it -> overdraw().thenApply(done -> 1).exceptionally(failure -> 0));
+    flow.step("logged", it -> overdraw().whenComplete((done, failure) -> {}));
+    flow.step("cancelled", it -> overdraw().toCompletableFuture().cancel(false));
+    flow.run("combined", it -> overdraw().thenCombine(overdraw(), List::of).handle((a, b) -> 0));
+    flow.step(
+        "branched",
+        it -> {
+          var debit = overdraw();
+          debit.exceptionally(failure -> Done.done());
+          debit.thenRun(() -> calls.add("paid"));
+        });
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
+    assertThat(sim.log()).noneMatch(it -> it.contains("drops the"));
+  }
+
+  @Test
+  void droppedRunAwaitsOnlyTheStartOfItsSaga() {
+    var children = sleepers();
+    flow.step("spawn", it -> children.run("c1", 1L, ofDays(2)).thenRun(() -> {})).asPivot();
+
+    assertThat(statusAfter(ofSeconds(5))).isEqualTo(COMPLETED);
+    assertThat(await(() -> children.find("c1"))).isPresent();
+  }
+
+  @Test
+  void droppedSignalForTheNextRoundOfItsOwnSagaDoesNotDeadlock() {
+    var next = new Signal<>("next", Integer.class);
+    var wait = flow.await(next, ofDays(1));
+    flow.step(
+            "work",
+            it -> {
+              if (it.round() == 1) {
+                Transactions.get(system).sagas(flow).signal("o1", next, 2);
+              }
+            })
+        .leavingNothing();
+    flow.repeatFrom(wait, it -> it.round() == 1);
+    await(() -> Transactions.get(system).sagas(flow).startWithSignal("o1", 1L, next, 1));
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
+  }
+
+  @Test
+  void droppedCancellationOfItsOwnSagaDoesNotDeadlock() {
+    flow.step("quit", it -> Transactions.get(system).sagas(flow).cancel("o1", "test"))
+        .leavingNothing();
+    flow.sleep("wait", ofDays(1));
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPENSATED);
+  }
+
+  @Test
+  void droppedWorkThatNeverEndsDoesNotHangItsStep() {
+    var coordination = onNode(() -> CoordinationService.get(system));
+    flow.step("lead", it -> coordination.withLock("lock", ofSeconds(5), lock -> lock.lost()))
+        .asPivot();
+
+    assertThat(statusAfter(ofSeconds(100))).isEqualTo(COMPLETED);
+    assertThat(sim.log()).anyMatch(it -> it.contains("dropped a stage that is still pending"));
+  }
+
+  @Test
+  void stageOfAnotherLibraryIsReportedAtRegistration() {
+    flow.step("charge", it -> {}).compensatedBy((it, none) -> post("refund"));
+
+    onNode(() -> Transactions.get(system).sagas(flow));
+
+    assertThat(sim.log())
+        .anyMatch(it -> it.matches(".*'undo charge'.*DroppedStagesTest.post.*whenComplete"));
+  }
+
+  private static final class Entity extends EventSourcedBehavior<String, String, Integer> {
+    Entity() {
+      super(PersistenceId.of("entity", "1"));
+    }
+
+    @Override
+    public Integer emptyState() {
+      return 0;
+    }
+
+    @Override
+    public CommandHandler<String, String, Integer> commandHandler() {
+      return (state, text) -> Effect().persist(text);
+    }
+
+    @Override
+    public EventHandler<Integer, String> eventHandler() {
+      return (state, event) -> state;
+    }
+
+    @Override
+    public Set<String> tagsFor(String event) {
+      return Set.of("mail");
+    }
+  }
+}
