@@ -307,7 +307,7 @@ final class SagaState {
         .map(
             saga ->
                 definition(saga)
-                    .map(definition -> planner(definition, now).from(saga))
+                    .map(definition -> continued(saga, now))
                     .orElseGet(() -> List.of(new SagaParked(id, unregistered(saga), now))))
         .orElse(List.of());
   }
@@ -345,6 +345,11 @@ final class SagaState {
       events.addAll(planned(after, now));
     }
     return events;
+  }
+
+  private List<Event> continued(Progress saga, Instant now) {
+    List<Event> late = new Signals(this, now).afterDeploy(saga);
+    return late.isEmpty() ? planned(saga, now) : followed(late, saga, now);
   }
 
   private List<Event> planned(Progress saga, Instant now) {

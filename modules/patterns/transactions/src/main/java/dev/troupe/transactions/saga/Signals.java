@@ -66,7 +66,7 @@ record Signals(SagaState state, Instant now) {
     return state
         .definition(saga)
         .map(it -> acceptsLateSignal(it, wait.name()) ? Verdict.ACCEPTED : Verdict.TOO_LATE)
-        .orElse(Verdict.NEEDS_DEPLOY);
+        .orElse(wait.failed() ? Verdict.NEEDS_DEPLOY : Verdict.ACCEPTED);
   }
 
   /** After the pivot, a saga that needs a signal has no other way to go on. */
@@ -136,20 +136,33 @@ record Signals(SagaState state, Instant now) {
         || saga.turned()) {
       return List.of();
     }
-    Optional<Instant> end = LocalStep.Wait.instantIn(time.results());
-    Optional<Plan> plan = state.definition(saga).filter(any -> end.isPresent());
-    if (plan.isEmpty()) {
-      return List.of();
-    }
-    StepProgress wait = saga.steps().get(plan.get().indexOf(time.step()) + 1);
-    if (!wait.results().has(LocalStep.JSON)
-        || wait.since().isBefore(end.get())
-        || acceptsLateSignal(plan.get(), wait.name())) {
+    int next = saga.stepNames().indexOf(time.step()) + 1;
+    return LocalStep.Wait.instantIn(time.results())
+        .map(end -> takenBackIfLate(saga, saga.steps().get(next), end))
+        .orElse(List.of());
+  }
+
+  /** Returns the same for a signal that was stored while no node had the saga's version. */
+  List<Saga.Event> afterDeploy(Progress saga) {
+    return saga.steps().reversed().stream()
+        .filter(it -> it.request().isPresent() && !saga.turned())
+        .findFirst()
+        .flatMap(
+            last ->
+                last.request()
+                    .flatMap(Request::waitsUntil)
+                    .map(end -> takenBackIfLate(saga, last, end)))
+        .orElse(List.of());
+  }
+
+  private List<Saga.Event> takenBackIfLate(Progress saga, StepProgress wait, Instant end) {
+    Optional<Plan> plan = state.definition(saga).filter(it -> !acceptsLateSignal(it, wait.name()));
+    if (plan.isEmpty() || !wait.results().has(LocalStep.JSON) || wait.since().isBefore(end)) {
       return List.of();
     }
     var emptied = new Saga.StepDone(saga.id(), wait.name(), Facts.NONE, now);
     if (plan.get().requiresSignal(wait.name())) {
-      String reason = "it arrived at %s, but was due by %s".formatted(wait.since(), end.get());
+      String reason = "it arrived at %s, but was due by %s".formatted(wait.since(), end);
       return List.of(emptied, new Saga.StepRefused(saga.id(), wait.name(), reason, now));
     }
     return Rounds.mayWaitAgain(saga, wait.name())

@@ -8,6 +8,7 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.runner.StageTracker;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Facts;
@@ -84,7 +85,7 @@ record SagaRepairs(Placement placement, String name, List<SagaDefinition> versio
   }
 
   private <R> CompletionStage<R> call(Function<Resender, CompletionStage<R>> requests) {
-    return Resender.call(placement, "saga-" + name, requests);
+    return StageTracker.track(() -> Resender.call(placement, "saga-" + name, requests));
   }
 
   private RejectedException rejected(String key, String problem) {

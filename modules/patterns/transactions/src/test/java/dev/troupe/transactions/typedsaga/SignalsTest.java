@@ -82,4 +82,21 @@ class SignalsTest extends OneNodeOfSagas {
 
     assertThat(after(ofMinutes(2), 0).status()).isEqualTo(isLate ? COMPENSATED : COMPLETED);
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void signalWithoutItsVersionIsStoredAndCountsOnlyIfItCameInTime(boolean isLate) {
+    flow.await(PAID, ofMinutes(1));
+    start(1);
+    var next = new SagaFlow<>("order", 2, Integer.class);
+    next.await(PAID, ofMinutes(1));
+    participants = it -> it.sagas(next); // The first registration of a name counts.
+    SagaFlowTest.restartAfter(sim, ofSeconds(isLate ? 90 : 10));
+    assertThat(signal(1)).isEqualTo(ACCEPTED);
+    assertThat(after(ofSeconds(1), 0).note()).contains("version 1");
+    participants = it -> {};
+    SagaFlowTest.restartAfter(sim, ofMinutes(2));
+
+    assertThat(after(ofSeconds(1), 0).status()).isEqualTo(isLate ? COMPENSATED : COMPLETED);
+  }
 }
