@@ -46,7 +46,7 @@ public record CallOutcome(Kind kind, Facts result, String reason, boolean isConc
   public static CallOutcome unstorable(String step, String problem) {
     return of(
         Kind.UNSTORABLE,
-        "'%s' has succeeded, but its result cannot be stored. Resuming calls it again: %s"
+        "'%s' has succeeded, but its result cannot be stored. Settle it, or resume to call it again: %s"
             .formatted(LocalStep.label(step), problem));
   }
 
