@@ -130,6 +130,7 @@ class DroppedStagesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"participant", "derived", "enqueue", "lock", "guarded", "store", "start", "run"})
+  @SuppressWarnings("ReturnValueIgnored") // That mistake is the subject.
   void stepThatDropsAFailingStageIsRetried(String request) {
     var children = sleepers();
     var coordination = onNode(() -> CoordinationService.get(system));

@@ -2,7 +2,6 @@ package dev.troupe.transactions.saga;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
@@ -76,19 +75,19 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
       int layouts,
       @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
           @JsonSubTypes({
-            @Type(Saga.Start.class),
-            @Type(SpreadOrchestrator.Run.class),
-            @Type(Saga.Get.class),
-            @Type(Saga.AwaitEnd.class),
-            @Type(Saga.ListSagas.class),
-            @Type(Saga.Resume.class),
-            @Type(Saga.Abandon.class),
-            @Type(Intervention.Signal.class),
-            @Type(Intervention.Cancel.class),
-            @Type(Intervention.Stop.class),
-            @Type(Intervention.Settle.class),
-            @Type(Remedies.GetRemedies.class),
-            @Type(Intervention.RecordSuccess.class)
+            @JsonSubTypes.Type(Saga.Start.class),
+            @JsonSubTypes.Type(SpreadOrchestrator.Run.class),
+            @JsonSubTypes.Type(Saga.Get.class),
+            @JsonSubTypes.Type(Saga.AwaitEnd.class),
+            @JsonSubTypes.Type(Saga.ListSagas.class),
+            @JsonSubTypes.Type(Saga.Resume.class),
+            @JsonSubTypes.Type(Saga.Abandon.class),
+            @JsonSubTypes.Type(Intervention.Signal.class),
+            @JsonSubTypes.Type(Intervention.Cancel.class),
+            @JsonSubTypes.Type(Intervention.Stop.class),
+            @JsonSubTypes.Type(Intervention.Settle.class),
+            @JsonSubTypes.Type(Remedies.GetRemedies.class),
+            @JsonSubTypes.Type(Intervention.RecordSuccess.class)
           })
           Saga.Input content,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Choice> choice)
