@@ -22,13 +22,14 @@ import java.util.function.DoubleSupplier;
  *       The next attempt follows after a backoff; see {@link #failed}.
  *   <li><b>Its attempt has had no chance</b>: the receiver is moving, shutting down or not
  *       deployed, or a service on another node has not finished. The same attempt is resent after 2
- *       s; see {@link #resendLater}.
+ *       s or more; see {@link #resendLater}.
  *   <li><b>Its row is missing</b>: the shard has restarted or moved, or an operator has resumed the
- *       saga. It is resent at once; see {@link #attemptOf}.
+ *       saga. It is resent without a backoff; see {@link #attemptOf}.
  * </ol>
  *
  * <p>It is given up after the last attempt of its policy, or instead of a further attempt if its
- * saga is compensated anyway. Its outcome is then unknown, and the planner decides what follows.
+ * saga is compensated anyway. Its outcome is then unknown, unless it was never called. The planner
+ * decides what follows.
  */
 final class Attempts {
   private static final Duration RESEND_DELAY = Duration.ofSeconds(2);
@@ -77,8 +78,8 @@ final class Attempts {
 
   private void follow(PendingRequest pending, Attempt attempt, boolean maySend, Output out) {
     boolean isActive = pending.saga().isActive();
-    // Only a resent call can reveal what its predecessor has done, and a message can still be
-    // answered during its backoff.
+    // A call is needless if its saga is compensated anyway. Not so a resent one, which reveals what
+    // its predecessor has done, nor a message, which can still be answered during its backoff.
     boolean isNeedless =
         isActive
             && !attempt.isResent()

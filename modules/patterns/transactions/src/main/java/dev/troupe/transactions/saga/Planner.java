@@ -22,6 +22,15 @@ import java.util.stream.Collectors;
 /**
  * Decides the next events of a saga from its state and its definition alone, so the same state
  * leads to the same decisions after a crash.
+ *
+ * <p><b>A saga turns back</b> if a step before its pivot is refused or has an unknown outcome, if
+ * its pivot is refused, or if its deadline passes before the pivot is requested. {@link
+ * Interventions} can turn it too. If the pivot's outcome is unknown, or a later step fails, it is
+ * parked instead.
+ *
+ * <p><b>A step is compensated</b> once its saga has turned back, if it has a compensation, and has
+ * succeeded or may have. Stages are compensated in reverse order, after the open attempts have
+ * ended.
  */
 final class Planner {
 

@@ -270,8 +270,8 @@ final class SagaState {
   }
 
   /**
-   * Returns whether the saga was cancelled, is overdue, or a parallel step has failed, so that the
-   * saga is compensated whatever the reply.
+   * Returns whether this is an action before the pivot whose saga is compensated whatever the
+   * reply: it was cancelled, is overdue, or a parallel step has failed.
    */
   boolean isCompensatedAnyway(PendingRequest asked) {
     return asked.isAction()

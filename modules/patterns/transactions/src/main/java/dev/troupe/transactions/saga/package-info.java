@@ -6,19 +6,27 @@
  * that have no common transaction. Sequential calls inside a {@code try} leave a charge without a
  * parcel if the caller crashes or a reply is lost.
  *
+ * <p><b>Implementation.</b> Start with {@code SagaMachine}, a plain state machine. In it, {@code
+ * Planner} decides which step is next and when a step is compensated, and {@code Attempts} decides
+ * when a request is sent again. {@code Progress} is one saga's state. {@code SagaShard}, the
+ * event-sourced actor, persists the machine's events, and then performs its actions. {@code
+ * typedsaga.Sagas} is the entry point, the package {@code calls} runs steps, and {@code placement}
+ * assigns shards to nodes. The manual's page <i>The saga engine</i> explains storage and placement.
+ *
  * <p><b>Guarantees.</b> Whatever crashes, an acknowledged saga ends in one of three ways. It is
  * completed: every step was performed. It is compensated: every step that may have been performed
  * was undone by a compensating action, in reverse order. Or it is parked until an operator resumes
  * or abandons it. All retries of a request have the same key, so it takes effect at most once.
- * Attempts are limited and counted across crashes; only an attempt that a crash interrupts is
- * repeated.
+ * Attempts are limited and counted across crashes; an attempt is repeated only if a crash, a move
+ * or a deploy has got in its way.
  *
  * <p><b>Backward and forward recovery.</b> Before the pivot, a refusal, a step without a reply or
  * the deadline starts compensation. A step with an unknown outcome is compensated as if it had been
- * performed. A refused pivot also starts compensation. If the pivot's outcome is unknown, neither
- * direction is safe, and the saga is parked. So it is when a step after the pivot, or a
- * compensation, fails. The steps of one stage run in parallel; if one fails, the saga waits for the
- * current attempts of the others but does not retry them.
+ * performed. A refused pivot also starts compensation, but a function's refusal after an unknown
+ * outcome leaves that outcome unknown. If the pivot's outcome is unknown, neither direction is
+ * safe, and the saga is parked. So it is when a step after the pivot, or a compensation, fails. The
+ * steps of one stage run in parallel; if one fails, the saga waits for the current attempts of the
+ * others but does not retry them.
  *
  * <p><b>Not guaranteed.</b> Isolation: others see stock that is reserved for an order that will be
  * compensated. Exact reversal: an e-mail can only be followed by an apology. Anything at all,
@@ -46,13 +54,6 @@
  * versions can coexist. A saga whose version is missing, or no longer has the same steps, is
  * parked, and can be resumed when that version is restored. In the {@code Transactions} extension
  * it waits instead, and continues by itself.
- *
- * <p><b>Implementation.</b> Start with {@code SagaMachine}, a plain state machine. In it, {@code
- * Planner} decides which step is next and when a step is compensated, and {@code Attempts} decides
- * when a request is sent again. {@code Progress} is one saga's state. {@code SagaShard}, the
- * event-sourced actor, persists the machine's events, and then performs its actions. {@code
- * typedsaga.Sagas} is the entry point, the package {@code calls} runs steps, and {@code placement}
- * assigns shards to nodes. The manual's page <i>The saga engine</i> explains storage and placement.
  *
  * <p><b>Duplicate starts.</b> A start with a known id returns {@code AlreadyStarted}. Once the
  * client's session has expired, it returns {@code StartExpired} and has no effect.
