@@ -11,11 +11,7 @@ public final class Baskets {
 
   public record Basket(String id, List<Order> lines) {}
 
-  /** With the basket's id, a repeated request gets the reply of the first. */
-  public record Confirmation(String signalId) implements Signal.Identified {}
-
-  public static final Signal<Confirmation> CONFIRMED =
-      new Signal<>("confirmed", Confirmation.class);
+  public static final Signal<Boolean> CONFIRMED = new Signal<>("confirmed", Boolean.class);
 
   private Baskets() {}
 
@@ -28,7 +24,7 @@ public final class Baskets {
         .onlyIf(it -> it.find(confirmed).isEmpty() && it.round() < 3)
         .leavingNothing();
     flow.repeatFrom(confirmed, it -> it.find(confirmed).isEmpty() && it.round() < 3);
-    flow.check("is confirmed", it -> it.find(confirmed).isPresent());
+    flow.check("is confirmed", it -> it.find(confirmed).orElse(false));
     flow.step(
             "charge",
             String.class,

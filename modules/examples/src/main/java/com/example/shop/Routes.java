@@ -4,8 +4,6 @@ import static org.apache.pekko.http.javadsl.server.PathMatchers.segment;
 import static org.apache.pekko.http.javadsl.unmarshalling.StringUnmarshallers.INTEGER;
 
 import com.example.shop.Baskets.Basket;
-import com.example.shop.Baskets.Confirmation;
-import com.example.shop.Subscriptions.Cancellation;
 import com.example.shop.Subscriptions.Subscription;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
@@ -78,9 +76,7 @@ final class Routes extends AllDirectives {
 
   private Route basket(String id) {
     return concat(
-        path(
-            "confirm",
-            () -> post(() -> line(baskets.signal(id, Baskets.CONFIRMED, new Confirmation(id))))),
+        path("confirm", () -> post(() -> line(baskets.signal(id, Baskets.CONFIRMED, true, id)))),
         pathEnd(() -> put(() -> parameter("customer", customer -> placeBasket(id, customer)))),
         pathEnd(() -> get(() -> status(baskets, id))));
   }
@@ -99,7 +95,7 @@ final class Routes extends AllDirectives {
     Function<String, Subscription> from = day -> new Subscription(id, 900, LocalDate.parse(day));
     return concat(
         put(() -> parameter("start", day -> line(subscriptions.start(id, from.apply(day))))),
-        delete(() -> line(subscriptions.signal(id, Subscriptions.CANCELLED, new Cancellation(id)))),
+        delete(() -> line(subscriptions.signal(id, Subscriptions.CANCELLED, true, id))),
         get(() -> status(subscriptions, id)));
   }
 

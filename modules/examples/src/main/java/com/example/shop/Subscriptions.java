@@ -16,11 +16,7 @@ public final class Subscriptions {
     }
   }
 
-  /** With the subscription's id, a repeated request gets the reply of the first. */
-  public record Cancellation(String signalId) implements Signal.Identified {}
-
-  public static final Signal<Cancellation> CANCELLED =
-      new Signal<>("cancelled", Cancellation.class);
+  public static final Signal<Boolean> CANCELLED = new Signal<>("cancelled", Boolean.class);
 
   private Subscriptions() {}
 

@@ -201,6 +201,38 @@ class MovingCallsTest {
     }
   }
 
+  @Test
+  void stepCannotBeSettledWhileAnotherNodeStillCallsIt() {
+    var order = SagaDefinition.named("order", 1).pivot(Step.of("cards", "charge")).build();
+    SagaService<Integer> cards = SagaService.blocking((call, seconds) -> decline(seconds));
+    try (var sim =
+        Simulation.seeded(1).config(SETTINGS).nodes(3, node -> Behaviors.empty()).start()) {
+      sim.eventually(ofMinutes(1), "a cluster", sim.cluster()::isWhole);
+      sim.node("n1")
+          .call("serve", it -> Transactions.get(it).service("cards", Integer.class, cards));
+      sim.node("n3").call("define", it -> Transactions.get(it).sagas(Integer.class, order));
+      place(sim.runFor(ofSeconds(10)), "a", 30);
+      sim.runFor(ofSeconds(5)).node("n3").call("stop", it -> orders(it).stop("a0", "slow"));
+      var replies = new ArrayList<String>();
+      for (int i = 0; i < 2; i++) {
+        sim.runFor(ofSeconds(15))
+            .node("n3")
+            .call(
+                "settle",
+                it ->
+                    orders(it)
+                        .settleAsUndone("a0", "charge", "not at the provider")
+                        .handle(
+                            (done, failure) ->
+                                replies.add("" + (failure == null ? done : failure))));
+      }
+      sim.runFor(ofSeconds(5));
+
+      assertThat(replies.getFirst()).contains("has an open attempt of 'charge'");
+      assertThat(replies.getLast()).isEqualTo("Done");
+    }
+  }
+
   private static void decline(int seconds) throws InterruptedException {
     Thread.sleep(ofSeconds(seconds));
     throw new RejectedException("declined");

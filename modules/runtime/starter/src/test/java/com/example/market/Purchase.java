@@ -1,9 +1,7 @@
 package com.example.market;
 
 import com.example.shop.Baskets.Basket;
-import com.example.shop.Baskets.Confirmation;
 import com.example.shop.Order;
-import com.example.shop.Subscriptions.Cancellation;
 import com.example.shop.Subscriptions.Subscription;
 import java.time.LocalDate;
 import java.util.List;
@@ -44,14 +42,6 @@ record Purchase(long id, int version, LocalDate day) {
         IntStream.range(0, (int) (id % 5))
             .mapToObj(it -> new Order(key(), "ada", ITEMS.get(it % ITEMS.size()), it + 1));
     return new Basket(key(), lines.toList());
-  }
-
-  Confirmation confirmation() {
-    return new Confirmation(key());
-  }
-
-  Cancellation cancellation() {
-    return new Cancellation(key());
   }
 
   Subscription subscription() {

@@ -127,18 +127,9 @@ final class ShopFlows extends Part<ShopFlows.Handle> {
     purchases.put(id, purchase);
     CompletionStage<?> start =
         purchase.isBasket()
-            ? start(
-                handle.baskets(),
-                purchase,
-                purchase.basket(),
-                Baskets.CONFIRMED,
-                purchase.confirmation())
+            ? start(handle.baskets(), purchase, purchase.basket(), Baskets.CONFIRMED)
             : start(
-                handle.subscriptions(),
-                purchase,
-                purchase.subscription(),
-                Subscriptions.CANCELLED,
-                purchase.cancellation());
+                handle.subscriptions(), purchase, purchase.subscription(), Subscriptions.CANCELLED);
     boolean isRefused = node.release() == FORGETS && node.usesTransactions();
     starts
         .track(node, id, start)
@@ -153,10 +144,10 @@ final class ShopFlows extends Part<ShopFlows.Handle> {
             });
   }
 
-  private static <T, V> CompletionStage<?> start(
-      Sagas<T> sagas, Purchase purchase, T data, Signal<V> signal, V value) {
+  private static <T> CompletionStage<?> start(
+      Sagas<T> sagas, Purchase purchase, T data, Signal<Boolean> signal) {
     return purchase.signalsFirst()
-        ? sagas.startWithSignal(purchase.key(), data, signal, value)
+        ? sagas.startWithSignal(purchase.key(), data, signal, true)
         : sagas.start(purchase.key(), data);
   }
 
@@ -195,11 +186,11 @@ final class ShopFlows extends Part<ShopFlows.Handle> {
               : Optional.<Saga.Standing>empty();
       if (saga.isPresent()) {
         var reply =
-            ask(handle -> handle.baskets().signal(it.key(), Baskets.CONFIRMED, it.confirmation()));
+            ask(handle -> handle.baskets().signal(it.key(), Baskets.CONFIRMED, true, it.key()));
         var again =
             ask(
                 "n2",
-                handle -> handle.baskets().signal(it.key(), Baskets.CONFIRMED, it.confirmation()));
+                handle -> handle.baskets().signal(it.key(), Baskets.CONFIRMED, true, it.key()));
         require(
             Promise.APPLIED_ONCE,
             reply != Signal.Delivery.ACCEPTED || again == reply,
@@ -298,8 +289,7 @@ final class ShopFlows extends Part<ShopFlows.Handle> {
                     node,
                     it ->
                         it.subscriptions()
-                            .signal(
-                                purchase.key(), Subscriptions.CANCELLED, purchase.cancellation()))
+                            .signal(purchase.key(), Subscriptions.CANCELLED, true, purchase.key()))
                 == Signal.Delivery.ACCEPTED;
     require(Promise.REQUESTS_TAKE_EFFECT, isAccepted, "%s could not be ended", purchase.key());
   }

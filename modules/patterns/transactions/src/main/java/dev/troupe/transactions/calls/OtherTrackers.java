@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.Identify;
@@ -69,17 +70,24 @@ final class OtherTrackers {
         .anyMatch(offered -> start.remote().map(it -> offered.contains(it.service())).orElse(true));
   }
 
-  /** Asks all members. It never fails. */
+  /** Asks all other members. It never fails. */
   CompletionStage<Queried> query(List<Wanted> requests) {
+    return query(requests, members());
+  }
+
+  /** Asks this member too. */
+  CompletionStage<Queried> queryAll(List<Wanted> requests) {
+    return query(requests, Stream.concat(Stream.of(system.address()), members().stream()).toList());
+  }
+
+  private CompletionStage<Queried> query(List<Wanted> requests, List<Address> members) {
     Sender sender = self();
-    var members = members();
     var replies = new ArrayList<CompletableFuture<Optional<QueryReply>>>();
-    for (Member member : members) {
+    for (Address member : members) {
       replies.add(
-          Cluster.get(system).state().getUnreachable().contains(member)
+          isUnreachable(member)
               ? CompletableFuture.failedFuture(new TimeoutException("unreachable"))
-              : query(member.address(), it -> new Query(sender, requests, it))
-                  .toCompletableFuture());
+              : query(member, it -> new Query(sender, requests, it)).toCompletableFuture());
     }
     return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
         .handle(
@@ -91,7 +99,7 @@ final class OtherTrackers {
                       new ArrayList<>());
               for (int i = 0; i < members.size(); i++) {
                 if (replies.get(i).isCompletedExceptionally()) {
-                  result.silent().add(members.get(i).address());
+                  result.silent().add(members.get(i));
                 } else {
                   replies.get(i).resultNow().ifPresent(result.replies()::add);
                 }
@@ -124,7 +132,7 @@ final class OtherTrackers {
   }
 
   /** Returns the other members that may still run calls. */
-  private List<Member> members() {
+  private List<Address> members() {
     var members = new ArrayList<Member>();
     if (system.settings().classicSettings().HasCluster()) {
       Cluster.get(system).state().getMembers().forEach(members::add);
@@ -133,6 +141,12 @@ final class OtherTrackers {
               it.address().equals(system.address())
                   || List.of(MemberStatus.down(), MemberStatus.exiting()).contains(it.status()));
     }
-    return members;
+    return members.stream().map(Member::address).toList();
+  }
+
+  private boolean isUnreachable(Address member) {
+    return !member.equals(system.address())
+        && Cluster.get(system).state().getUnreachable().stream()
+            .anyMatch(it -> it.address().equals(member));
   }
 }

@@ -23,8 +23,8 @@ import java.util.function.DoubleSupplier;
  *   <li><b>Its attempt has had no chance</b>: the receiver is moving, shutting down or not
  *       deployed, or a service on another node has not finished. The same attempt is resent after 2
  *       s or more; see {@link #resendLater}.
- *   <li><b>Its row is missing</b>: the shard has restarted or moved, or an operator has resumed the
- *       saga. It is resent without a backoff; see {@link #attemptOf}.
+ *   <li><b>Its row is missing</b>: the shard has restarted or moved, or an operator has resumed a
+ *       request that was given up. It is resent without a backoff; see {@link #attemptOf}.
  * </ol>
  *
  * <p>It is given up after the last attempt of its policy, or instead of a further attempt if its

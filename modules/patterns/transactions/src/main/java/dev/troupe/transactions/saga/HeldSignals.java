@@ -55,7 +55,7 @@ final class HeldSignals {
     out.persist(signals.passedTimeout(saga));
     var remaining = new ArrayList<Held>();
     for (Held it : queue) {
-      var decision = signals.decide(it.signal());
+      var decision = signals.decide(it.signal().heldFor(Duration.between(out.now(), it.until())));
       if (it.until().isBefore(out.now())) {
         out.perform(new Action.Reply<>(it.caller(), new Reply(Verdict.TOO_EARLY)));
       } else if (decision.reply().verdict() == Verdict.TOO_EARLY

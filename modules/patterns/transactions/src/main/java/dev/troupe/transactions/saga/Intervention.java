@@ -31,6 +31,14 @@ public sealed interface Intervention extends Saga.Input {
       long holdMillis,
       ActorRef<Reply> replyTo)
       implements Intervention {
+    /** The time to hold counts down from this, from the moment of the call. */
+    public static final Duration MAX_HOLD = Duration.ofSeconds(55);
+
+    /** Returns how long ago it was sent, as far as that is known. */
+    Duration age() {
+      return holdMillis == 0 ? Duration.ZERO : MAX_HOLD.minusMillis(holdMillis);
+    }
+
     public Signal heldFor(Duration time) {
       return new Signal(id, step, value, fingerprint, Math.max(0, time.toMillis()), replyTo);
     }

@@ -43,7 +43,7 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
   }
 
   private Decision<Reply> cancel(Progress saga, String reason) {
-    if (saga.status() != SagaStatus.RUNNING) {
+    if (saga.turned() || (saga.status() != SagaStatus.RUNNING && !StopNotes.isStopped(saga))) {
       return only(acceptedIf(saga.turned() && saga.status() != SagaStatus.ABANDONED));
     }
     Optional<Plan> plan = state.definition(saga);
@@ -54,10 +54,26 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
           ? accept(List.of(turned, new Saga.SagaEnded(saga.id(), SagaStatus.COMPENSATED, now)))
           : only(Verdict.NEEDS_DEPLOY);
     }
-    boolean isCommitted =
-        saga.steps().stream()
-            .anyMatch(it -> it.request().isPresent() && plan.get().place(it.name()) >= 0);
-    return isCommitted ? only(Verdict.TOO_LATE) : accept(state.followed(turned, saga, now));
+    if (hasReached(saga, plan.get(), 0)) {
+      return only(Verdict.TOO_LATE);
+    }
+    return accept(
+        saga.isActive()
+            ? state.followed(turned, saga, now)
+            : List.of(
+                turned,
+                new Saga.SagaParked(saga.id(), StopNotes.keepingMark(saga, turned.reason()), now)));
+  }
+
+  /** Returns whether a step was requested at this {@linkplain Plan#place place} or later. */
+  private static boolean hasReached(Progress saga, Plan plan, int place) {
+    // A new round has no requests yet.
+    return saga.steps().stream()
+        .filter(
+            it ->
+                it.request().isPresent()
+                    || (it.name().startsWith(LocalStep.REPEAT) && StepNames.round(it.name()) > 1))
+        .anyMatch(it -> plan.place(it.name()) >= place);
   }
 
   private Decision<Reply> stop(Progress saga, Intervention.Stop command) {
@@ -105,7 +121,8 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
     var refused = new Saga.StepRefused(saga.id(), step.name(), note, now);
     var compensated = new Saga.CompensationDone(saga.id(), step.name(), now);
     if (!saga.turned()) {
-      return List.of(refused, new Saga.SagaTurned(saga.id(), note, now));
+      boolean wasDone = progress.status() == StepStatus.DONE && step.undo().isPresent();
+      return List.of(new Saga.SagaTurned(saga.id(), note, now), wasDone ? compensated : refused);
     } else if (step.undo().isEmpty() || progress.status() == StepStatus.DOING) {
       return List.of(refused);
     } else if (progress.isLate() || progress.isLateWhileCompensating()) {
@@ -154,8 +171,10 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
   private static boolean mayBeUndone(Progress saga, Plan plan, StepProgress step) {
     if (isUnsettled(saga, step) || step.isLate()) {
       return plan.place(step.name()) <= 0;
+    } else if (plan.place(step.name()) == 0) {
+      return step.status() == StepStatus.DONE && !hasReached(saga, plan, 1);
     }
-    return saga.turned()
+    return (saga.turned() || !hasReached(saga, plan, 0))
         && plan.step(step.name()).undo().isPresent()
         && switch (step.status()) {
           case DONE -> !step.results().equals(LocalStep.SKIPPED);

@@ -3,6 +3,7 @@ package dev.troupe.transactions.saga;
 import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apiguardian.api.API;
 
@@ -25,6 +26,26 @@ public record Remedies(
     implements Wire {
   public static final Remedies NONE =
       new Remedies(false, false, false, false, List.of(), List.of(), List.of());
+
+  /** Returns the latest steps that can be settled, which include all that were called last. */
+  public List<String> latestSteps() {
+    return Stream.concat(done.stream(), undone.reversed().stream())
+        .distinct()
+        .limit(SagaDefinition.MOST_STEPS)
+        .toList();
+  }
+
+  /** Returns these remedies without the settling of some steps. */
+  public Remedies without(List<String> steps) {
+    return new Remedies(
+        stop,
+        cancel,
+        resume,
+        abandon,
+        signals,
+        done.stream().filter(it -> !steps.contains(it)).toList(),
+        undone.stream().filter(it -> !steps.contains(it)).toList());
+  }
 
   /** Asks a shard. One of version 0.5 does not reply. */
   public record GetRemedies(RequestKey id, ActorRef<Remedies> replyTo) implements Saga.Input {}

@@ -13,9 +13,9 @@ import org.apiguardian.api.API;
  * Repetition. A last step decides whether there is another round, and its result replaces the steps
  * of this round with those of the next. So a saga has the same size in every round.
  *
- * <p>Three things outlast a round, as results after the last step: the results of its steps, for
- * one more round; a signal that arrives after its wait has timed out; and the fingerprints of the
- * latest signals, by which a retry is recognized.
+ * <p>Three things outlast a round, as results after the last step: the latest result of each step;
+ * a signal that arrives after its wait has timed out; and the fingerprints of the latest signals,
+ * by which a retry is recognized.
  */
 @API(status = API.Status.INTERNAL)
 public final class Rounds {
@@ -169,10 +169,13 @@ public final class Rounds {
       boolean hasValue = step.results().has(LocalStep.JSON);
       boolean isUnseen =
           hasValue && step.name().startsWith(LocalStep.SIGNAL) && wasSkipped(step, steps, round);
-      if (repeats && hasValue && !isUnseen && StepNames.element(step.name()).isEmpty()) {
-        rest.add(
-            StepProgress.done(
-                keptResult(StepNames.declared(step.name()), round), step.results(), end.at()));
+      if (repeats && !isUnseen && StepNames.element(step.name()).isEmpty()) {
+        resultToKeep(step, steps, round)
+            .ifPresent(
+                it ->
+                    rest.add(
+                        StepProgress.done(
+                            keptResult(StepNames.declared(step.name()), round), it, end.at())));
       }
       if (step.name().startsWith(LocalStep.SIGNAL)) {
 
@@ -188,6 +191,19 @@ public final class Rounds {
     }
     all.addAll(rest);
     return List.copyOf(all);
+  }
+
+  /** A skipped step passes on its earlier result, so that a quiet round resets no cursor or sum. */
+  private static Optional<Facts> resultToKeep(
+      StepProgress step, List<StepProgress> steps, long round) {
+    if (!step.results().equals(LocalStep.SKIPPED) || step.name().startsWith(LocalStep.SIGNAL)) {
+      return Optional.of(step.results()).filter(it -> it.has(LocalStep.JSON));
+    }
+    String earlier = keptResult(StepNames.declared(step.name()), round - 1);
+    return steps.stream()
+        .filter(it -> it.name().equals(earlier))
+        .map(StepProgress::results)
+        .findAny();
   }
 
   private static boolean wasSkipped(StepProgress wait, List<StepProgress> steps, long round) {

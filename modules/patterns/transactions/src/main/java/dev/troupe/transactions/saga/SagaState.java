@@ -183,7 +183,8 @@ final class SagaState {
     var events = new ArrayList<Event>(List.of(started));
     events.addAll(
         new Signals(this, now)
-            .stored(Progress.of(started), signal.step(), signal.value(), signal.fingerprint()));
+            .stored(
+                Progress.of(started), signal.step(), signal.value(), signal.fingerprint(), now));
     return events;
   }
 
@@ -251,13 +252,12 @@ final class SagaState {
   }
 
   boolean isPivot(PendingRequest asked) {
-    return definition(asked.saga()).orElseThrow().place(asked.name()) == 0;
+    return definition(asked.saga()).filter(it -> it.place(asked.name()) == 0).isPresent();
   }
 
-  /** Returns false for a compensation, and for a step that is declared to leave nothing. */
+  /** Returns false for a step that is declared to leave nothing. */
   boolean mayLeaveEffect(PendingRequest asked) {
-    return asked.isAction()
-        && definition(asked.saga()).filter(it -> it.step(asked.name()).leavesNothing()).isEmpty();
+    return definition(asked.saga()).filter(it -> it.step(asked.name()).leavesNothing()).isEmpty();
   }
 
   boolean isOverdue(PendingRequest asked) {

@@ -34,7 +34,9 @@ record Signals(SagaState state, Instant now) {
     }
     return verdict == Verdict.ACCEPTED
         ? new Decision<>(
-            stored(saga, signal.step(), signal.value(), signal.fingerprint()), new Reply(verdict))
+            stored(
+                saga, signal.step(), signal.value(), signal.fingerprint(), now.minus(signal.age())),
+            new Reply(verdict))
         : only(verdict);
   }
 
@@ -74,15 +76,18 @@ record Signals(SagaState state, Instant now) {
     return plan.place(wait) > 0 && plan.requiresSignal(wait);
   }
 
-  /** Returns the events that store an accepted signal, and their consequences. */
-  List<Saga.Event> stored(Progress saga, String wait, Facts value, long fingerprint) {
+  /**
+   * Returns the events that store an accepted signal with the time of its call, and their
+   * consequences.
+   */
+  List<Saga.Event> stored(Progress saga, String wait, Facts value, long fingerprint, Instant sent) {
     var events = new ArrayList<Saga.Event>();
     Rounds.received(saga, wait, fingerprint, now).ifPresent(events::add);
     StepStatus status = saga.step(wait).status();
     events.add(
         status == StepStatus.DONE
-            ? Rounds.keep(saga, wait, value, now)
-            : new Saga.StepDone(saga.id(), wait, value, now));
+            ? Rounds.keep(saga, wait, value, sent)
+            : new Saga.StepDone(saga.id(), wait, value, sent));
     if (status == StepStatus.REFUSED && !StopNotes.isStopped(saga)) {
       events.add(new Saga.SagaResumed(saga.id(), "the " + LocalStep.label(wait), List.of(), now));
     }
@@ -162,7 +167,7 @@ record Signals(SagaState state, Instant now) {
     }
     var emptied = new Saga.StepDone(saga.id(), wait.name(), Facts.NONE, now);
     if (plan.get().requiresSignal(wait.name())) {
-      String reason = "it arrived at %s, but was due by %s".formatted(wait.since(), end);
+      String reason = "it was sent at %s, but was due by %s".formatted(wait.since(), end);
       return List.of(emptied, new Saga.StepRefused(saga.id(), wait.name(), reason, now));
     }
     return Rounds.mayWaitAgain(saga, wait.name())

@@ -83,10 +83,11 @@ public final class SagaContext<T> {
 
   /**
    * Returns a step's result from the previous {@linkplain #round round}, such as a cursor or a sum.
-   * It takes a name, so that a step can read its own.
+   * A function that was skipped there has its latest earlier result. This method takes a name, so
+   * that a step can read its own.
    *
-   * @return empty in the first round, outside a repetition, for a step that was skipped, and for
-   *     one with {@link FlowStep#forEach}
+   * @return empty in the first round, outside a repetition, and for a step with {@link
+   *     FlowStep#forEach}
    * @throws IllegalArgumentException if the flow has no such step or signal
    */
   public <R> Optional<R> previous(String step, Class<R> type) {

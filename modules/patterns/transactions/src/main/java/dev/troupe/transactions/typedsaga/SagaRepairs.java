@@ -10,6 +10,7 @@ import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.runner.StageTracker;
 import dev.troupe.text.Texts;
+import dev.troupe.transactions.calls.OpenSteps;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Intervention;
@@ -18,6 +19,7 @@ import dev.troupe.transactions.saga.Remedies;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.SagaLabels;
+import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.StepNames;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
@@ -58,7 +60,11 @@ record SagaRepairs(Placement placement, String name, List<SagaDefinition> versio
   /** Completes empty at once if the shard may run version 0.5, which would not reply. */
   CompletionStage<Optional<Remedies>> remedies(RequestKey id) {
     return placement.hasLevel5("saga-" + name)
-        ? call(actor -> remedies(actor, id).thenApply(Optional::of))
+        ? call(
+            actor ->
+                remedies(actor, id)
+                    .thenCompose(it -> openSteps(id, it.latestSteps()).thenApply(it::without))
+                    .thenApply(Optional::of))
         : completedStage(Optional.empty());
   }
 
@@ -70,6 +76,13 @@ record SagaRepairs(Placement placement, String name, List<SagaDefinition> versio
             new UnavailableException(
                 "The saga %s was not changed, because its shard did not reply. Try again; if a node runs Troupe 0.5, upgrade it first"
                     .formatted(id)));
+  }
+
+  /**
+   * A shard knows nothing of the calls in a remote service, or of those from before it has moved.
+   */
+  private CompletionStage<List<String>> openSteps(RequestKey id, List<String> steps) {
+    return OpenSteps.among(placement.system(), id, steps);
   }
 
   /** The first query outlasts a failover, and the second proves that the shard has the commands. */
@@ -128,9 +141,18 @@ record SagaRepairs(Placement placement, String name, List<SagaDefinition> versio
       Saga.StepStanding step = step(settlement.step());
       Facts result = settlement.result().map(it -> result(step.name(), it)).orElse(Facts.NONE);
       boolean isDone = settlement.isDone();
-      return send(
-          it -> new Intervention.Settle(saga.id(), step.name(), isDone, result, by, reason, it),
-          verdict -> refusal(verdict, step, isDone));
+      return openSteps(saga.id(), List.of(step.name()))
+          .thenCompose(
+              open -> {
+                if (!open.isEmpty() && saga.status() == SagaStatus.PARKED) {
+                  throw refusal(Intervention.Verdict.ATTEMPT_OPEN, step, isDone);
+                }
+                return send(
+                    it ->
+                        new Intervention.Settle(
+                            saga.id(), step.name(), isDone, result, by, reason, it),
+                    verdict -> refusal(verdict, step, isDone));
+              });
     }
 
     private CompletionStage<Done> send(
@@ -161,7 +183,7 @@ record SagaRepairs(Placement placement, String name, List<SagaDefinition> versio
                     .formatted(saga.version()));
         case ATTEMPT_OPEN ->
             unavailable(
-                "has an open attempt of '%s', which may still succeed: try again when it has ended"
+                "has an open attempt of '%s', which may still succeed, or a node does not reply: try again later"
                     .formatted(label));
         case NEEDS_RESULT ->
             rejected(

@@ -127,7 +127,7 @@ public final class Sagas<T> {
       String key, T data, Signal<V> signal, V value) {
     return call(
         actor -> {
-          var sender = sender(actor, key, signal, value);
+          var sender = sender(actor, key, signal, value, Optional.empty());
           return sender.inTurn(
               () ->
                   start(actor, key, data, Optional.of(sender.asFirstSignal()))
@@ -212,10 +212,25 @@ public final class Sagas<T> {
    *     such signal, and with {@link OutcomeUnknownException} after a minute
    */
   public <V> CompletionStage<Signal.Delivery> signal(String key, Signal<V> signal, V value) {
+    return send(key, signal, value, Optional.empty());
+  }
+
+  /**
+   * Sends a signal with an id, for a value that is not {@link Signal.Identified}.
+   *
+   * @param id the same for each delivery of one event, so that a repeated wait counts it once
+   */
+  public <V> CompletionStage<Signal.Delivery> signal(
+      String key, Signal<V> signal, V value, String id) {
+    return send(key, signal, value, Optional.of(() -> id));
+  }
+
+  private <V> CompletionStage<Signal.Delivery> send(
+      String key, Signal<V> signal, V value, Optional<Signal.Identified> id) {
     return callUntrackedInOwnStep(
         key,
         actor -> {
-          var sender = sender(actor, key, signal, value);
+          var sender = sender(actor, key, signal, value, id);
           return sender.inTurn(sender::send);
         });
   }
@@ -230,16 +245,19 @@ public final class Sagas<T> {
     return isOwnStep ? Resender.call(placement, "saga-" + name, requests) : call(requests);
   }
 
-  private <V> SignalSender<V> sender(Resender actor, String key, Signal<V> signal, V value) {
-    return new SignalSender<>(actor, id(key), about(key, ""), signal, value);
+  private <V> SignalSender<V> sender(
+      Resender actor, String key, Signal<V> signal, V value, Optional<Signal.Identified> id) {
+    long fingerprint = signal.fingerprint(placement.system(), id.isPresent() ? id.get() : value);
+    return new SignalSender<>(actor, id(key), about(key, ""), signal, value, fingerprint);
   }
 
   /**
    * Compensates a saga, after the current attempts of its steps have ended.
    *
    * @return whether it is compensating or compensated; false once it has requested its pivot, and
-   *     while it is parked. Fails like {@link #signal}, and with {@link UnavailableException} if it
-   *     must wait for a deploy
+   *     while it is parked but not {@linkplain #stop stopped}. A stopped one compensates when it is
+   *     resumed. Fails like {@link #signal}, and with {@link UnavailableException} if it must wait
+   *     for a deploy
    */
   public CompletionStage<Boolean> cancel(String key, String reason) {
     return call(

@@ -38,14 +38,14 @@ public record Signal<V>(String name, Class<V> type) {
   /**
    * Returns the number by which a repeated wait recognizes a duplicate, or a resend of this call.
    */
-  long fingerprint(ActorSystem<?> system, V value) {
+  long fingerprint(ActorSystem<?> system, Object value) {
     if (!(value instanceof Identified it)) {
       return SignalSender.newId(system);
     }
     String id = it.signalId();
     if (id == null || id.isEmpty()) {
       throw RejectedException.byTroupe(
-          "The signal '%s' has no id: return one from signalId()".formatted(name));
+          "The signal '%s' has no id: pass one, or return one from signalId()".formatted(name));
     }
     return JsonValues.of(system, String.class).fingerprint(id);
   }

@@ -36,7 +36,7 @@ final class SignalSender<V> {
   /**
    * A shard stops holding the signal this long before the timeout, so that the caller learns why.
    */
-  private static final Duration REPLY_MARGIN = Duration.ofSeconds(5);
+  private static final Duration REPLY_MARGIN = Resender.TIMEOUT.minus(Intervention.Signal.MAX_HOLD);
 
   private static final PerSystem<AtomicLong> IDS =
       new PerSystem<>(
@@ -57,7 +57,8 @@ final class SignalSender<V> {
   private final Deadline deadline;
 
   /** The subject is the start of each error message. */
-  SignalSender(Resender actor, RequestKey id, String subject, Signal<V> signal, V value) {
+  SignalSender(
+      Resender actor, RequestKey id, String subject, Signal<V> signal, V value, long fingerprint) {
     this.actor = actor;
     this.system = actor.placement().system();
     this.id = id;
@@ -65,7 +66,7 @@ final class SignalSender<V> {
     this.signal = signal;
     this.value = value;
     this.facts = Sagas.facts(JsonValues.of(system, signal.type()), value);
-    this.fingerprint = signal.fingerprint(system, value);
+    this.fingerprint = fingerprint;
     this.deadline = Deadline.in(system, Resender.TIMEOUT);
   }
 

@@ -56,4 +56,17 @@ class PreviousRoundTest extends OneNodeOfSagas {
     assertThat(after(ofMinutes(2), 0).status()).isEqualTo(COMPENSATED);
     assertThat(calls).containsExactly("after 0", "after 1", "refund Optional.empty");
   }
+
+  @Test
+  void sumOutlastsTheRoundsThatSkipItsStep() {
+    var sum =
+        flow.step("sum", Integer.class, it -> 10 + it.previous("sum", Integer.class).orElse(0))
+            .onlyIf(it -> it.round() % 3 == 1)
+            .leavingNothing();
+    flow.sleep("rest", ofSeconds(1));
+    flow.repeatFrom(sum, it -> it.round() < 4);
+    start(1);
+
+    assertThat(sagas.result(after(ofMinutes(1), 0), sum)).contains(20);
+  }
 }

@@ -77,4 +77,20 @@ class RefusedRetryTest extends OneNodeOfSagas {
 
     assertThat(after(ofMinutes(1), 0).status()).isEqualTo(COMPENSATED);
   }
+
+  @Test
+  void refusedRetryOfARefundSaysThatItMayHaveBeenPaid() {
+    flow.step("charge", it -> {})
+        .compensatedBy(
+            (it, result) -> {
+              calls.add("refund");
+              throw calls.size() == 1
+                  ? new IOException("read timed out")
+                  : new RejectedException("no funds");
+            });
+    flow.check("approved", it -> false);
+    start(1);
+
+    assertThat(after(ofMinutes(1), 0).note()).contains("unknown outcome", "no funds");
+  }
 }

@@ -99,4 +99,33 @@ class SignalsTest extends OneNodeOfSagas {
 
     assertThat(after(ofSeconds(1), 0).status()).isEqualTo(isLate ? COMPENSATED : COMPLETED);
   }
+
+  @Test
+  void signalWithTheIdOfAnEarlierOneIsADuplicate() {
+    var paid = flow.await(PAID, ofDays(1));
+    flow.step("book", it -> calls.add("" + it.get(paid))).leavingNothing();
+    flow.repeatFrom(paid, it -> true);
+    start(1);
+    for (String event : List.of("e1", "e2", "e1")) {
+      assertThat(SagasTest.call(sim, it -> sagas.signal("0", PAID, 50, event))).isEqualTo(ACCEPTED);
+    }
+    sim.runFor(ofSeconds(1));
+
+    assertThat(calls).containsExactly("50", "50");
+  }
+
+  @Test
+  void signalsThatWaitForTheirRoundsCountByTheTimeOfTheirCalls() {
+    var ends = new ArrayList<Instant>();
+    flow.step("open", it -> ends.add(sim.instant().plusSeconds(3))).leavingNothing();
+    var bid = flow.awaitUntil(PAID, it -> ends.getFirst());
+    flow.step("record", it -> slowly(ofSeconds(5), "" + it.get(bid))).leavingNothing();
+    flow.repeatFrom(bid, it -> it.round() < 3);
+    start(1);
+    sim.node("n1")
+        .call("bids", system -> List.of(1, 2, 3).forEach(it -> sagas.signal("0", PAID, it)));
+
+    assertThat(after(ofMinutes(1), 0).status()).isEqualTo(COMPLETED);
+    assertThat(calls).containsExactly("1", "2", "3");
+  }
 }

@@ -289,7 +289,7 @@ public final class SagaEndpoints {
     }
     String tooLate =
         id
-            + " cannot be cancelled: it has finished, or has requested its pivot, or is parked and must be resumed first";
+            + " cannot be cancelled: it has finished, or has requested its pivot, or is parked and must be stopped or resumed first";
     return handle
         .get()
         .cancel(id.client().split(":", 2)[1], reason)

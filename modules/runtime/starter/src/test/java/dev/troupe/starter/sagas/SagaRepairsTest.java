@@ -287,4 +287,23 @@ class SagaRepairsTest {
         .map(Row::key)
         .toList();
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void sagaThatWasStoppedBetweenTwoStepsCanBeCompensated(boolean isRefundedByHand) {
+    flow.step("charge", it -> Thread.sleep(ofSeconds(15)))
+        .compensatedBy((it, result) -> calls.add("refund"));
+    flow.step("ship", it -> calls.add("ship")).asPivot();
+    start();
+    call(it -> it.stop(KEY, "suspicious"));
+    later();
+    if (isRefundedByHand) {
+      call(it -> it.settleAsUndone(KEY, "charge", "refunded"));
+    } else {
+      call(it -> it.cancel(KEY, "fraud"));
+    }
+
+    assertThat(resume()).isEqualTo(SagaStatus.COMPENSATED);
+    assertThat(calls).isEqualTo(isRefundedByHand ? List.of() : List.of("refund"));
+  }
 }
