@@ -29,6 +29,7 @@ final class Services {
   private record Answered(String request, Reply reply) {}
 
   private final HostileInput input;
+  private int compensations;
   private final Map<String, Answered> byKey = new HashMap<>();
   private final Set<String> done = new HashSet<>();
   private final Set<String> compensated = new HashSet<>();
@@ -57,7 +58,9 @@ final class Services {
 
   private Reply decide(Perform perform) {
     String step = perform.saga() + " " + perform.step();
-    if (perform.what().startsWith("un")) {
+    if (perform.what().startsWith("un") && parksItsSaga(perform)) {
+      return new Refused(perform.key(), "try again later");
+    } else if (perform.what().startsWith("un")) {
       compensated.add(step);
     } else if (compensated.contains(step)
         || done.contains(step)
@@ -67,6 +70,11 @@ final class Services {
       done.add(step);
     }
     return new Done(perform.key(), Facts.NONE);
+  }
+
+  /** An orchestrator's third compensation is refused, so that the operator has a saga to resume. */
+  private boolean parksItsSaga(Perform compensation) {
+    return compensation.key().client().startsWith("saga|") && ++compensations == 3;
   }
 
   /** Returns the steps that were retried after they had been done. */

@@ -76,7 +76,7 @@ class SagasTest {
     }
     return payment.cents() % 2 == 0
         ? CompletableFuture.completedStage(call)
-        : CompletableFuture.failedStage(new RejectedException("odd amount"));
+        : CompletableFuture.failedStage(RejectedException.conclusive("odd amount"));
   }
 
   private Simulation start(long seed, String settings) {
