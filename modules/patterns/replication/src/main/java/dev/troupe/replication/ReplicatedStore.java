@@ -78,7 +78,7 @@ public final class ReplicatedStore<V> {
   }
 
   public CompletionStage<Entry<V>> get(String key) {
-    return StageTracker.track(() -> read(key));
+    return StageTracker.droppable(StageTracker.track(() -> read(key)));
   }
 
   private CompletionStage<Entry<V>> read(String key) {

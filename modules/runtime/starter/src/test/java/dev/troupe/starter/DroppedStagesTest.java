@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.coordination.extension.HeldLock;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.replication.Replication;
@@ -32,6 +33,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -150,7 +153,9 @@ class DroppedStagesTest {
     flow.step("pay", it -> failing.get()).asPivot();
 
     assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
-    assertThat(sim.log()).anyMatch(it -> it.contains("dropped a stage, which failed"));
+    assertThat(sim.log())
+        .anyMatch(
+            it -> it.contains("dropped a stage, which failed") && it.contains("whenComplete"));
   }
 
   @Test
@@ -247,6 +252,120 @@ class DroppedStagesTest {
 
     assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
     assertThat(sim.log()).noneMatch(it -> it.contains("drops the"));
+  }
+
+  @Test
+  void fallbackAfterOneOfTwoFailuresRunsOnce() {
+    flow.step(
+            "blocking",
+            it -> {
+              var first = overdraw();
+              var second = overdraw();
+              try {
+                first.toCompletableFuture().get();
+                second.toCompletableFuture().get();
+              } catch (ExecutionException refused) {
+                calls.add("invoice");
+              }
+            })
+        .asPivot();
+    flow.run(
+        "async",
+        it -> {
+          var first = overdraw();
+          var second = overdraw();
+          return first.thenCompose(done -> second).handle((done, failure) -> 0);
+        });
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
+    assertThat(calls).containsOnlyOnce("invoice");
+    assertThat(sim.log()).anyMatch(it -> it.contains("did not await another"));
+  }
+
+  @Test
+  void droppedFallbackThatFailsIsRetried() {
+    flow.step(
+            "pay",
+            it -> {
+              assertThatThrownBy(overdraw().toCompletableFuture()::get);
+              overdraw();
+            })
+        .asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
+  }
+
+  @Test
+  void failurePassedToADroppedStageIsNotHandled() {
+    flow.step(
+            "pay",
+            it -> {
+              wallet.state("ada").thenCompose(balance -> overdraw());
+              paySlowly();
+            })
+        .asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
+  }
+
+  @Test
+  void unusedReadThatFailsDoesNotFailItsStep() {
+    var coordination = onNode(() -> CoordinationService.get(system));
+    await(() -> coordination.keys(String.class).put("limit", "no number"));
+    flow.step("prefetch", it -> coordination.keys(Long.class).get("limit")).asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void stageDroppedInACallbackFailsItsStep(boolean awaitsCallback) {
+    flow.step(
+            "pay",
+            it -> {
+              var outer = wallet.state("ada").thenApply(balance -> overdraw());
+              if (awaitsCallback) {
+                outer.toCompletableFuture().get();
+              }
+            })
+        .asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
+  }
+
+  @Test
+  void stageDroppedUnderALockFailsItsStep() {
+    var locks = onNode(() -> CoordinationService.get(system));
+    flow.step(
+            "pay",
+            it ->
+                locks
+                    .callWithLock(
+                        "lock",
+                        ofSeconds(5),
+                        lock -> {
+                          overdraw();
+                          return "paid";
+                        })
+                    .toCompletableFuture()
+                    .get())
+        .asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
+  }
+
+  @Test
+  void stageReturnedUnderALockKeepsTheLockAndRefusesItsStep() {
+    var locks = onNode(() -> CoordinationService.get(system));
+    Function<HeldLock, CompletionStage<Done>> pay =
+        lock -> overdraw().whenComplete((done, failure) -> calls.add("held " + lock.isValid()));
+    flow.step(
+            "pay",
+            it -> locks.callWithLock("lock", ofSeconds(5), pay::apply).toCompletableFuture().get())
+        .asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPENSATED);
+    assertThat(calls).containsExactly("debit", "held true");
   }
 
   @Test

@@ -199,8 +199,7 @@ public final class Call<T extends @Nullable Object> {
   private CompletionStage<T> callCode() {
     Callable<CompletionStage<T>> body = () -> code.apply(this::beginStep);
     return runner.isUnattended()
-        ? new StageTracker(environment, attempt.item(), () -> report("dropped-stage-pending"))
-            .run(body)
+        ? new StageTracker(environment, attempt.item(), this::report).run(body)
         : Callbacks.stage(body);
   }
 

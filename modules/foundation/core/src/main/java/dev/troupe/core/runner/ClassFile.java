@@ -5,7 +5,9 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * Reads which methods the code of a class calls; see chapter 4 of the JVM specification. Unlike a
@@ -19,9 +21,18 @@ final class ClassFile {
       int start = descriptor.indexOf(")L");
       return start < 0 ? "" : descriptor.substring(start + 2, descriptor.length() - 1);
     }
+
+    /** Returns the classes among the parameters, or among their elements if they are arrays. */
+    List<String> parameters() {
+      return CLASS
+          .matcher(descriptor.substring(0, descriptor.indexOf(')')))
+          .results()
+          .map(it -> it.group(1))
+          .toList();
+    }
   }
 
-  record Invocation(Method method, boolean dropsResult) {}
+  record Invocation(Method method, boolean dropsResult, boolean storesResult) {}
 
   private record MethodRef(int owner, int nameAndType) {}
 
@@ -29,6 +40,12 @@ final class ClassFile {
 
   @SuppressWarnings("ArrayRecordComponent") // It is private, and never compared.
   private record Body(Method method, byte[] code) {}
+
+  private static final Pattern CLASS = Pattern.compile("L([^;]+);");
+
+  /** The forms of astore, and aastore, dup, putstatic, putfield and areturn. */
+  private static final Set<Integer> STORES =
+      Set.of(0x3a, 0x4b, 0x4c, 0x4d, 0x4e, 0x53, 0x59, 0xb3, 0xb5, 0xb0);
 
   private static final int POP = 0x57;
   private static final int INVOKEVIRTUAL = 0xb6;
@@ -71,7 +88,8 @@ final class ClassFile {
         var type = (NameAndType) constants[target.nameAndType()];
         var method =
             new Method(className(target.owner()), text(type.name()), text(type.descriptor()));
-        found.add(new Invocation(method, code[next] == POP));
+        int following = Byte.toUnsignedInt(code[next]);
+        found.add(new Invocation(method, following == POP, STORES.contains(following)));
       }
     }
     return found;

@@ -8,8 +8,11 @@ import dev.troupe.core.settings.Keys;
 import java.io.IOException;
 import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class DroppedStageCheck {
   private static final String SETTING = "troupe.calls.dropped-stages";
   private static final String ADVICE =
-      "Await it, as with toCompletableFuture().get(). To let it run in the background, handle its failure with whenComplete";
+      "Await it, as with get() or toCompletableFuture().get(). To let it run in the background, assign a plain Future to a variable; for a CompletionStage, handle its failure with whenComplete";
   private static final List<String> STAGES =
       List.of(
           "java.util.concurrent.CompletionStage",
@@ -37,6 +40,8 @@ public final class DroppedStageCheck {
   /** The methods of a stage that show its failure to the code. */
   private static final Pattern OBSERVERS =
       Pattern.compile("get|join|onComplete|(whenComplete|handle|exceptionally|recover).*");
+
+  private static final List<String> FACTORIES = List.of("runAsync", "supplyAsync");
 
   private final Serializable function;
   private final ClassLoader loader;
@@ -103,23 +108,67 @@ public final class DroppedStageCheck {
     }
   }
 
-  /** Code that observes a stage may drop a derived one, as in {@code f.thenRun(log); f.get()}. */
+  /**
+   * A chain of calls that starts a stage must observe it. A chain that starts from a variable may
+   * leave that to another statement, as in {@code f.thenRun(log); f.get()}.
+   */
   private Optional<Method> firstDropped(List<Invocation> calls) {
-    boolean observes =
-        calls.stream()
-            .map(Invocation::method)
-            .anyMatch(it -> OBSERVERS.matcher(it.name()).matches() && isStage(it.owner()));
-    return calls.stream()
-        .filter(Invocation::dropsResult)
-        .map(Invocation::method)
-        .filter(it -> isStage(it.returned()) && !(observes && isStage(it.owner())))
-        .findFirst();
+    boolean observesAny = calls.stream().map(Invocation::method).anyMatch(this::observes);
+    boolean isInNewChain = false;
+    for (Invocation call : calls) {
+      Method method = call.method();
+      isInNewChain = startsChain(method) || (isInNewChain && !endsChain(method));
+      if (isStage(method.returned())) {
+        if (call.dropsResult() && (isInNewChain || !observesAny) && !reportsToCallback(method)) {
+          return Optional.of(method);
+        }
+        isInNewChain &= !call.dropsResult() && !call.storesResult();
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean observes(Method method) {
+    return OBSERVERS.matcher(method.name()).matches() && isStage(method.owner());
+  }
+
+  private boolean startsChain(Method method) {
+    return isStage(method.returned())
+        && (!isStage(method.owner()) || FACTORIES.contains(method.name()));
+  }
+
+  /** The stage is observed, or is passed to other code, such as a helper or a collection. */
+  private boolean endsChain(Method method) {
+    return isStage(method.owner())
+        ? observes(method) || !isStage(method.returned())
+        : method.owner().matches("java/util/.*(List|Set|Map|Queue|Deque|Collection)")
+            || method.parameters().stream().anyMatch(this::isStage);
+  }
+
+  /** A plain future has no listeners, so clients such as Kafka's take a callback instead. */
+  private boolean reportsToCallback(Method method) {
+    return is(method.returned(), Future.class::isAssignableFrom)
+        && !is(method.returned(), CompletionStage.class::isAssignableFrom)
+        && method.parameters().stream().anyMatch(it -> is(it, DroppedStageCheck::isCallback));
+  }
+
+  private static boolean isCallback(Class<?> type) {
+    var methods =
+        Stream.of(type.getMethods()).filter(it -> Modifier.isAbstract(it.getModifiers())).toList();
+    return !methods.isEmpty()
+        && methods.stream()
+            .allMatch(it -> it.getReturnType() == void.class && it.getParameterCount() > 0);
+  }
+
+  private boolean is(String type, Predicate<Class<?>> condition) {
+    return !type.isEmpty()
+        && Callbacks.call(
+            () -> condition.test(Class.forName(type.replace('/', '.'), false, loader)),
+            missing -> false);
   }
 
   private boolean isStage(String type) {
-    return !type.isEmpty()
-        && Callbacks.call(
-            () -> isStage(Class.forName(type.replace('/', '.'), false, loader)), missing -> false);
+    return is(type, DroppedStageCheck::isStage);
   }
 
   private static boolean isStage(@Nullable Class<?> type) {

@@ -15,14 +15,23 @@ import org.apache.pekko.Done;
 final class StageFamily {
   private final Set<CompletableFuture<?>> members = new LinkedHashSet<>();
   private final CompletableFuture<Done> released = new CompletableFuture<>();
+  private boolean hasStarted;
+
+  synchronized void start(CompletableFuture<?> request) {
+    members.add(request);
+    hasStarted = true;
+  }
 
   synchronized void add(CompletableFuture<?> stage) {
     members.add(stage);
   }
 
-  @SuppressWarnings("CollectionUndefinedEquality") // Identity is meant.
-  synchronized boolean tracks(CompletableFuture<?> stage) {
-    return !released.isDone() && members.contains(stage);
+  synchronized void remove(CompletableFuture<?> stage) {
+    members.removeIf(stage::equals);
+  }
+
+  synchronized boolean isTracked() {
+    return hasStarted && !released.isDone();
   }
 
   void release() {
@@ -33,16 +42,20 @@ final class StageFamily {
     return released;
   }
 
-  /** Completes when all members have, or on release. */
-  synchronized CompletableFuture<?> ended() {
-    return CompletableFuture.anyOf(
-        released, CompletableFuture.allOf(members.toArray(CompletableFuture<?>[]::new)));
+  /** Completes when all members have, and fails if one has. */
+  synchronized CompletionStage<?> outcome() {
+    return CompletableFuture.allOf(members.toArray(CompletableFuture<?>[]::new));
   }
 
-  /** Returns the failure of a member; empty after release. */
+  /** Completes when all members have, or on release. */
+  CompletableFuture<?> ended() {
+    return CompletableFuture.anyOf(released, outcome().toCompletableFuture());
+  }
+
+  /** Returns the failure of a member. */
   synchronized Optional<Throwable> failure() {
     return members.stream()
-        .filter(it -> tracks(it) && it.isCompletedExceptionally())
+        .filter(CompletableFuture::isCompletedExceptionally)
         .findFirst()
         .map(it -> it.isCancelled() ? new CancellationException() : it.exceptionNow());
   }

@@ -3,15 +3,18 @@ package dev.troupe.core.runner;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import java.time.Duration;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -33,18 +36,47 @@ public final class StageTracker {
 
   private final CallEnvironment environment;
   private final String item;
-  private final Runnable onStillPending;
-  private final Set<StageFamily> unreleased = new LinkedHashSet<>();
+  private final Consumer<String> log;
 
-  StageTracker(CallEnvironment environment, String item, Runnable onStillPending) {
+  /** Each family with the number of its request, counted from 1. */
+  private final Map<StageFamily, Long> unreleased = new LinkedHashMap<>();
+
+  /** The released families that have not succeeded, with the number of requests at the release. */
+  private final Map<StageFamily, Long> observed = new LinkedHashMap<>();
+
+  private long requests;
+  private volatile boolean hasEnded;
+
+  /** A failure that the code saw after it had made this many requests. */
+  private record Handled(Throwable rootCause, long requests) {}
+
+  StageTracker(CallEnvironment environment, String item, Consumer<String> log) {
     this.environment = environment;
     this.item = item;
-    this.onStillPending = onStillPending;
+    this.log = log;
+  }
+
+  private static Optional<StageTracker> current() {
+    return Optional.ofNullable(CURRENT.get()).filter(it -> !it.hasEnded);
   }
 
   /** Returns the item of the attempt that this thread runs, if its stages are tracked. */
   public static Optional<String> currentItem() {
-    return Optional.ofNullable(CURRENT.get()).map(it -> it.item);
+    return current().map(it -> it.item);
+  }
+
+  /** Makes a function part of this thread's attempt, on whichever thread it is called. */
+  public static <A, R> Function<A, R> inCurrentAttempt(Function<A, R> function) {
+    StageTracker tracker = CURRENT.get();
+    return argument -> within(tracker, () -> function.apply(argument));
+  }
+
+  /** Marks a read, which has no effect to lose. Stages derived from it are still awaited. */
+  public static <T> CompletionStage<T> droppable(CompletionStage<T> read) {
+    if (read instanceof TrackedStage<T> tracked) {
+      tracked.leaveFamily();
+    }
+    return read;
   }
 
   /** Makes a request of an extension, and returns the stage to give to the application. */
@@ -55,69 +87,147 @@ public final class StageTracker {
   /** Like {@link #track}, for a request that reports when the attempt need no longer await it. */
   public static <T> CompletionStage<T> trackUntilReleased(
       Function<Runnable, CompletionStage<T>> request) {
-    StageTracker tracker = CURRENT.get();
+    StageTracker tracker = current().orElse(null);
     if (tracker == null) {
       return request.apply(() -> {});
     }
 
-    CURRENT.remove(); // What the request itself does with stages is not the application's doing.
+    var family = new StageFamily();
+    // What the request itself does with stages is not the application's doing.
+    var reply = within(null, () -> request.apply(family::release).toCompletableFuture());
+    var stage = TrackedStage.of(reply, family, tracker::runCallbacks);
+    tracker.add(family);
+    return stage;
+  }
+
+  private static <R> R within(@Nullable StageTracker tracker, Supplier<R> code) {
+    StageTracker previous = CURRENT.get();
+    CURRENT.set(tracker);
     try {
-      var family = new StageFamily();
-      var stage = TrackedStage.of(request.apply(family::release).toCompletableFuture(), family);
-      tracker.add(family);
-      return stage;
+      return code.get();
     } finally {
-      CURRENT.set(tracker);
+      CURRENT.set(previous);
     }
+  }
+
+  private void runCallbacks(Runnable callbacks) {
+    within(
+        this,
+        () -> {
+          callbacks.run();
+          return true;
+        });
   }
 
   /** Runs the attempt's code on this thread. It succeeds only once its dropped stages have. */
   <T extends @Nullable Object> CompletionStage<T> run(Callable<CompletionStage<T>> code) {
-    CURRENT.set(this);
-    CompletionStage<T> returned = Callbacks.stage(code);
-    CURRENT.remove();
-    return unreleased().isEmpty()
+    CompletionStage<T> returned = within(this, () -> Callbacks.stage(code));
+    return requests() > 0
         ? returned
-        : returned.toCompletableFuture().thenCompose(this::afterDroppedStages);
+            .toCompletableFuture()
+            .thenCompose(this::afterDroppedStages)
+            .whenComplete((value, failure) -> hasEnded = true)
+        : returned;
   }
 
   private <T extends @Nullable Object> CompletionStage<T> afterDroppedStages(T value) {
-    List<StageFamily> dropped = unreleased();
-    CompletableFuture<Boolean> inTime =
-        CompletableFuture.allOf(
-                dropped.stream().map(StageFamily::ended).toArray(CompletableFuture<?>[]::new))
-            .handle((none, failure) -> true);
+    if (unreleased().isEmpty()) {
+      return CompletableFuture.completedStage(value);
+    }
+
+    List<Handled> handled = handledFailures();
+    CompletableFuture<Boolean> inTime = droppedStagesEnded();
     var timer = environment.schedule(MAX_WAIT, () -> inTime.complete(false));
     return inTime.thenApply(
         haveEnded -> {
           timer.cancel();
-          dropped.forEach(family -> family.failure().ifPresent(StageTracker::failAttempt));
+          unreleased()
+              .forEach(
+                  (family, number) ->
+                      family.failure().ifPresent(it -> onDroppedFailure(it, number, handled)));
           if (!haveEnded) {
-            onStillPending.run();
+            log.accept("dropped-stage-pending");
           }
           return value;
         });
+  }
+
+  /** Also awaits the requests that callbacks make meanwhile. */
+  private CompletableFuture<Boolean> droppedStagesEnded() {
+    long before = requests();
+    var ends =
+        unreleased().keySet().stream().map(StageFamily::ended).toArray(CompletableFuture<?>[]::new);
+    return CompletableFuture.allOf(ends)
+        .handle((none, failure) -> requests() == before)
+        .thenCompose(
+            isLast -> isLast ? CompletableFuture.completedFuture(true) : droppedStagesEnded());
+  }
+
+  /**
+   * Code that handles a failure may skip the stages that it had started by then. A failure that it
+   * only passed on to the dropped stage, as {@code thenCompose} does, was not handled.
+   */
+  private void onDroppedFailure(Throwable failure, long request, List<Handled> handled) {
+    boolean wasSkipped = handled.stream().anyMatch(it -> request <= it.requests());
+    boolean wasPassedOn =
+        handled.stream().map(Handled::rootCause).anyMatch(rootCause(failure)::equals);
+    if (wasSkipped && !wasPassedOn) {
+      log.accept("skipped-stage-failed");
+    } else {
+      failAttempt(failure);
+    }
+  }
+
+  private static Throwable rootCause(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(100) // Causes can form a cycle.
+        .toList()
+        .getLast();
   }
 
   /** Not even a refusal is passed on: the code has continued, and may have had other effects. */
   private static void failAttempt(Throwable cause) {
     var failure =
         new OutcomeUnknownException(
-            "The function dropped a stage, which failed. Await it with toCompletableFuture().get()");
+            "The function dropped a stage, which failed. Await it with toCompletableFuture().get(), or make it optional with whenComplete");
     failure.initCause(cause);
     throw failure;
   }
 
   private synchronized void add(StageFamily family) {
-    unreleased.add(family);
-    family.released().thenRun(() -> remove(family));
+    unreleased.put(family, ++requests);
+    family.released().thenRun(() -> onReleased(family));
   }
 
-  private synchronized void remove(StageFamily family) {
+  private synchronized void onReleased(StageFamily family) {
     unreleased.remove(family);
+    observed.put(family, requests);
+    family.outcome().thenRun(() -> onSucceeded(family));
   }
 
-  private synchronized List<StageFamily> unreleased() {
-    return List.copyOf(unreleased);
+  private synchronized void onSucceeded(StageFamily family) {
+    observed.remove(family);
+  }
+
+  private synchronized List<Handled> handledFailures() {
+    return observed.entrySet().stream()
+        .flatMap(
+            it ->
+                it
+                    .getKey()
+                    .failure()
+                    .map(cause -> new Handled(rootCause(cause), it.getValue()))
+                    .stream())
+        .toList();
+  }
+
+  private synchronized long requests() {
+    return requests;
+  }
+
+  private synchronized Map<StageFamily, Long> unreleased() {
+    var copy = new LinkedHashMap<>(unreleased);
+    copy.keySet().removeIf(it -> !it.isTracked()); // Its release may not have been reported yet.
+    return copy;
   }
 }

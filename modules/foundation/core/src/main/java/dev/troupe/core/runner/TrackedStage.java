@@ -26,24 +26,36 @@ final class TrackedStage<T> extends CompletableFuture<T> {
     this.request = request;
   }
 
-  /** Returns the first member of a family. */
-  static <T> CompletionStage<T> of(CompletableFuture<T> request, StageFamily family) {
+  /** Starts a family. The stage is completed through {@code scope}, so its callbacks run there. */
+  static <T> CompletionStage<T> of(
+      CompletableFuture<T> request, StageFamily family, Executor scope) {
     var stage = new TrackedStage<>(family, request);
-    stage.mirror(request);
-    family.add(stage);
+    stage.mirror(request, scope);
+    family.start(request);
     return stage;
+  }
+
+  /** Leaves only the stages derived from this one in the family. */
+  void leaveFamily() {
+    family.remove(request == null ? this : request);
   }
 
   /** Works in both directions, because completing the future of a request withdraws it. */
   @SuppressWarnings("FutureReturnValueIgnored") // Completing a future cannot fail.
-  private void mirror(CompletableFuture<T> other) {
-    other.handle(completing(this));
-    super.handle(completing(other));
+  private void mirror(CompletableFuture<T> other, Executor scope) {
+    other.whenComplete(
+        (value, failure) -> scope.execute(() -> completing(this).accept(value, failure)));
+    super.whenComplete(completing(other));
   }
 
-  private static <T> BiFunction<T, Throwable, Boolean> completing(CompletableFuture<T> target) {
-    return (value, failure) ->
-        failure == null ? target.complete(value) : target.completeExceptionally(failure);
+  private static <T> BiConsumer<T, Throwable> completing(CompletableFuture<T> target) {
+    return (value, failure) -> {
+      if (failure == null) {
+        target.complete(value);
+      } else {
+        target.completeExceptionally(failure);
+      }
+    };
   }
 
   /** Releases the family, and returns an ordinary stage with the same outcome. */
@@ -54,7 +66,7 @@ final class TrackedStage<T> extends CompletableFuture<T> {
 
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    if (!family.tracks(this)) {
+    if (!family.isTracked()) {
       return new CompletableFuture<>();
     }
     var derived = new TrackedStage<U>(family, null);

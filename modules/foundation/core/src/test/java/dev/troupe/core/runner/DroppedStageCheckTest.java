@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.pekko.japi.function.Procedure;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +19,10 @@ class DroppedStageCheckTest {
     FutureTask<String> send();
 
     scala.concurrent.Future<String> ask();
+
+    FutureTask<String> publish(String text, Consumer<Exception> callback);
+
+    FutureTask<String> submit(Runnable task);
 
     String read();
   }
@@ -57,6 +62,48 @@ class DroppedStageCheckTest {
   }
 
   @Test
+  void awaitingOneStageDoesNotHideAnother() {
+    Procedure<Client> derived =
+        it -> {
+          it.send().get();
+          it.post().thenAccept(new StringBuilder()::append);
+        };
+    Procedure<Client> converted =
+        it -> {
+          it.post().toCompletableFuture();
+          it.send().get();
+        };
+    Procedure<Client> started =
+        it -> {
+          it.send().get();
+          CompletableFuture.runAsync(it::read);
+        };
+
+    assertThat(dropped(derived)).contains("thenAccept");
+    assertThat(dropped(converted)).contains("toCompletableFuture");
+    assertThat(dropped(started)).contains("runAsync");
+  }
+
+  @Test
+  void acceptsAPlainFutureWhoseCallTakesACallback() {
+    assertThat(dropped(it -> it.publish("text", failure -> {}))).isEmpty();
+    assertThat(dropped(it -> it.submit(() -> {}))).contains("submit");
+  }
+
+  @Test
+  void acceptsABranchOfAnAwaitedVariable() {
+    Procedure<Client> branched =
+        it -> {
+          var reply = it.post();
+          CompletableFuture.allOf(it.post().toCompletableFuture()).join();
+          reply.thenApply(String::length).thenRun(it::read);
+          reply.toCompletableFuture().get();
+        };
+
+    assertThat(dropped(branched)).isEmpty();
+  }
+
+  @Test
   void acceptsCodeThatAwaitsOrHandlesItsStage() {
     Procedure<Client> withTimeout =
         it -> {
@@ -66,6 +113,7 @@ class DroppedStageCheckTest {
         };
 
     assertThat(dropped(withTimeout)).isEmpty();
+    assertThat(dropped(it -> it.post().exceptionally(failure -> "").thenRun(it::read))).isEmpty();
     assertThat(dropped(Client::read)).isEmpty();
     assertThat(dropped(it -> it.post().toCompletableFuture().get())).isEmpty();
     assertThat(dropped(it -> it.post().whenComplete((reply, failure) -> {}))).isEmpty();

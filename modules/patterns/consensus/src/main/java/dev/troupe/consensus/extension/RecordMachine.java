@@ -10,6 +10,7 @@ import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.runner.StageTracker;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -107,7 +108,8 @@ public final class RecordMachine<S extends Record> {
 
   /** Answers a query from a state that has every command that was acknowledged before. */
   public <R> CompletionStage<R> query(Query<S, R> query) {
-    return send(query, RecordCalls.Query::new, new RecordState.Read<>(query));
+    return StageTracker.droppable(
+        send(query, RecordCalls.Query::new, new RecordState.Read<>(query)));
   }
 
   /**

@@ -124,14 +124,19 @@ public final class CoordinationService implements Extension {
 
   /**
    * Like {@link #withLock}, for work that blocks and returns its result, which may be null. The
-   * lock is held until the work returns or throws. The work is interrupted if the lock is lost.
+   * lock is held until the work returns or throws. The work is interrupted if the lock is lost. A
+   * result that is itself a {@link CompletionStage} is awaited under the lock, and its failure
+   * fails the call.
    */
   public <T> CompletionStage<T> callWithLock(
       String name, Duration timeout, org.apache.pekko.japi.function.Function<HeldLock, T> work) {
-    return withLock(
-        name,
-        timeout,
-        lock -> Callbacks.stage(() -> CompletableFuture.completedStage(work.apply(lock))));
+    return withLock(name, timeout, lock -> Callbacks.stage(() -> awaited(work.apply(lock))));
+  }
+
+  private static <T> CompletionStage<T> awaited(T result) {
+    return result instanceof CompletionStage<?> stage
+        ? stage.thenApply(value -> result)
+        : CompletableFuture.completedStage(result);
   }
 
   /**
@@ -149,9 +154,13 @@ public final class CoordinationService implements Extension {
   public <T> CompletionStage<T> withLock(
       String name, Duration timeout, Function<HeldLock, ? extends CompletionStage<T>> work) {
     var call = new LockedCall(this, name);
-    CompletionStage<T> result = Stages.call(() -> call.run(timeout, work));
-    result.whenComplete((value, failure) -> call.withdraw());
-    return StageTracker.track(() -> result); // The listener above has ended its tracking.
+    var trackedWork = StageTracker.inCurrentAttempt(work);
+    return StageTracker.track(
+        () -> {
+          CompletionStage<T> result = Stages.call(() -> call.run(timeout, trackedWork));
+          result.whenComplete((value, failure) -> call.withdraw());
+          return result;
+        });
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.troupe.coordination.config.Watcher;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.runner.Runner;
+import dev.troupe.core.runner.StageTracker;
 import dev.troupe.text.Texts;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +45,8 @@ public final class KeyValues<T> {
   public CompletionStage<Versioned<T>> get(String key) {
     Function<Key.Entry, Versioned<T>> typed =
         entry -> new Versioned<>(key, entry.value().map(payloads::read), entry.revision());
-    return Stages.call(() -> service.ask(new Key.Get(key)).thenApply(typed));
+    return StageTracker.droppable(
+        Stages.call(() -> service.ask(new Key.Get(key)).thenApply(typed)));
   }
 
   /** Writes a key, whatever its value is. */

@@ -164,7 +164,7 @@ public final class SagaParticipant<T, S> {
 
   /** Returns the state of a key. Fails with {@link UnavailableException} after a minute. */
   public CompletionStage<S> state(String key) {
-    return call(actor -> state(actor, key));
+    return StageTracker.droppable(call(actor -> state(actor, key)));
   }
 
   private CompletionStage<S> state(Resender actor, String key) {

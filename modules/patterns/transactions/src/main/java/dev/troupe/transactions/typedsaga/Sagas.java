@@ -176,7 +176,7 @@ public final class Sagas<T> {
    * finished.
    */
   public CompletionStage<Optional<Saga.Standing>> find(String key) {
-    return call(it -> find(it, id(key)));
+    return StageTracker.droppable(call(it -> find(it, id(key))));
   }
 
   static CompletionStage<Optional<Saga.Standing>> find(Resender actor, RequestKey id) {
