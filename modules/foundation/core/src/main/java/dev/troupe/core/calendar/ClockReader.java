@@ -19,7 +19,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /** Reads the clocks of the other voters in rounds, and tells every node that asks the time here. */
 final class ClockReader {
 
-  private static final ProtocolKey<Message> KEY = new ProtocolKey<>("calendar", Message.class);
+  static final ProtocolKey<Message> KEY = new ProtocolKey<>("calendar", Message.class);
   private static final Duration INTERVAL = Duration.ofMinutes(1);
   private static final Duration STARTUP_INTERVAL = Duration.ofMillis(200);
   private static final Duration UNAGREED_INTERVAL = Duration.ofSeconds(5);
@@ -40,6 +40,7 @@ final class ClockReader {
 
   enum Signal implements Message {
     BEGIN,
+    BEGIN_IF_IDLE,
     END
   }
 
@@ -74,6 +75,11 @@ final class ClockReader {
       case GetTime request -> reply(request);
       case Time time -> add(time);
       case Signal.BEGIN -> begin();
+      case Signal.BEGIN_IF_IDLE -> {
+        if (awaited == 0) {
+          begin();
+        }
+      }
       case Signal.END -> end();
     }
     return Behaviors.same();

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
@@ -25,7 +26,7 @@ import org.apiguardian.api.API;
 public final class ClusterCalendar {
 
   /** A node that gets no reply for this long uses its own clock. */
-  static final Duration REPLY_TIMEOUT = Duration.ofMinutes(1);
+  public static final Duration REPLY_TIMEOUT = Duration.ofMinutes(1);
 
   private static final List<String> NODE_LISTS =
       List.of("troupe.voters", "troupe.replicated-log.voters", "troupe.cluster-journal.nodes");
@@ -193,6 +194,22 @@ public final class ClusterCalendar {
   /** Returns whether the time is agreed, or no other node has replied for a minute. */
   public boolean isUsable() {
     return isAgreed() || (!isContradicted && age().compareTo(REPLY_TIMEOUT) >= 0);
+  }
+
+  /** Returns whether a node whose clock is read is known to run a calendar, and so should reply. */
+  public boolean expectsReply() {
+    var readers = node.discovery().peers(ClockReader.KEY);
+    return Stream.concat(others.stream(), standIns.stream())
+        .anyMatch(it -> isHost(it) || readers.find(it).isPresent());
+  }
+
+  private synchronized boolean isHost(NodeId other) {
+    return othersIn(hosts).contains(other);
+  }
+
+  /** Begins a round of readings, unless one is in progress. */
+  public void readClocks() {
+    reader.ifPresent(it -> it.tell(ClockReader.Signal.BEGIN_IF_IDLE));
   }
 
   /** Returns for how long it has run. */

@@ -20,6 +20,7 @@ import dev.troupe.clusterjournal.state.GroupFiles;
 import dev.troupe.clusterjournal.state.JournalMachine;
 import dev.troupe.clusterjournal.watch.WatchServer;
 import dev.troupe.consensus.extension.MovableGroups;
+import dev.troupe.consensus.replicatedlog.RecordedLevels;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
@@ -327,6 +328,7 @@ final class JournalNode {
   private void observed(Status status) {
     usePeers(status.leader().stream(), status.members().all());
     registrar.observed(status);
+    RecordedLevels.of(context.getSystem()).update(splitter.group(), status.members());
     status.leader().ifPresent(any -> shared.local().hasLeader(splitter.group()));
     Layout applied = machine.layout();
     shared.resizer().observed(splitter.group(), status, applied);

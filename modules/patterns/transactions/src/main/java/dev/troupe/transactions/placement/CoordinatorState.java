@@ -57,6 +57,7 @@ final class CoordinatorState {
   private final Allocation<Peer> allocation = new Allocation<>();
   private Table table = Table.NONE;
   private long version;
+  private boolean votersHaveLevel5;
 
   CoordinatorState(Settings settings, long uid, ActorRef<PartitionHost.Message> host) {
     this.settings = settings;
@@ -75,6 +76,11 @@ final class CoordinatorState {
 
   void setReachable(long uid, boolean isReachable) {
     find(uid).ifPresent(it -> it.isReachable = isReachable);
+  }
+
+  /** Takes the lowest feature level that the journal has recorded for a voter. */
+  void setLevelOfVoters(int level) {
+    votersHaveLevel5 = level >= FeatureLevel.LEVEL_5;
   }
 
   /** Frees the partitions of a member that is known to have stopped. */
@@ -204,9 +210,9 @@ final class CoordinatorState {
     return peers.values().stream().anyMatch(it -> it.kind == kind);
   }
 
-  /** A voter that is away may return with its old build. */
+  /** A voter that is away may return with its old build, unless the journal rules that out. */
   private boolean areAllKnown() {
-    return !has(Kind.UNKNOWN) && members().size() >= settings.voters();
+    return !has(Kind.UNKNOWN) && (votersHaveLevel5 || members().size() >= settings.voters());
   }
 
   private boolean allHave(int level, List<Peer> hosts) {

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.placement;
 
 import com.typesafe.config.Config;
+import dev.troupe.consensus.replicatedlog.RecordedLevels;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.transactions.placement.PartitionHost.Report;
@@ -52,6 +53,7 @@ final class PartitionCoordinator {
   private final String name;
   private final Partitions shared;
   private final Optional<Cluster> cluster;
+  private final List<NodeId> voters;
   private final CoordinatorState state;
   private final Map<Long, Address> addresses = new TreeMap<>();
   private List<Integer> layout = List.of();
@@ -79,9 +81,10 @@ final class PartitionCoordinator {
     this.name = name;
     this.shared = shared;
     this.cluster = isCluster ? Optional.of(Cluster.get(system)) : Optional.empty();
+    this.voters = config.getStringList("troupe.voters").stream().map(NodeId::new).toList();
     var settings =
         new CoordinatorState.Settings(
-            isCluster ? config.getList("troupe.voters").size() : 1,
+            isCluster ? voters.size() : 1,
             config.getInt("troupe.replicated-log.max-feature-level"),
             isCluster && !config.getString("pekko.cluster.singleton.use-lease").isEmpty());
     this.state =
@@ -138,7 +141,11 @@ final class PartitionCoordinator {
         return Behaviors.same();
       }
     }
+    var levels = RecordedLevels.of(context.getSystem());
+    voters.stream().mapToInt(levels::levelOf).min().ifPresent(state::setLevelOfVoters);
     if (state.decide(layout, shared.view)) {
+      // This node's host must know whose clocks to await, and its next probe follows the table.
+      shared.calendar().setHosts(shared.host.path().name(), nodes());
       state.members().forEach(this::sendTable);
     }
     schedulePoll();

@@ -3,6 +3,7 @@ package dev.troupe.transactions.placement;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.runner.Pause;
 import dev.troupe.transactions.placement.Partitions.Addressed;
@@ -102,6 +103,7 @@ final class PartitionHost {
   private record BackoffElapsed(int partition) implements Control {}
 
   private enum Timer implements Control {
+    CALENDAR,
     FLUSH,
     REMOVAL_MARGIN,
     STARTED
@@ -110,6 +112,7 @@ final class PartitionHost {
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration RESTART_BACKOFF = Duration.ofSeconds(2);
   private static final Duration FLUSH_INTERVAL = Duration.ofMillis(100);
+  private static final Duration CALENDAR_POLL_INTERVAL = Duration.ofMillis(50);
 
   private static final int MAX_BUFFERED = 10_000;
 
@@ -118,6 +121,7 @@ final class PartitionHost {
   private final Partitions shared;
   private final Partitions.Work work;
   private final Consumer<Object> toCoordinator;
+  private final CalendarWait calendarWait;
   private final Map<Integer, ActorRef<Object>> children = new TreeMap<>();
   private final Set<Integer> stopping = new TreeSet<>();
 
@@ -152,6 +156,9 @@ final class PartitionHost {
     this.shared = shared;
     this.work = work;
     this.toCoordinator = toCoordinator;
+    var trace = Troupe.get(context.getSystem()).node().trace();
+    this.calendarWait =
+        new CalendarWait(shared.calendar(), it -> trace.emit("calendar-awaited", "seconds", it));
   }
 
   private Behavior<Message> start() {
@@ -186,6 +193,11 @@ final class PartitionHost {
       }
       case Drained(var partition) -> context.stop(partition);
       case BackoffElapsed it -> reconcile();
+      case Timer.CALENDAR -> {
+        if (!awaitCalendar()) {
+          reconcile();
+        }
+      }
       case Timer.FLUSH -> flush();
       case Timer.REMOVAL_MARGIN -> flush();
       case Timer.STARTED -> report();
@@ -257,7 +269,20 @@ final class PartitionHost {
   private boolean mayRun(int partition) {
     return isAssigned(partition)
         && !stopping.contains(partition)
-        && !timers.isTimerActive(new BackoffElapsed(partition));
+        && !timers.isTimerActive(new BackoffElapsed(partition))
+        && (children.containsKey(partition) || !awaitCalendar());
+  }
+
+  /** Returns whether partitions must wait for the calendar. If so, it checks again later. */
+  private boolean awaitCalendar() {
+    if (calendarWait.isOver()) {
+      return false;
+    }
+    if (!timers.isTimerActive(Timer.CALENDAR) && assigned().findAny().isPresent()) {
+      calendarWait.poll();
+      timers.startSingleTimer(Timer.CALENDAR, CALENDAR_POLL_INTERVAL);
+    }
+    return true;
   }
 
   private ActorRef<Object> child(int partition) {
@@ -358,7 +383,8 @@ final class PartitionHost {
   }
 
   /**
-   * While the clocks disagree, the coordinator's node runs all partitions, so they have one time.
+   * Until the time is agreed, the coordinator's node gets all partitions. So they have one time,
+   * even if its {@link CalendarWait} ends without a reply.
    */
   private boolean isStarting() {
     boolean knowsTheTime =

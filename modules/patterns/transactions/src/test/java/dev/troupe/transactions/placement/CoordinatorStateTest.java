@@ -92,6 +92,18 @@ class CoordinatorStateTest {
   }
 
   @Test
+  void missingVoterHoldsBackLevel5UnlessTheJournalHasRecordedIt() {
+    state.remove(1);
+    state.setLevelOfVoters(4);
+    state.decide(List.of(2), INITIAL);
+    assertThat(state.assignmentOf(0).orElseThrow().table().hasLevel5()).isFalse();
+
+    state.setLevelOfVoters(5);
+    state.decide(List.of(2), INITIAL);
+    assertThat(state.assignmentOf(0).orElseThrow().table().hasLevel5()).isTrue();
+  }
+
+  @Test
   void olderBuildGetsNoPartitionOnceLevel5WasReached() {
     report(1, 4, 0, List.of());
     assertThat(owners(new Partitions.View(Partitions.Table.NONE, true, true, true)))
