@@ -156,7 +156,7 @@ class CheckedApplicationTest {
   @Test
   void sagasThatAreParkedFailTheCheckUnlessThatIsAllowed() {
     var flow = new SagaFlow<>("order", 1, String.class);
-    flow.step("charge", String.class, it -> "x".repeat(5_000)).asPivot();
+    flow.step("charge", String.class, it -> "x".repeat(70_000)).asPivot();
     Function<ActorSystem<?>, Sagas<String>> sagas = it -> Transactions.get(it).sagas(flow);
     assertThatThrownBy(() -> startingSagas(sagas).run(1))
         .hasMessageContainingAll("a saga was parked", "cannot be stored");

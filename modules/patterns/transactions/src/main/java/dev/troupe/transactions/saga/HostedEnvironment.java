@@ -1,5 +1,6 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.core.runner.Pause;
 import java.util.Optional;
 
 /** The environment of a shard of the {@code Transactions} extension. */
@@ -56,6 +57,11 @@ record HostedEnvironment(SagaHost host, SagaSettings settings) implements ShardE
   @Override
   public boolean isShuttingDown() {
     return host.placement().isDraining();
+  }
+
+  @Override
+  public boolean isPausedCopy() {
+    return Pause.of(host.placement().system()).isOn(Pause.Reason.COPY);
   }
 
   @Override

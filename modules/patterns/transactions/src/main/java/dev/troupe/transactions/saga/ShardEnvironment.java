@@ -18,6 +18,14 @@ interface ShardEnvironment {
     return Optional.empty();
   }
 
+  /**
+   * Returns whether this is a restored copy, whose operator may repeat the signals that it has
+   * lost.
+   */
+  default boolean isPausedCopy() {
+    return false;
+  }
+
   default boolean isShuttingDown() {
     return false;
   }

@@ -34,10 +34,16 @@ record Signals(SagaState state, Instant now) {
     }
     return verdict == Verdict.ACCEPTED
         ? new Decision<>(
-            stored(
-                saga, signal.step(), signal.value(), signal.fingerprint(), now.minus(signal.age())),
+            stored(saga, signal.step(), signal.value(), signal.fingerprint(), sentAt(saga, signal)),
             new Reply(verdict))
         : only(verdict);
+  }
+
+  /** No wait ends in a paused copy, so its signals count as if they had come at once. */
+  private Instant sentAt(Progress saga, Intervention.Signal signal) {
+    return state.environment().isPausedCopy()
+        ? saga.step(signal.step()).since()
+        : now.minus(signal.age());
   }
 
   /**
@@ -128,7 +134,7 @@ record Signals(SagaState state, Instant now) {
             ? wait.waitsUntil()
             : StepNames.find(LocalStep.TIME + wait.name(), saga.stepNames())
                 .flatMap(it -> LocalStep.Wait.instantIn(saga.step(it).results()));
-    return end.filter(it -> !now.isBefore(it)).isPresent();
+    return end.filter(it -> !now.isBefore(it)).isPresent() && !state.environment().isPausedCopy();
   }
 
   /**
