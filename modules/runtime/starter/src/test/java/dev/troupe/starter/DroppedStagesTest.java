@@ -283,6 +283,33 @@ class DroppedStagesTest {
   }
 
   @Test
+  void failureOfALaterOptionalCallExcusesNoDroppedStage() {
+    flow.step(
+            "pay",
+            it -> {
+              overdraw();
+              assertThatThrownBy(overdraw().toCompletableFuture()::get);
+            })
+        .asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
+  }
+
+  @Test
+  void stageDroppedFurtherDownAChainFailsItsStep() {
+    flow.run(
+            "pay",
+            it ->
+                wallet
+                    .state("ada")
+                    .thenCompose(a -> wallet.state("bob"))
+                    .thenApply(b -> overdraw()))
+        .asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
+  }
+
+  @Test
   void droppedFallbackThatFailsIsRetried() {
     flow.step(
             "pay",

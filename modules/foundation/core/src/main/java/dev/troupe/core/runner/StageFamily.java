@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.Done;
 
 /**
  * The stage of one request, and those derived from it. Once it is <i>released</i>, their outcomes
@@ -14,7 +13,7 @@ import org.apache.pekko.Done;
  */
 final class StageFamily {
   private final Set<CompletableFuture<?>> members = new LinkedHashSet<>();
-  private final CompletableFuture<Done> released = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> released = new CompletableFuture<>();
   private boolean hasStarted;
 
   synchronized void start(CompletableFuture<?> request) {
@@ -34,11 +33,18 @@ final class StageFamily {
     return hasStarted && !released.isDone();
   }
 
+  /** Releases the family because the code observes it. */
   void release() {
-    released.complete(Done.done());
+    released.complete(true);
   }
 
-  CompletionStage<Done> released() {
+  /** Releases the family for any other reason. */
+  void dismiss() {
+    released.complete(false);
+  }
+
+  /** Completes on release, with whether the code has observed the family. */
+  CompletionStage<Boolean> released() {
     return released;
   }
 

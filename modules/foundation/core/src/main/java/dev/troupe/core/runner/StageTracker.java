@@ -3,6 +3,7 @@ package dev.troupe.core.runner;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -41,14 +41,13 @@ public final class StageTracker {
   /** Each family with the number of its request, counted from 1. */
   private final Map<StageFamily, Long> unreleased = new LinkedHashMap<>();
 
-  /** The released families that have not succeeded, with the number of requests at the release. */
-  private final Map<StageFamily, Long> observed = new LinkedHashMap<>();
+  private final List<Batch> batches = new ArrayList<>();
 
   private long requests;
   private volatile boolean hasEnded;
 
-  /** A failure that the code saw after it had made this many requests. */
-  private record Handled(Throwable rootCause, long requests) {}
+  /** Requests that the code had started together when it began to await the first of them. */
+  private record Batch(long first, long last, CompletableFuture<?> outcomeOfFirst) {}
 
   StageTracker(CallEnvironment environment, String item, Consumer<String> log) {
     this.environment = environment;
@@ -94,7 +93,7 @@ public final class StageTracker {
 
     var family = new StageFamily();
     // What the request itself does with stages is not the application's doing.
-    var reply = within(null, () -> request.apply(family::release).toCompletableFuture());
+    var reply = within(null, () -> request.apply(family::dismiss).toCompletableFuture());
     var stage = TrackedStage.of(reply, family, tracker::runCallbacks);
     tracker.add(family);
     return stage;
@@ -135,16 +134,12 @@ public final class StageTracker {
       return CompletableFuture.completedStage(value);
     }
 
-    List<Handled> handled = handledFailures();
     CompletableFuture<Boolean> inTime = droppedStagesEnded();
     var timer = environment.schedule(MAX_WAIT, () -> inTime.complete(false));
     return inTime.thenApply(
         haveEnded -> {
           timer.cancel();
-          unreleased()
-              .forEach(
-                  (family, number) ->
-                      family.failure().ifPresent(it -> onDroppedFailure(it, number, handled)));
+          unreleased().keySet().forEach(it -> it.failure().ifPresent(StageTracker::failAttempt));
           if (!haveEnded) {
             log.accept("dropped-stage-pending");
           }
@@ -156,7 +151,9 @@ public final class StageTracker {
   private CompletableFuture<Boolean> droppedStagesEnded() {
     long before = requests();
     var ends =
-        unreleased().keySet().stream().map(StageFamily::ended).toArray(CompletableFuture<?>[]::new);
+        unreleased().entrySet().stream()
+            .map(it -> ended(it.getKey(), it.getValue()))
+            .toArray(CompletableFuture<?>[]::new);
     return CompletableFuture.allOf(ends)
         .handle((none, failure) -> requests() == before)
         .thenCompose(
@@ -164,25 +161,24 @@ public final class StageTracker {
   }
 
   /**
-   * Code that handles a failure may skip the stages that it had started by then. A failure that it
-   * only passed on to the dropped stage, as {@code thenCompose} does, was not handled.
+   * Code that sees the first stage of a batch fail may skip the others, so their failures do not
+   * count.
    */
-  private void onDroppedFailure(Throwable failure, long request, List<Handled> handled) {
-    boolean wasSkipped = handled.stream().anyMatch(it -> request <= it.requests());
-    boolean wasPassedOn =
-        handled.stream().map(Handled::rootCause).anyMatch(rootCause(failure)::equals);
-    if (wasSkipped && !wasPassedOn) {
-      log.accept("skipped-stage-failed");
-    } else {
-      failAttempt(failure);
-    }
-  }
-
-  private static Throwable rootCause(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-        .limit(100) // Causes can form a cycle.
-        .toList()
-        .getLast();
+  private CompletableFuture<?> ended(StageFamily dropped, long number) {
+    return dropped
+        .ended()
+        .handle((none, failure) -> failure == null ? List.<Batch>of() : batchesWith(number))
+        .thenCompose(
+            all ->
+                CompletableFuture.allOf(
+                    all.stream().map(Batch::outcomeOfFirst).toArray(CompletableFuture<?>[]::new)))
+        .whenComplete(
+            (none, observedFailure) -> {
+              if (observedFailure != null) {
+                log.accept("skipped-stage-failed");
+                dropped.dismiss();
+              }
+            });
   }
 
   /** Not even a refusal is passed on: the code has continued, and may have had other effects. */
@@ -196,29 +192,24 @@ public final class StageTracker {
 
   private synchronized void add(StageFamily family) {
     unreleased.put(family, ++requests);
-    family.released().thenRun(() -> onReleased(family));
+    family.released().thenAccept(isObserved -> onReleased(family, isObserved));
   }
 
-  private synchronized void onReleased(StageFamily family) {
-    unreleased.remove(family);
-    observed.put(family, requests);
-    family.outcome().thenRun(() -> onSucceeded(family));
+  private synchronized void onReleased(StageFamily family, boolean isObserved) {
+    long number = Objects.requireNonNull(unreleased.remove(family));
+    if (isObserved && number < requests) {
+      var batch = new Batch(number, requests, family.outcome().toCompletableFuture());
+      batches.add(batch);
+      var unused = batch.outcomeOfFirst().thenRun(() -> remove(batch));
+    }
   }
 
-  private synchronized void onSucceeded(StageFamily family) {
-    observed.remove(family);
+  private synchronized void remove(Batch succeeded) {
+    batches.remove(succeeded);
   }
 
-  private synchronized List<Handled> handledFailures() {
-    return observed.entrySet().stream()
-        .flatMap(
-            it ->
-                it
-                    .getKey()
-                    .failure()
-                    .map(cause -> new Handled(rootCause(cause), it.getValue()))
-                    .stream())
-        .toList();
+  private synchronized List<Batch> batchesWith(long request) {
+    return batches.stream().filter(it -> it.first() < request && request <= it.last()).toList();
   }
 
   private synchronized long requests() {

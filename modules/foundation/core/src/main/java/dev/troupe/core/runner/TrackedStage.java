@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class TrackedStage<T> extends CompletableFuture<T> {
   private final StageFamily family;
 
-  /** The request's own future; null in a derived stage. */
+  /** An ordinary future for the request; null in a derived stage. */
   private final @Nullable CompletableFuture<T> request;
 
   private TrackedStage(StageFamily family, @Nullable CompletableFuture<T> request) {
@@ -29,9 +29,14 @@ final class TrackedStage<T> extends CompletableFuture<T> {
   /** Starts a family. The stage is completed through {@code scope}, so its callbacks run there. */
   static <T> CompletionStage<T> of(
       CompletableFuture<T> request, StageFamily family, Executor scope) {
-    var stage = new TrackedStage<>(family, request);
-    stage.mirror(request, scope);
-    family.start(request);
+    var scoped = new CompletableFuture<T>();
+    var unused =
+        request.whenComplete(
+            (value, failure) -> scope.execute(() -> completing(scoped).accept(value, failure)));
+    unused = scoped.whenComplete(completing(request));
+    var stage = new TrackedStage<>(family, scoped);
+    stage.mirror(scoped);
+    family.start(scoped);
     return stage;
   }
 
@@ -42,9 +47,8 @@ final class TrackedStage<T> extends CompletableFuture<T> {
 
   /** Works in both directions, because completing the future of a request withdraws it. */
   @SuppressWarnings("FutureReturnValueIgnored") // Completing a future cannot fail.
-  private void mirror(CompletableFuture<T> other, Executor scope) {
-    other.whenComplete(
-        (value, failure) -> scope.execute(() -> completing(this).accept(value, failure)));
+  private void mirror(CompletableFuture<T> other) {
+    other.whenComplete(completing(this));
     super.whenComplete(completing(other));
   }
 
