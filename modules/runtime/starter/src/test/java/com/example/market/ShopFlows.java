@@ -147,7 +147,7 @@ final class ShopFlows extends Part<ShopFlows.Handle> {
   private static <T> CompletionStage<?> start(
       Sagas<T> sagas, Purchase purchase, T data, Signal<Boolean> signal) {
     return purchase.signalsFirst()
-        ? sagas.startWithSignal(purchase.key(), data, signal, true)
+        ? startWithSignal(sagas, purchase.key(), data, signal)
         : sagas.start(purchase.key(), data);
   }
 
@@ -292,5 +292,13 @@ final class ShopFlows extends Part<ShopFlows.Handle> {
                             .signal(purchase.key(), Subscriptions.CANCELLED, true, purchase.key()))
                 == Signal.Delivery.ACCEPTED;
     require(Promise.REQUESTS_TAKE_EFFECT, isAccepted, "%s could not be ended", purchase.key());
+  }
+
+  /** The first value ends both loops, so a retry is harmless with and without an id. */
+  private static <T> CompletionStage<?> startWithSignal(
+      Sagas<T> sagas, String key, T data, Signal<Boolean> signal) {
+    return key.hashCode() % 2 == 0
+        ? sagas.startWithSignal(key, data, signal, true, key)
+        : sagas.startWithSignal(key, data, signal, true);
   }
 }

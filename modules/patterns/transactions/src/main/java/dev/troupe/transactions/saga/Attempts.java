@@ -152,8 +152,7 @@ final class Attempts {
       case DONE -> end(pending, attempt, pending.done(outcome.result(), out.now()), out);
       case REFUSED -> end(pending, attempt, refusal(pending, attempt, outcome, out.now()), out);
       case EXPIRED -> end(pending, attempt, pending.expired(out.now()), out);
-      case UNSTORABLE ->
-          end(pending, attempt, new Saga.SagaParked(pending.id(), reason, out.now()), out);
+      case UNSTORABLE -> end(pending, attempt, pending.unstorable(reason, out.now()), out);
       case OPEN -> note(pending, new Setback(Setback.Kind.FAILED, reason));
       case FAILED ->
           setBack(pending, attempt.delivered(), new Setback(Setback.Kind.FAILED, reason), out);

@@ -88,6 +88,11 @@ record PendingRequest(Progress saga, StepProgress step) {
         (saga.pastDeadline() ? "the deadline passed" : other) + " before it was called", now);
   }
 
+  /** A saga that is compensated does not need the result. */
+  Event unstorable(String reason, Instant now) {
+    return saga.turned() ? lost(reason, false, now) : new Saga.SagaParked(id(), reason, now);
+  }
+
   /** The reply has expired, and the request can no longer take effect. */
   Event expired(Instant now) {
     return lost("the participant's cached reply has expired", false, now);

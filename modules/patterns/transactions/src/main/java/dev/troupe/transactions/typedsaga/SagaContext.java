@@ -12,7 +12,6 @@ import dev.troupe.transactions.saga.Rounds;
 import dev.troupe.transactions.saga.SagaSize;
 import dev.troupe.transactions.saga.StepCalls;
 import dev.troupe.transactions.saga.StepNames;
-import dev.troupe.transactions.saga.StepStatus;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -71,20 +70,20 @@ public final class SagaContext<T> {
   }
 
   /**
-   * Returns the result of an earlier step; empty if it was skipped, or its signal did not arrive. A
-   * repeated step that has not yet run in this round has its {@link #previous} result, except for a
-   * compensation.
+   * Returns the result of an earlier step; empty if it was skipped, or its signal did not arrive.
+   * That of a repeated step is from the current round, or from the last. A step that reads itself
+   * gets its {@link #previous} result.
    */
   public <R> Optional<R> find(FlowStep<T, R> step) {
     return results()
         .of(readable(step))
-        .or(() -> isYetToRun(step) ? previous(step.name(), step.type()) : Optional.empty());
+        .or(() -> isItself(step) ? previous(step.name(), step.type()) : Optional.empty());
   }
 
   /**
    * Returns a step's result from the previous {@linkplain #round round}, such as a cursor or a sum.
-   * A function that was skipped there has its latest earlier result. This method takes a name, so
-   * that a step can read its own.
+   * A function that was skipped there has its latest earlier result, so this suits no amount that
+   * must count once. This method takes a name, so that a step can read its own.
    *
    * @return empty in the first round, outside a repetition, and for a step with {@link
    *     FlowStep#forEach}
@@ -102,15 +101,10 @@ public final class SagaContext<T> {
     return results().named(Rounds.keptResult(name, round() - 1), type);
   }
 
-  private boolean isYetToRun(FlowStep<T, ?> step) {
+  private boolean isItself(FlowStep<T, ?> step) {
     return round() > 1
         && !invocation.isCompensation()
-        && invocation.saga().steps().stream()
-            .anyMatch(
-                it ->
-                    it.status() != StepStatus.DONE
-                        && it.name().startsWith(step.name())
-                        && StepNames.declared(it.name()).equals(step.name()));
+        && StepNames.declared(invocation.step().name()).equals(step.name());
   }
 
   /** Returns the results of an earlier step with {@link FlowStep#forEach}, in order. */

@@ -125,9 +125,23 @@ public final class Sagas<T> {
    */
   public <V> CompletionStage<Signal.Delivery> startWithSignal(
       String key, T data, Signal<V> signal, V value) {
+    return startAndSend(key, data, signal, value, Optional.empty());
+  }
+
+  /**
+   * Starts a saga unless its key is known, and sends it a {@linkplain #signal(String, Signal,
+   * Object, String) signal with an id}.
+   */
+  public <V> CompletionStage<Signal.Delivery> startWithSignal(
+      String key, T data, Signal<V> signal, V value, String id) {
+    return startAndSend(key, data, signal, value, Optional.of(() -> id));
+  }
+
+  private <V> CompletionStage<Signal.Delivery> startAndSend(
+      String key, T data, Signal<V> signal, V value, Optional<Signal.Identified> id) {
     return call(
         actor -> {
-          var sender = sender(actor, key, signal, value, Optional.empty());
+          var sender = sender(actor, key, signal, value, id);
           return sender.inTurn(
               () ->
                   start(actor, key, data, Optional.of(sender.asFirstSignal()))

@@ -69,4 +69,19 @@ class PreviousRoundTest extends OneNodeOfSagas {
 
     assertThat(sagas.result(after(ofMinutes(1), 0), sum)).contains(20);
   }
+
+  @Test
+  void findReturnsNoResultOfALaterStep() {
+    var extra = new ArrayList<FlowStep<Integer, Integer>>();
+    var bill =
+        flow.step("bill", it -> calls.add("" + it.find(extra.getFirst()).orElse(0)))
+            .leavingNothing();
+    extra.add(flow.step("extra", Integer.class, it -> 7).leavingNothing());
+    flow.sleep("rest", ofSeconds(1));
+    flow.repeatFrom(bill, it -> it.round() < 2);
+    start(1);
+    sim.runFor(ofSeconds(5));
+
+    assertThat(calls).containsExactly("0", "0");
+  }
 }

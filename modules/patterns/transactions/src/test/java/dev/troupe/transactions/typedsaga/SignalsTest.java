@@ -108,6 +108,8 @@ class SignalsTest extends OneNodeOfSagas {
     start(1);
     for (String event : List.of("e1", "e2", "e1")) {
       assertThat(SagasTest.call(sim, it -> sagas.signal("0", PAID, 50, event))).isEqualTo(ACCEPTED);
+      assertThat(SagasTest.call(sim, it -> sagas.startWithSignal("0", 0, PAID, 50, event)))
+          .isEqualTo(ACCEPTED);
     }
     sim.runFor(ofSeconds(1));
 

@@ -306,4 +306,16 @@ class SagaRepairsTest {
     assertThat(resume()).isEqualTo(SagaStatus.COMPENSATED);
     assertThat(calls).isEqualTo(isRefundedByHand ? List.of() : List.of("refund"));
   }
+
+  @Test
+  void cancelledSagaIsCompensatedWithoutItsUnstorableResult() {
+    flow.step("charge", String.class, it -> null)
+        .compensatedBy((it, result) -> calls.add("refund"));
+    assertThat(start()).isEqualTo(SagaStatus.PARKED);
+    call(it -> it.stop(KEY, "no result"));
+    call(it -> it.cancel(KEY, "no result"));
+
+    assertThat(resume()).isEqualTo(SagaStatus.COMPENSATED);
+    assertThat(calls).containsExactly("refund");
+  }
 }
