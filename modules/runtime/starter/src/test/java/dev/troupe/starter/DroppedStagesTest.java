@@ -255,31 +255,35 @@ class DroppedStagesTest {
   }
 
   @Test
-  void fallbackAfterOneOfTwoFailuresRunsOnce() {
+  void fallbackAfterTwoFailuresThatAreAwaitedTogetherRunsOnce() {
     flow.step(
-            "blocking",
+            "pay",
             it -> {
-              var first = overdraw();
-              var second = overdraw();
               try {
-                first.toCompletableFuture().get();
-                second.toCompletableFuture().get();
+                CompletableFuture.allOf(
+                        overdraw().toCompletableFuture(), overdraw().toCompletableFuture())
+                    .get();
               } catch (ExecutionException refused) {
                 calls.add("invoice");
               }
             })
         .asPivot();
-    flow.run(
-        "async",
-        it -> {
-          var first = overdraw();
-          var second = overdraw();
-          return first.thenCompose(done -> second).handle((done, failure) -> 0);
-        });
 
     assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
     assertThat(calls).containsOnlyOnce("invoice");
-    assertThat(sim.log()).anyMatch(it -> it.contains("did not await another"));
+  }
+
+  @Test
+  void droppedCombinationWithAnEarlierStageFailsItsStep() {
+    flow.step(
+            "pay",
+            it -> {
+              var debit = overdraw();
+              wallet.perform("fee", "debit", 1L).thenCombine(debit, List::of);
+            })
+        .asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
   }
 
   @Test

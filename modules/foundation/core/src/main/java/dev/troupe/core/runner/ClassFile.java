@@ -5,9 +5,12 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads which methods the code of a class calls; see chapter 4 of the JVM specification. Unlike a
@@ -34,6 +37,18 @@ final class ClassFile {
 
   record Invocation(Method method, boolean dropsResult, boolean storesResult) {}
 
+  /**
+   * A lambda or a method reference.
+   *
+   * @param isVoid whether its interface discards what the target returns
+   * @param passedTo the method that is called right after its creation
+   */
+  record Lambda(Method target, boolean isVoid, Optional<Method> passedTo) {}
+
+  private record CallSite(int bootstrap, int nameAndType) {}
+
+  private record Handle(int kind, int method) {}
+
   private record MethodRef(int owner, int nameAndType) {}
 
   private record NameAndType(int name, int descriptor) {}
@@ -51,7 +66,10 @@ final class ClassFile {
   private static final int INVOKEVIRTUAL = 0xb6;
   private static final int INVOKEINTERFACE = 0xb9;
 
+  private static final int INVOKEDYNAMIC = 0xba;
+
   private final DataInputStream in;
+  private final List<List<Object>> bootstrapArguments = new ArrayList<>();
   private final Object[] constants;
   private final List<Body> bodies = new ArrayList<>();
 
@@ -66,6 +84,7 @@ final class ClassFile {
     in.skipNBytes(2L * u2()); // interfaces
     readMembers(name); // fields
     readMembers(name); // methods
+    readBootstrapMethods();
   }
 
   /** Returns the calls that these methods make, in the order of their code. */
@@ -76,23 +95,69 @@ final class ClassFile {
         .toList();
   }
 
-  /** An invocation is recognized by its opcode together with a valid reference to a method. */
   private List<Invocation> invocations(byte[] code) {
-    var found = new ArrayList<Invocation>();
-    for (int at = 0; at + 2 < code.length; at++) {
-      int opcode = Byte.toUnsignedInt(code[at]);
-      int index = Byte.toUnsignedInt(code[at + 1]) << 8 | Byte.toUnsignedInt(code[at + 2]);
-      int next = at + (opcode == INVOKEINTERFACE ? 5 : 3);
-      boolean invokes = opcode >= INVOKEVIRTUAL && opcode <= INVOKEINTERFACE && next < code.length;
-      if (invokes && index < constants.length && constants[index] instanceof MethodRef target) {
-        var type = (NameAndType) constants[target.nameAndType()];
-        var method =
-            new Method(className(target.owner()), text(type.name()), text(type.descriptor()));
-        int following = Byte.toUnsignedInt(code[next]);
-        found.add(new Invocation(method, following == POP, STORES.contains(following)));
+    return IntStream.range(0, code.length)
+        .mapToObj(at -> invocation(code, at))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** Returns the lambdas that these methods create. */
+  List<Lambda> lambdasIn(Predicate<Method> methods) {
+    return bodies.stream()
+        .filter(it -> methods.test(it.method()))
+        .flatMap(it -> IntStream.range(0, it.code().length).mapToObj(at -> lambda(it.code(), at)))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** An invocation is recognized by its opcode together with a valid reference to a method. */
+  private Optional<Invocation> invocation(byte[] code, int at) {
+    int opcode = Byte.toUnsignedInt(code[at]);
+    int next = at + (opcode == INVOKEINTERFACE ? 5 : 3);
+    if (opcode >= INVOKEVIRTUAL
+        && opcode <= INVOKEINTERFACE
+        && next < code.length
+        && operand(code, at) instanceof MethodRef target) {
+      int following = Byte.toUnsignedInt(code[next]);
+      return Optional.of(
+          new Invocation(method(target), following == POP, STORES.contains(following)));
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * The first arguments of a lambda's factory are the type of its interface's method, and its
+   * target.
+   */
+  private Optional<Lambda> lambda(byte[] code, int at) {
+    int next = at + 5;
+    if (Byte.toUnsignedInt(code[at]) == INVOKEDYNAMIC
+        && next < code.length
+        && operand(code, at) instanceof CallSite site) {
+      List<Object> arguments = bootstrapArguments.get(site.bootstrap());
+      if (arguments.size() > 1
+          && arguments.get(0) instanceof Integer type
+          && arguments.get(1) instanceof Handle handle
+          && constants[handle.method()] instanceof MethodRef target) {
+        return Optional.of(
+            new Lambda(
+                method(target),
+                text(type).endsWith(")V"),
+                invocation(code, next).map(Invocation::method)));
       }
     }
-    return found;
+    return Optional.empty();
+  }
+
+  private @Nullable Object operand(byte[] code, int at) {
+    int index = Byte.toUnsignedInt(code[at + 1]) << 8 | Byte.toUnsignedInt(code[at + 2]);
+    return index < constants.length ? constants[index] : null;
+  }
+
+  private Method method(MethodRef target) {
+    var type = (NameAndType) constants[target.nameAndType()];
+    return new Method(className(target.owner()), text(type.name()), text(type.descriptor()));
   }
 
   private void readConstants() throws IOException {
@@ -100,13 +165,14 @@ final class ClassFile {
       int tag = in.readUnsignedByte();
       switch (tag) {
         case 1 -> constants[i] = in.readUTF();
-        case 7 -> constants[i] = u2(); // a class, by the index of its name
+        case 7, 16 -> constants[i] = u2(); // a class or a method type, by the index of its text
         case 10, 11 -> constants[i] = new MethodRef(u2(), u2());
         case 12 -> constants[i] = new NameAndType(u2(), u2());
         case 5, 6 -> constants[i++] = in.readLong(); // A long or a double takes two entries.
-        case 8, 16, 19, 20 -> in.skipNBytes(2);
-        case 15 -> in.skipNBytes(3);
-        case 3, 4, 9, 17, 18 -> in.skipNBytes(4);
+        case 8, 19, 20 -> in.skipNBytes(2);
+        case 15 -> constants[i] = new Handle(in.readUnsignedByte(), u2());
+        case 18 -> constants[i] = new CallSite(u2(), u2());
+        case 3, 4, 9, 17 -> in.skipNBytes(4);
         default -> throw new IOException("Unknown constant pool tag " + tag);
       }
     }
@@ -126,6 +192,25 @@ final class ClassFile {
           left -= 8 + code.length;
         }
         in.skipNBytes(left);
+      }
+    }
+  }
+
+  private void readBootstrapMethods() throws IOException {
+    for (int attributes = u2(); attributes > 0; attributes--) {
+      boolean isWanted = text(u2()).equals("BootstrapMethods");
+      int length = in.readInt();
+      if (!isWanted) {
+        in.skipNBytes(length);
+        continue;
+      }
+      for (int methods = u2(); methods > 0; methods--) {
+        in.skipNBytes(2); // the factory
+        var arguments = new ArrayList<Object>();
+        for (int left = u2(); left > 0; left--) {
+          arguments.add(constants[u2()]);
+        }
+        bootstrapArguments.add(arguments);
       }
     }
   }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds a call whose stage a blocking function drops, when that function is registered. Pekko's
  * function types are serializable, so a lambda reveals the method that implements it. Only the
- * bytecode of that method is read, not of those that it calls.
+ * bytecode of that method and of its own lambdas is read, not of the methods that they call.
  */
 @API(status = API.Status.INTERNAL)
 public final class DroppedStageCheck {
@@ -104,16 +104,48 @@ public final class DroppedStageCheck {
     try (var file = loader.getResourceAsStream(owner + ".class")) {
       return file == null
           ? Optional.empty()
-          : firstDropped(new ClassFile(file.readAllBytes()).invocationsIn(methods));
+          : findIn(new ClassFile(file.readAllBytes()), methods, false);
     }
+  }
+
+  private Optional<Method> findIn(ClassFile file, Predicate<Method> methods, boolean isNested) {
+    List<Invocation> calls = file.invocationsIn(methods);
+    // The variables of a nested lambda may be awaited outside it.
+    boolean observesAny =
+        isNested || calls.stream().map(Invocation::method).anyMatch(this::observes);
+    return firstDropped(calls, observesAny)
+        .or(
+            () ->
+                file.lambdasIn(methods).stream()
+                    .flatMap(it -> findIn(file, it).stream())
+                    .findFirst());
+  }
+
+  /**
+   * Unlike {@code thenCompose}, {@code thenApply} does not await a stage that its function returns.
+   */
+  private Optional<Method> findIn(ClassFile file, ClassFile.Lambda nested) {
+    Method target = nested.target();
+    boolean dropsResult =
+        nested.isVoid()
+            || nested.passedTo().filter(it -> it.name().startsWith("thenApply")).isPresent();
+    if (dropsResult && startsChain(target)) {
+      return file.invocationsIn(target::equals).reversed().stream()
+          .map(Invocation::method)
+          .filter(this::startsChain)
+          .findFirst()
+          .or(() -> Optional.of(target));
+    }
+    return target.name().startsWith("lambda$")
+        ? findIn(file, target::equals, true)
+        : Optional.empty();
   }
 
   /**
    * A chain of calls that starts a stage must observe it. A chain that starts from a variable may
    * leave that to another statement, as in {@code f.thenRun(log); f.get()}.
    */
-  private Optional<Method> firstDropped(List<Invocation> calls) {
-    boolean observesAny = calls.stream().map(Invocation::method).anyMatch(this::observes);
+  private Optional<Method> firstDropped(List<Invocation> calls, boolean observesAny) {
     boolean isInNewChain = false;
     for (Invocation call : calls) {
       Method method = call.method();

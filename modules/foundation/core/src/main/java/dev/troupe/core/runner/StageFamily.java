@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
 
 /**
  * The stage of one request, and those derived from it. Once it is <i>released</i>, their outcomes
@@ -13,7 +14,7 @@ import java.util.concurrent.CompletionStage;
  */
 final class StageFamily {
   private final Set<CompletableFuture<?>> members = new LinkedHashSet<>();
-  private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+  private final CompletableFuture<Done> released = new CompletableFuture<>();
   private boolean hasStarted;
 
   synchronized void start(CompletableFuture<?> request) {
@@ -33,23 +34,16 @@ final class StageFamily {
     return hasStarted && !released.isDone();
   }
 
-  /** Releases the family because the code observes it. */
   void release() {
-    released.complete(true);
+    released.complete(Done.done());
   }
 
-  /** Releases the family for any other reason. */
-  void dismiss() {
-    released.complete(false);
-  }
-
-  /** Completes on release, with whether the code has observed the family. */
-  CompletionStage<Boolean> released() {
+  CompletionStage<Done> released() {
     return released;
   }
 
   /** Completes when all members have, and fails if one has. */
-  synchronized CompletionStage<?> outcome() {
+  private synchronized CompletionStage<?> outcome() {
     return CompletableFuture.allOf(members.toArray(CompletableFuture<?>[]::new));
   }
 

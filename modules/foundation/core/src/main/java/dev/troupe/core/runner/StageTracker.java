@@ -3,12 +3,10 @@ package dev.troupe.core.runner;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,16 +36,10 @@ public final class StageTracker {
   private final String item;
   private final Consumer<String> log;
 
-  /** Each family with the number of its request, counted from 1. */
-  private final Map<StageFamily, Long> unreleased = new LinkedHashMap<>();
-
-  private final List<Batch> batches = new ArrayList<>();
+  private final Set<StageFamily> unreleased = new LinkedHashSet<>();
 
   private long requests;
   private volatile boolean hasEnded;
-
-  /** Requests that the code had started together when it began to await the first of them. */
-  private record Batch(long first, long last, CompletableFuture<?> outcomeOfFirst) {}
 
   StageTracker(CallEnvironment environment, String item, Consumer<String> log) {
     this.environment = environment;
@@ -93,7 +85,7 @@ public final class StageTracker {
 
     var family = new StageFamily();
     // What the request itself does with stages is not the application's doing.
-    var reply = within(null, () -> request.apply(family::dismiss).toCompletableFuture());
+    var reply = within(null, () -> request.apply(family::release).toCompletableFuture());
     var stage = TrackedStage.of(reply, family, tracker::runCallbacks);
     tracker.add(family);
     return stage;
@@ -139,7 +131,7 @@ public final class StageTracker {
     return inTime.thenApply(
         haveEnded -> {
           timer.cancel();
-          unreleased().keySet().forEach(it -> it.failure().ifPresent(StageTracker::failAttempt));
+          unreleased().forEach(it -> it.failure().ifPresent(StageTracker::failAttempt));
           if (!haveEnded) {
             log.accept("dropped-stage-pending");
           }
@@ -150,75 +142,38 @@ public final class StageTracker {
   /** Also awaits the requests that callbacks make meanwhile. */
   private CompletableFuture<Boolean> droppedStagesEnded() {
     long before = requests();
-    var ends =
-        unreleased().entrySet().stream()
-            .map(it -> ended(it.getKey(), it.getValue()))
-            .toArray(CompletableFuture<?>[]::new);
+    var ends = unreleased().stream().map(StageFamily::ended).toArray(CompletableFuture<?>[]::new);
     return CompletableFuture.allOf(ends)
         .handle((none, failure) -> requests() == before)
         .thenCompose(
             isLast -> isLast ? CompletableFuture.completedFuture(true) : droppedStagesEnded());
   }
 
-  /**
-   * Code that sees the first stage of a batch fail may skip the others, so their failures do not
-   * count.
-   */
-  private CompletableFuture<?> ended(StageFamily dropped, long number) {
-    return dropped
-        .ended()
-        .handle((none, failure) -> failure == null ? List.<Batch>of() : batchesWith(number))
-        .thenCompose(
-            all ->
-                CompletableFuture.allOf(
-                    all.stream().map(Batch::outcomeOfFirst).toArray(CompletableFuture<?>[]::new)))
-        .whenComplete(
-            (none, observedFailure) -> {
-              if (observedFailure != null) {
-                log.accept("skipped-stage-failed");
-                dropped.dismiss();
-              }
-            });
-  }
-
   /** Not even a refusal is passed on: the code has continued, and may have had other effects. */
   private static void failAttempt(Throwable cause) {
     var failure =
         new OutcomeUnknownException(
-            "The function dropped a stage, which failed. Await it with toCompletableFuture().get(), or make it optional with whenComplete");
+            "The function dropped a stage, which failed. Await it with toCompletableFuture().get(), or make it optional with whenComplete. Await several stages with CompletableFuture.allOf");
     failure.initCause(cause);
     throw failure;
   }
 
   private synchronized void add(StageFamily family) {
-    unreleased.put(family, ++requests);
-    family.released().thenAccept(isObserved -> onReleased(family, isObserved));
+    requests++;
+    unreleased.add(family);
+    var unused = family.released().thenRun(() -> remove(family));
   }
 
-  private synchronized void onReleased(StageFamily family, boolean isObserved) {
-    long number = Objects.requireNonNull(unreleased.remove(family));
-    if (isObserved && number < requests) {
-      var batch = new Batch(number, requests, family.outcome().toCompletableFuture());
-      batches.add(batch);
-      var unused = batch.outcomeOfFirst().thenRun(() -> remove(batch));
-    }
-  }
-
-  private synchronized void remove(Batch succeeded) {
-    batches.remove(succeeded);
-  }
-
-  private synchronized List<Batch> batchesWith(long request) {
-    return batches.stream().filter(it -> it.first() < request && request <= it.last()).toList();
+  private synchronized void remove(StageFamily family) {
+    unreleased.remove(family);
   }
 
   private synchronized long requests() {
     return requests;
   }
 
-  private synchronized Map<StageFamily, Long> unreleased() {
-    var copy = new LinkedHashMap<>(unreleased);
-    copy.keySet().removeIf(it -> !it.isTracked()); // Its release may not have been reported yet.
-    return copy;
+  /** A family's release may not have been reported yet. */
+  private synchronized List<StageFamily> unreleased() {
+    return unreleased.stream().filter(StageFamily::isTracked).toList();
   }
 }

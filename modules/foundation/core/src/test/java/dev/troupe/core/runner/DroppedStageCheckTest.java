@@ -2,12 +2,14 @@ package dev.troupe.core.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.pekko.japi.function.Procedure;
 import org.junit.jupiter.api.Test;
 
@@ -118,5 +120,28 @@ class DroppedStageCheckTest {
     assertThat(dropped(it -> it.post().toCompletableFuture().get())).isEmpty();
     assertThat(dropped(it -> it.post().whenComplete((reply, failure) -> {}))).isEmpty();
     assertThat(dropped(it -> it.post().exceptionally(Throwable::getMessage))).isEmpty();
+  }
+
+  @Test
+  void findsTheStageOfANestedLambda() {
+    assertThat(dropped(it -> it.post().thenAccept(reply -> it.send()).toCompletableFuture().get()))
+        .contains("send");
+    assertThat(dropped(it -> it.post().thenApply(reply -> it.send()).toCompletableFuture().get()))
+        .contains("send");
+    assertThat(dropped(it -> List.of(it).forEach(Client::post))).contains("post");
+  }
+
+  @Test
+  void acceptsANestedLambdaWhoseStageIsAwaited() {
+    Procedure<Client> fannedOut =
+        it -> {
+          var replies = Stream.of(it).map(client -> client.post().toCompletableFuture()).toList();
+          replies.forEach(reply -> reply.orTimeout(30, TimeUnit.SECONDS));
+          replies.forEach(CompletableFuture::join);
+        };
+
+    assertThat(dropped(fannedOut)).isEmpty();
+    assertThat(dropped(it -> it.post().thenCompose(reply -> it.post()).toCompletableFuture().get()))
+        .isEmpty();
   }
 }
