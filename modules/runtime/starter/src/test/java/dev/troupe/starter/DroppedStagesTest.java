@@ -307,10 +307,34 @@ class DroppedStagesTest {
                 wallet
                     .state("ada")
                     .thenCompose(a -> wallet.state("bob"))
-                    .thenApply(b -> overdraw()))
+                    .thenAccept(b -> overdraw()))
         .asPivot();
 
     assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
+  }
+
+  @Test
+  void stageInsideAReturnedStageIsAwaited() {
+    flow.step("charge", it -> {})
+        .undoneBy((it, none) -> completedStage("refund").thenApply(DroppedStagesTest::post));
+    flow.run("pay", it -> completedStage("debit").thenApply(DroppedStagesTest::post))
+        .retried(RetryPolicy.DEFAULT.withMaxAttempts(1), ofMinutes(1))
+        .leavingNothing();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPENSATING);
+  }
+
+  @Test
+  void jobWhoseStageHoldsAFailedStageIsRetried() {
+    var jobs = onNode(() -> CoordinationService.get(system).jobQueue("jobs", String.class));
+    onNode(
+        () ->
+            jobs.process(
+                job -> completedStage(calls.add("run")).thenApply(DroppedStagesTest::post)));
+
+    await(() -> jobs.enqueue("payout"));
+
+    sim.eventually(ofSeconds(20), "a retry", () -> calls.size() > 1);
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import org.apache.pekko.Done;
 import org.apiguardian.api.API;
 
 /** The guard around the application's code, which keeps a failure to the item that caused it. */
@@ -50,5 +51,18 @@ public final class Callbacks {
   public static boolean isAssertion(Throwable thrown) {
     return thrown instanceof AssertionError
         || thrown.getClass().getName().equals("org.scalatest.exceptions.TestFailedException");
+  }
+
+  /**
+   * Awaits a stage whose value is discarded. If that value is a stage itself, as after {@code
+   * thenApply} in place of {@code thenCompose}, it is awaited too.
+   */
+  public static CompletionStage<Done> completion(CompletionStage<?> stage) {
+    return Objects.requireNonNull(stage, "The call returned null instead of a CompletionStage.")
+        .thenCompose(
+            value ->
+                value instanceof CompletionStage<?> inner
+                    ? completion(inner)
+                    : CompletableFuture.completedFuture(Done.done()));
   }
 }

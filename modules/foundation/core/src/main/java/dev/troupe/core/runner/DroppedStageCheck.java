@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class DroppedStageCheck {
   private static final String SETTING = "troupe.calls.dropped-stages";
   private static final String ADVICE =
-      "Await it, as with get() or toCompletableFuture().get(). To let it run in the background, assign a plain Future to a variable; for a CompletionStage, handle its failure with whenComplete";
+      "Await it, as with get() or toCompletableFuture().get(); within a chain, use thenCompose. To let it run in the background, assign a plain Future to a variable; for a CompletionStage, handle its failure with whenComplete";
   private static final List<String> STAGES =
       List.of(
           "java.util.concurrent.CompletionStage",

@@ -327,7 +327,9 @@ public final class JobQueue<T> {
    * if its stage succeeds.
    */
   public Cancellable process(BiFunction<Attempt<T>, Ownership, ? extends CompletionStage<?>> work) {
-    return start(worker.singleThreadedByDefault(), work);
+    return start(
+        worker.singleThreadedByDefault(),
+        (attempt, claim) -> Callbacks.completion(work.apply(attempt, claim)));
   }
 
   private Cancellable start(

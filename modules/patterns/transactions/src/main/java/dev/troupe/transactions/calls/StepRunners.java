@@ -1,5 +1,6 @@
 package dev.troupe.transactions.calls;
 
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.runner.Attempt;
@@ -88,9 +89,8 @@ final class StepRunners {
             request.what(),
             attempt,
             () ->
-                service
-                    .code()
-                    .perform(request.what(), attempt.item(), request.facts())
+                Callbacks.completion(
+                        service.code().perform(request.what(), attempt.item(), request.facts()))
                     .thenApply(any -> CallOutcome.done(Facts.NONE)));
   }
 

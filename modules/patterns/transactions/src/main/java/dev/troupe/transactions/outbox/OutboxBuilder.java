@@ -157,8 +157,7 @@ public final class OutboxBuilder<P> {
   public Outbox forEach(BiFunction<Message, P, CompletionStage<?>> handler) {
     return to(
         (message, deadline) ->
-            handler
-                .apply(message, json.readOfAnyBuild(message.payload()))
+            Callbacks.completion(handler.apply(message, json.readOfAnyBuild(message.payload())))
                 .thenApply(done -> new Receipt.Taken()));
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.transactions.typedsaga;
 
 import static dev.troupe.transactions.saga.LocalStep.CONDITION;
 
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.Facts;
@@ -96,8 +97,7 @@ public final class FlowStep<T, R> {
       BiFunction<SagaContext<T>, Optional<R>, CompletionStage<?>> compensation) {
     SagaFlow.Code<T> code =
         it ->
-            compensation
-                .apply(it, it.ownResult(type))
+            Callbacks.completion(compensation.apply(it, it.ownResult(type)))
                 .thenApply(any -> CallOutcome.done(Facts.NONE));
     return compensation(flow.code(code, false, Void.class));
   }

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.typedsaga;
 
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.Facts;
@@ -114,7 +115,8 @@ public final class SagaFlow<T> {
 
   /** Like {@link #call}, without a result. */
   public FlowStep<T, Void> run(String step, Function<SagaContext<T>, CompletionStage<?>> function) {
-    return call(step, Void.class, it -> function.apply(it).thenApply(any -> null));
+    return call(
+        step, Void.class, it -> Callbacks.completion(function.apply(it)).thenApply(any -> null));
   }
 
   /** Adds a step that is refused unless the condition holds. */
