@@ -137,11 +137,15 @@ final class ProviderCalls {
     }
   }
 
-  /** Only the default limit has room for stragglers. */
+  /** Only the default limit has room for stragglers, and applies to a compensation separately. */
   private void checkLimit(Call call) {
     var peers =
         calls.stream()
             .filter(it -> it.target.step().equals(call.target.step()) && it.node.equals(call.node))
+            .filter(
+                it ->
+                    chosenLimit.isPresent()
+                        || it.target.isCompensation() == call.target.isCompensation())
             .toList();
     long open =
         peers.stream()
