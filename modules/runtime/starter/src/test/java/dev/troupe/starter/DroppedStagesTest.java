@@ -338,6 +338,20 @@ class DroppedStagesTest {
   }
 
   @Test
+  void droppedBranchOfAnAwaitedStageFailsItsStep() {
+    flow.step(
+            "pay",
+            it -> {
+              var balance = wallet.state("ada");
+              balance.thenCompose(any -> overdraw());
+              balance.toCompletableFuture().get();
+            })
+        .asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
+  }
+
+  @Test
   void droppedFallbackThatFailsIsRetried() {
     flow.step(
             "pay",

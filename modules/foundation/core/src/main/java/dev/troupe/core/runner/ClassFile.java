@@ -41,9 +41,9 @@ final class ClassFile {
    * A lambda or a method reference.
    *
    * @param isVoid whether its interface discards what the target returns
-   * @param passedTo the method that is called right after its creation
+   * @param passedTo the next method that takes its interface, and those that are called after it
    */
-  record Lambda(Method target, boolean isVoid, Optional<Method> passedTo) {}
+  record Lambda(Method target, boolean isVoid, List<Method> passedTo) {}
 
   private record CallSite(int bootstrap, int nameAndType) {}
 
@@ -140,11 +140,17 @@ final class ClassFile {
           && arguments.get(0) instanceof Integer type
           && arguments.get(1) instanceof Handle handle
           && constants[handle.method()] instanceof MethodRef target) {
-        return Optional.of(
-            new Lambda(
-                method(target),
-                text(type).endsWith(")V"),
-                invocation(code, next).map(Invocation::method)));
+        String face =
+            new Method("", "", text(((NameAndType) constants[site.nameAndType()]).descriptor()))
+                .returned();
+        List<Method> passedTo =
+            IntStream.range(next, code.length)
+                .mapToObj(it -> invocation(code, it))
+                .flatMap(Optional::stream)
+                .map(Invocation::method)
+                .dropWhile(it -> !it.parameters().contains(face))
+                .toList();
+        return Optional.of(new Lambda(method(target), text(type).endsWith(")V"), passedTo));
       }
     }
     return Optional.empty();

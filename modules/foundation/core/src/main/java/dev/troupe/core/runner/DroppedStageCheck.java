@@ -41,6 +41,10 @@ public final class DroppedStageCheck {
   private static final Pattern OBSERVERS =
       Pattern.compile("get|join|onComplete|(whenComplete|handle|exceptionally|recover).*");
 
+  /** Unlike {@code thenCompose}, these do not await a stage that their function returns. */
+  private static final Pattern WRAPPERS =
+      Pattern.compile("(thenApply|thenCombine|handle|supply)(Async)?|submit");
+
   private static final List<String> FACTORIES = List.of("runAsync", "supplyAsync");
 
   private final Serializable function;
@@ -121,14 +125,9 @@ public final class DroppedStageCheck {
                     .findFirst());
   }
 
-  /**
-   * Unlike {@code thenCompose}, {@code thenApply} does not await a stage that its function returns.
-   */
   private Optional<Method> findIn(ClassFile file, ClassFile.Lambda nested) {
     Method target = nested.target();
-    boolean dropsResult =
-        nested.isVoid()
-            || nested.passedTo().filter(it -> it.name().startsWith("thenApply")).isPresent();
+    boolean dropsResult = nested.isVoid() || wrapsWithoutFlattening(nested.passedTo());
     if (dropsResult && startsChain(target)) {
       return file.invocationsIn(target::equals).reversed().stream()
           .map(Invocation::method)
@@ -158,6 +157,22 @@ public final class DroppedStageCheck {
       }
     }
     return Optional.empty();
+  }
+
+  private boolean wrapsWithoutFlattening(List<Method> calls) {
+    boolean isFlattened =
+        calls.stream()
+            .skip(1)
+            .filter(it -> isStage(it.owner()))
+            .limit(1)
+            .anyMatch(it -> it.name().startsWith("thenCompose"));
+    return !isFlattened
+        && calls.stream()
+            .limit(1)
+            .anyMatch(
+                it ->
+                    it.owner().startsWith("java/util/concurrent/")
+                        && WRAPPERS.matcher(it.name()).matches());
   }
 
   private boolean observes(Method method) {

@@ -38,6 +38,16 @@ final class StageFamily {
     released.complete(Done.done());
   }
 
+  void releaseIfEmpty() {
+    if (isEmpty()) {
+      release();
+    }
+  }
+
+  private synchronized boolean isEmpty() {
+    return members.isEmpty();
+  }
+
   CompletionStage<Done> released() {
     return released;
   }
@@ -56,6 +66,7 @@ final class StageFamily {
   synchronized Optional<Throwable> failure() {
     return members.stream()
         .filter(CompletableFuture::isCompletedExceptionally)
+        .filter(it -> !(it instanceof TrackedStage<?> derived && derived.hasObservedFailure()))
         .findFirst()
         .map(it -> it.isCancelled() ? new CancellationException() : it.exceptionNow());
   }

@@ -12,8 +12,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of a {@link StageFamily}. Each method through which code can see a failure releases the
- * family. So does {@link #toCompletableFuture}, by which other stages adopt this one.
+ * A member of a {@link StageFamily}. Each method through which code can see a failure takes this
+ * stage, and those that it derives from, out of the family. So does {@link #toCompletableFuture},
+ * by which other stages adopt this one.
  */
 final class TrackedStage<T> extends CompletableFuture<T> {
   private final StageFamily family;
@@ -21,7 +22,14 @@ final class TrackedStage<T> extends CompletableFuture<T> {
   /** An ordinary future for the request; null in a derived stage. */
   private final @Nullable CompletableFuture<T> request;
 
-  private TrackedStage(StageFamily family, @Nullable CompletableFuture<T> request) {
+  private final @Nullable TrackedStage<?> parent;
+  private volatile boolean isObserved;
+
+  private TrackedStage(
+      StageFamily family,
+      @Nullable CompletableFuture<T> request,
+      @Nullable TrackedStage<?> parent) {
+    this.parent = parent;
     this.family = family;
     this.request = request;
   }
@@ -34,7 +42,7 @@ final class TrackedStage<T> extends CompletableFuture<T> {
         request.whenComplete(
             (value, failure) -> scope.execute(() -> completing(scoped).accept(value, failure)));
     unused = scoped.whenComplete(completing(request));
-    var stage = new TrackedStage<>(family, scoped);
+    var stage = new TrackedStage<>(family, scoped, null);
     stage.mirror(scoped);
     family.start(scoped);
     return stage;
@@ -62,50 +70,68 @@ final class TrackedStage<T> extends CompletableFuture<T> {
     };
   }
 
-  /** Releases the family, and returns an ordinary stage with the same outcome. */
+  private void observe() {
+    for (TrackedStage<?> it = this; it != null; it = it.parent) {
+      it.isObserved = true;
+      it.leaveFamily();
+    }
+    family.releaseIfEmpty();
+  }
+
+  /** Returns whether it has only inherited a failure that the code sees in another branch. */
+  boolean hasObservedFailure() {
+    for (TrackedStage<?> it = this; it != null; it = it.parent) {
+      if (it.isObserved && it.isCompletedExceptionally()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Observes this stage, and returns an ordinary stage with the same outcome. */
   private CompletionStage<T> untracked() {
-    family.release();
+    observe();
     return request == null ? copy() : request;
   }
 
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    if (!family.isTracked()) {
+    if (isObserved || !family.isTracked()) {
       return new CompletableFuture<>();
     }
-    var derived = new TrackedStage<U>(family, null);
+    var derived = new TrackedStage<U>(family, null, this);
     family.add(derived);
     return derived;
   }
 
   @Override
   public CompletableFuture<T> toCompletableFuture() {
-    family.release();
+    observe();
     return request == null ? this : request;
   }
 
   @Override
   public boolean cancel(boolean mayInterrupt) {
-    family.release();
+    observe();
     return super.cancel(mayInterrupt);
   }
 
   @Override
   public T get() throws InterruptedException, ExecutionException {
-    family.release();
+    observe();
     return super.get();
   }
 
   @Override
   public T get(long timeout, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {
-    family.release();
+    observe();
     return super.get(timeout, unit);
   }
 
   @Override
   public T join() {
-    family.release();
+    observe();
     return super.join();
   }
 

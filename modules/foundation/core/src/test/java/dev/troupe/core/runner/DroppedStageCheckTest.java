@@ -128,6 +128,16 @@ class DroppedStageCheckTest {
         .contains("send");
     assertThat(dropped(it -> it.post().thenApply(reply -> it.send()).toCompletableFuture().get()))
         .contains("send");
+    assertThat(
+            dropped(
+                it ->
+                    it.post()
+                        .thenApplyAsync(reply -> it.send(), Runnable::run)
+                        .toCompletableFuture()
+                        .get()))
+        .contains("send");
+    assertThat(dropped(it -> CompletableFuture.supplyAsync(() -> it.post()).get()))
+        .contains("post");
     assertThat(dropped(it -> List.of(it).forEach(Client::post))).contains("post");
   }
 
@@ -141,6 +151,15 @@ class DroppedStageCheckTest {
         };
 
     assertThat(dropped(fannedOut)).isEmpty();
+    assertThat(
+            dropped(
+                it ->
+                    it.post()
+                        .handle((reply, failure) -> it.post())
+                        .thenCompose(inner -> inner)
+                        .toCompletableFuture()
+                        .get()))
+        .isEmpty();
     assertThat(dropped(it -> it.post().thenCompose(reply -> it.post()).toCompletableFuture().get()))
         .isEmpty();
   }
