@@ -77,7 +77,7 @@ record PendingRequest(Progress saga, StepProgress step) {
         Saga.cut(
             "an attempt had an unknown outcome%s, and its retry was refused: %s"
                 .formatted(remedy, reason)),
-        true,
+        isAction(),
         now);
   }
 
