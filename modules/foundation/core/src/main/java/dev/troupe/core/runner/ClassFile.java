@@ -41,9 +41,9 @@ final class ClassFile {
    * A lambda or a method reference.
    *
    * @param isVoid whether its interface discards what the target returns
-   * @param passedTo the next method that takes its interface, and those that are called after it
+   * @param passedTo the next method that takes its interface
    */
-  record Lambda(Method target, boolean isVoid, List<Method> passedTo) {}
+  record Lambda(Method target, boolean isVoid, Optional<Method> passedTo) {}
 
   private record CallSite(int bootstrap, int nameAndType) {}
 
@@ -143,13 +143,13 @@ final class ClassFile {
         String face =
             new Method("", "", text(((NameAndType) constants[site.nameAndType()]).descriptor()))
                 .returned();
-        List<Method> passedTo =
+        Optional<Method> passedTo =
             IntStream.range(next, code.length)
                 .mapToObj(it -> invocation(code, it))
                 .flatMap(Optional::stream)
                 .map(Invocation::method)
-                .dropWhile(it -> !it.parameters().contains(face))
-                .toList();
+                .filter(it -> it.parameters().contains(face))
+                .findFirst();
         return Optional.of(new Lambda(method(target), text(type).endsWith(")V"), passedTo));
       }
     }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class DroppedStageCheck {
   private static final String SETTING = "troupe.calls.dropped-stages";
   private static final String ADVICE =
-      "Await it, as with get() or toCompletableFuture().get(); within a chain, use thenCompose. To let it run in the background, assign a plain Future to a variable; for a CompletionStage, handle its failure with whenComplete";
+      "Await it, as with get() or toCompletableFuture().get(); within a chain, use thenCompose or exceptionallyCompose. To let it run in the background, assign a plain Future to a variable; for a CompletionStage, handle its failure with whenComplete";
   private static final List<String> STAGES =
       List.of(
           "java.util.concurrent.CompletionStage",
@@ -127,7 +127,8 @@ public final class DroppedStageCheck {
 
   private Optional<Method> findIn(ClassFile file, ClassFile.Lambda nested) {
     Method target = nested.target();
-    boolean dropsResult = nested.isVoid() || wrapsWithoutFlattening(nested.passedTo());
+    boolean dropsResult =
+        nested.isVoid() || nested.passedTo().filter(DroppedStageCheck::wraps).isPresent();
     if (dropsResult && startsChain(target)) {
       return file.invocationsIn(target::equals).reversed().stream()
           .map(Invocation::method)
@@ -159,20 +160,9 @@ public final class DroppedStageCheck {
     return Optional.empty();
   }
 
-  private boolean wrapsWithoutFlattening(List<Method> calls) {
-    boolean isFlattened =
-        calls.stream()
-            .skip(1)
-            .filter(it -> isStage(it.owner()))
-            .limit(1)
-            .anyMatch(it -> it.name().startsWith("thenCompose"));
-    return !isFlattened
-        && calls.stream()
-            .limit(1)
-            .anyMatch(
-                it ->
-                    it.owner().startsWith("java/util/concurrent/")
-                        && WRAPPERS.matcher(it.name()).matches());
+  private static boolean wraps(Method method) {
+    return method.owner().startsWith("java/util/concurrent/")
+        && WRAPPERS.matcher(method.name()).matches();
   }
 
   private boolean observes(Method method) {

@@ -138,6 +138,15 @@ class DroppedStageCheckTest {
         .contains("send");
     assertThat(dropped(it -> CompletableFuture.supplyAsync(() -> it.post()).get()))
         .contains("post");
+    assertThat(
+            dropped(
+                it ->
+                    it.post()
+                        .thenApply(reply -> it.send())
+                        .thenCompose(sent -> it.post())
+                        .toCompletableFuture()
+                        .get()))
+        .contains("send");
     assertThat(dropped(it -> List.of(it).forEach(Client::post))).contains("post");
   }
 
@@ -155,8 +164,7 @@ class DroppedStageCheckTest {
             dropped(
                 it ->
                     it.post()
-                        .handle((reply, failure) -> it.post())
-                        .thenCompose(inner -> inner)
+                        .exceptionallyCompose(failure -> it.post())
                         .toCompletableFuture()
                         .get()))
         .isEmpty();
