@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -59,8 +58,8 @@ final class ClassFile {
   private static final Pattern CLASS = Pattern.compile("L([^;]+);");
 
   /** The forms of astore, and aastore, dup, putstatic, putfield and areturn. */
-  private static final Set<Integer> STORES =
-      Set.of(0x3a, 0x4b, 0x4c, 0x4d, 0x4e, 0x53, 0x59, 0xb3, 0xb5, 0xb0);
+  private static final List<Integer> STORES =
+      List.of(0x3a, 0x4b, 0x4c, 0x4d, 0x4e, 0x53, 0x59, 0xb3, 0xb5, 0xb0);
 
   private static final int POP = 0x57;
   private static final int INVOKEVIRTUAL = 0xb6;
