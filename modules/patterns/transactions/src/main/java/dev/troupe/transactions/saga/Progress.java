@@ -79,11 +79,7 @@ public record Progress(
       case SagaEnded e -> withEach(StepProgress::withoutData).to(e.outcome(), turned, note, at);
       case SagaResumed e ->
           withEach(s -> e.again().contains(s.name()) ? s.again(at) : s)
-              .to(
-                  turned ? SagaStatus.COMPENSATING : SagaStatus.RUNNING,
-                  turned,
-                  turned ? note : "",
-                  at);
+              .to(turned ? SagaStatus.COMPENSATING : SagaStatus.RUNNING, turned, note, at);
     };
   }
 
