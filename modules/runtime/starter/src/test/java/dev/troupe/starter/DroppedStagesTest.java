@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Functions that drop a stage, on a node that only warns of them, as in production. */
+/** Functions that drop a stage, with default settings. */
 @Tag("slow")
 class DroppedStagesTest {
   private static final String SETTINGS =
@@ -60,7 +60,6 @@ class DroppedStagesTest {
       troupe.voters = [n1]
       troupe.cluster-journal.nodes = [n1]
       troupe.store { nodes = [n1], replication-factor = 1 }
-      troupe.calls.dropped-stages = warn
       """;
 
   private final Simulation sim =
@@ -474,13 +473,35 @@ class DroppedStagesTest {
   }
 
   @Test
-  void droppedWorkThatNeverEndsDoesNotHangItsStep() {
-    var coordination = onNode(() -> CoordinationService.get(system));
-    flow.step("lead", it -> coordination.withLock("lock", ofSeconds(5), lock -> lock.lost()))
+  void droppedStageThatFailsAfterMinutesIsNoSuccess() {
+    var locks = onNode(() -> CoordinationService.get(system));
+    var payment = new CompletableFuture<Done>();
+    flow.step("pay", it -> locks.withLock("lock", ofSeconds(5), lock -> payment)).asPivot();
+    assertThat(statusAfter(ofMinutes(3))).isEqualTo(RUNNING);
+
+    onNode(() -> payment.completeExceptionally(new IOException("status 503")));
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
+  }
+
+  @Test
+  void fallbackAfterTheFirstOfTwoFailuresRunsOnce() {
+    flow.step(
+            "pay",
+            it -> {
+              var price = overdraw();
+              var fee = overdraw();
+              try {
+                price.toCompletableFuture().get();
+                fee.toCompletableFuture().get();
+              } catch (ExecutionException refused) {
+                calls.add("invoice");
+              }
+            })
         .asPivot();
 
-    assertThat(statusAfter(ofSeconds(100))).isEqualTo(COMPLETED);
-    assertThat(sim.log()).anyMatch(it -> it.contains("dropped a stage that is still pending"));
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
+    assertThat(calls).containsOnlyOnce("invoice");
   }
 
   @Test

@@ -58,7 +58,6 @@ public final class TroupeTestKit implements AutoCloseable {
         overrides
             .withFallback(ConfigFactory.defaultOverrides())
             .withFallback(settings)
-            .withFallback(ConfigFactory.parseString("troupe.calls.dropped-stages = reject"))
             // Troupe's protocols lose messages as they start, and repeat them.
             .withFallback(ConfigFactory.parseString("pekko.log-dead-letters = off"))
             .withFallback(ConfigFactory.defaultReferenceUnresolved())

@@ -2,24 +2,24 @@ package dev.troupe.testkit;
 
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.coordination.extension.CoordinationService;
-import dev.troupe.simulation.Simulation;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaService;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class DroppedStageRegistrationTest {
   @Test
-  void kitRejectsEveryKindOfFunctionThatDropsAStage() {
-    try (var troupe = TroupeTestKit.create()) {
+  void settingRejectsEveryKindOfFunctionThatDropsAStage() {
+    try (var troupe =
+        TroupeTestKit.create(ConfigFactory.parseString("troupe.calls.dropped-stages = reject"))) {
       var transactions = Transactions.get(troupe.system());
       var jobs = CoordinationService.get(troupe.system()).jobQueue("mail", String.class);
       var outbox = transactions.outbox("events", String.class);
@@ -29,17 +29,19 @@ class DroppedStageRegistrationTest {
       assertRejected("'mail'", () -> jobs.handle(this::post));
       assertRejected("'events'", () -> outbox.handle((message, it) -> post(it)));
       assertRejected("'cards'", () -> transactions.service("cards", String.class, cards));
+      assertRejected("'mail'", () -> jobs.process(it -> post(it).thenAccept(this::post)));
+      assertRejected("'mail'", () -> jobs.process((it, claim) -> post(it).thenAccept(this::post)));
+      assertRejected("'events'", () -> outbox.forEach((to, it) -> post(it).thenAccept(this::post)));
+      jobs.process(it -> post(it).thenCompose(this::post));
     }
   }
 
   @Test
-  void simulationRejectsThemToo() {
-    try (var sim = Simulation.seeded(1).nodes(1, node -> Behaviors.empty()).start()) {
-      var system = new CompletableFuture<ActorSystem<?>>();
-      var checked = system.thenAccept(this::assertFlowsAreRejected);
-      sim.node("n1").call("test", system::complete);
-      sim.eventually(Duration.ofSeconds(1), "the registrations", checked::isDone);
-      checked.join();
+  void byDefaultTheKitWarns() {
+    try (var troupe = TroupeTestKit.create()) {
+      var jobs = CoordinationService.get(troupe.system()).jobQueue("mail", String.class);
+
+      LoggingTestKit.warn("drops the stage").expect(troupe.system(), () -> jobs.handle(this::post));
     }
   }
 
@@ -59,6 +61,13 @@ class DroppedStageRegistrationTest {
             })
         .asPivot();
 
+    var chain = new SagaFlow<>("order", 1, String.class);
+    chain.run("pay", it -> post(it).thenAccept(this::post)).asPivot();
+    var undo = new SagaFlow<>("order", 1, String.class);
+    undo.run("pay", this::post).undoneBy((it, none) -> post(it).thenAccept(this::post));
+
+    assertRejected("'pay'", () -> Transactions.get(system).sagas(chain));
+    assertRejected("'undo pay'", () -> Transactions.get(system).sagas(undo));
     assertRejected("'pay'", () -> Transactions.get(system).sagas(step));
     assertRejected("'undo pay'", () -> Transactions.get(system).sagas(compensation));
     assertRejected("'pay'", () -> Transactions.get(system).sagas(withResult));

@@ -199,7 +199,7 @@ public final class Call<T extends @Nullable Object> {
   private CompletionStage<T> callCode() {
     Callable<CompletionStage<T>> body = () -> code.apply(this::beginStep);
     return runner.isUnattended()
-        ? new StageTracker(environment, attempt.item(), this::report).run(body)
+        ? new StageTracker(attempt.item()).run(body)
         : Callbacks.stage(body);
   }
 

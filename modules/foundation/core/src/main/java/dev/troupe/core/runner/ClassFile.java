@@ -3,6 +3,7 @@ package dev.troupe.core.runner;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.lang.StackWalker.StackFrame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,11 @@ import org.jspecify.annotations.Nullable;
 final class ClassFile {
   /** A method, with the JVM's notation for its class and its type. */
   record Method(String owner, String name, String descriptor) {
+    static Method of(StackFrame frame) {
+      return new Method(
+          frame.getClassName().replace('.', '/'), frame.getMethodName(), frame.getDescriptor());
+    }
+
     /** Returns the returned class; empty for void, a primitive type or an array. */
     String returned() {
       int start = descriptor.indexOf(")L");
@@ -108,6 +114,17 @@ final class ClassFile {
         .flatMap(it -> IntStream.range(0, it.code().length).mapToObj(at -> lambda(it.code(), at)))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /**
+   * Returns the last argument of the call that this frame is making, if it is written as a lambda.
+   */
+  Optional<Lambda> lastArgument(StackFrame frame) {
+    int at = frame.getByteCodeIndex() - 5;
+    return bodies.stream()
+        .filter(it -> it.method().equals(Method.of(frame)) && at >= 0 && at < it.code().length)
+        .findFirst()
+        .flatMap(it -> lambda(it.code(), at));
   }
 
   /** An invocation is recognized by its opcode together with a valid reference to a method. */

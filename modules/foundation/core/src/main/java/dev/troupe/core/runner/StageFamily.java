@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.apache.pekko.Done;
 
 /**
@@ -15,7 +16,17 @@ import org.apache.pekko.Done;
 final class StageFamily {
   private final Set<CompletableFuture<?>> members = new LinkedHashSet<>();
   private final CompletableFuture<Done> released = new CompletableFuture<>();
+  private final Consumer<CompletableFuture<?>> onAwaited;
   private boolean hasStarted;
+
+  StageFamily(Consumer<CompletableFuture<?>> onAwaited) {
+    this.onAwaited = onAwaited;
+  }
+
+  /** Reports that the code may block on this member. */
+  void awaited(CompletableFuture<?> stage) {
+    onAwaited.accept(stage);
+  }
 
   synchronized void start(CompletableFuture<?> request) {
     members.add(request);

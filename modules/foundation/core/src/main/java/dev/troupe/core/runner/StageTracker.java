@@ -2,16 +2,16 @@ package dev.troupe.core.runner;
 
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.OutcomeUnknownException;
-import java.time.Duration;
-import java.util.LinkedHashSet;
+import java.lang.StackWalker.StackFrame;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -24,27 +24,24 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = API.Status.INTERNAL)
 public final class StageTracker {
-  /**
-   * Outlasts the timeouts of Troupe's requests. What takes longer, such as work under a lock, may
-   * be meant to run in the background, or may wait for this attempt.
-   */
-  private static final Duration MAX_WAIT = Duration.ofSeconds(90);
+
+  /** Which request of the attempt started a family, and which code made it. */
+  private record Origin(long request, List<StackFrame> stack) {}
 
   private static final ThreadLocal<@Nullable StageTracker> CURRENT = new ThreadLocal<>();
 
-  private final CallEnvironment environment;
   private final String item;
-  private final Consumer<String> log;
 
-  private final Set<StageFamily> unreleased = new LinkedHashSet<>();
+  private final Map<StageFamily, Origin> unreleased = new LinkedHashMap<>();
+
+  /** The awaited stages that have not succeeded, each with the number of requests until then. */
+  private final Map<CompletableFuture<?>, Long> awaited = new LinkedHashMap<>();
 
   private long requests;
   private volatile boolean hasEnded;
 
-  StageTracker(CallEnvironment environment, String item, Consumer<String> log) {
-    this.environment = environment;
+  StageTracker(String item) {
     this.item = item;
-    this.log = log;
   }
 
   private static Optional<StageTracker> current() {
@@ -83,7 +80,7 @@ public final class StageTracker {
       return request.apply(() -> {});
     }
 
-    var family = new StageFamily();
+    var family = new StageFamily(tracker::onAwaited);
     // What the request itself does with stages is not the application's doing.
     var reply = within(null, () -> request.apply(family::release).toCompletableFuture());
     var stage = TrackedStage.of(reply, family, tracker::runCallbacks);
@@ -126,17 +123,48 @@ public final class StageTracker {
       return CompletableFuture.completedStage(value);
     }
 
-    CompletableFuture<Boolean> inTime = droppedStagesEnded();
-    var timer = environment.schedule(MAX_WAIT, () -> inTime.complete(false));
-    return inTime.thenApply(
-        haveEnded -> {
-          timer.cancel();
-          unreleased().forEach(it -> it.failure().ifPresent(StageTracker::failAttempt));
-          if (!haveEnded) {
-            log.accept("dropped-stage-pending");
-          }
-          return value;
-        });
+    return droppedStagesEnded()
+        .thenApply(
+            ended -> {
+              for (StageFamily family : unreleased()) {
+                family
+                    .failure()
+                    .filter(it -> !wasSkipped(family))
+                    .ifPresent(StageTracker::failAttempt);
+              }
+              return value;
+            });
+  }
+
+  /**
+   * In {@code a.get(); b.get();} a failure of {@code a} skips {@code b}. Code that catches that
+   * failure has not dropped {@code b}. Only its bytecode tells the two cases apart.
+   */
+  private synchronized boolean wasSkipped(StageFamily family) {
+    Origin origin = unreleased.get(family);
+    return origin != null
+        && awaited.entrySet().stream()
+            .anyMatch(
+                it -> it.getKey().isCompletedExceptionally() && it.getValue() >= origin.request())
+        && StageScanner.awaitsItsStages(origin.stack());
+  }
+
+  private synchronized void onAwaited(CompletableFuture<?> stage) {
+    if (awaited.putIfAbsent(stage, requests) == null) {
+      var unused = stage.thenRun(() -> onSucceeded(stage));
+    }
+  }
+
+  @SuppressWarnings("CollectionUndefinedEquality") // Stages are compared by identity.
+  private synchronized void onSucceeded(CompletableFuture<?> stage) {
+    awaited.remove(stage);
+  }
+
+  /** Returns the frames between the start of the attempt or callback and the current request. */
+  private static List<StackFrame> callers() {
+    Predicate<StackFrame> isOwn = it -> it.getDeclaringClass() == StageTracker.class;
+    return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+        .walk(stack -> stack.dropWhile(isOwn).takeWhile(isOwn.negate()).toList());
   }
 
   /** Also awaits the requests that callbacks make meanwhile. */
@@ -153,14 +181,14 @@ public final class StageTracker {
   private static void failAttempt(Throwable cause) {
     var failure =
         new OutcomeUnknownException(
-            "The function dropped a stage, which failed. Await it with toCompletableFuture().get(), or make it optional with whenComplete. Await several stages with CompletableFuture.allOf");
+            "The function dropped a stage, which failed. Await it with toCompletableFuture().get(), or make it optional with whenComplete");
     failure.initCause(cause);
     throw failure;
   }
 
   private synchronized void add(StageFamily family) {
     requests++;
-    unreleased.add(family);
+    unreleased.put(family, new Origin(requests, callers()));
     var unused = family.released().thenRun(() -> remove(family));
   }
 
@@ -174,6 +202,6 @@ public final class StageTracker {
 
   /** A family's release may not have been reported yet. */
   private synchronized List<StageFamily> unreleased() {
-    return unreleased.stream().filter(StageFamily::isTracked).toList();
+    return unreleased.keySet().stream().filter(StageFamily::isTracked).toList();
   }
 }

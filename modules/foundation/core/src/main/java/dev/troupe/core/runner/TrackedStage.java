@@ -107,7 +107,16 @@ final class TrackedStage<T> extends CompletableFuture<T> {
   @Override
   public CompletableFuture<T> toCompletableFuture() {
     observe();
-    return request == null ? this : request;
+    CompletableFuture<T> future = request == null ? this : request;
+    boolean isAdopted =
+        StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .getCallerClass()
+                .getNestHost()
+            == CompletableFuture.class;
+    if (!isAdopted) {
+      family.awaited(future);
+    }
+    return future;
   }
 
   @Override

@@ -171,4 +171,18 @@ class DroppedStageCheckTest {
     assertThat(dropped(it -> it.post().thenCompose(reply -> it.post()).toCompletableFuture().get()))
         .isEmpty();
   }
+
+  @Test
+  void findsTheStageOfAHelper() {
+    class Payments {
+      void pay(Client client, int retries) {
+        if (retries > 0) {
+          pay(client, retries - 1);
+        }
+        postAndRead(client);
+      }
+    }
+
+    assertThat(dropped(it -> new Payments().pay(it, 1))).contains("post");
+  }
 }

@@ -301,7 +301,7 @@ public final class JobQueue<T> {
    * @return stops the worker once its running jobs have ended
    */
   public Cancellable handle(Procedure<Attempt<T>> work) {
-    DroppedStageCheck.check(service.protocol().system(), "the queue '%s'".formatted(name), work);
+    check(work);
     return start(
         worker,
         (attempt, claim) ->
@@ -317,6 +317,7 @@ public final class JobQueue<T> {
    * is not called again before it has returned or timed out.
    */
   public Cancellable process(Function<Attempt<T>, ? extends CompletionStage<?>> work) {
+    check(work);
     return process((attempt, claim) -> work.apply(attempt));
   }
 
@@ -327,9 +328,15 @@ public final class JobQueue<T> {
    * if its stage succeeds.
    */
   public Cancellable process(BiFunction<Attempt<T>, Ownership, ? extends CompletionStage<?>> work) {
+    check(work);
     return start(
         worker.singleThreadedByDefault(),
         (attempt, claim) -> Callbacks.completion(work.apply(attempt, claim)));
+  }
+
+  private void check(Object work) {
+    DroppedStageCheck.of(work)
+        .report(service.protocol().system(), "the queue '%s'".formatted(name));
   }
 
   private Cancellable start(

@@ -139,7 +139,7 @@ public final class OutboxBuilder<P> {
    * failures are retried.
    */
   public Outbox handle(Procedure2<Message, P> handler) {
-    DroppedStageCheck.check(placement.system(), "the outbox '%s'".formatted(name), handler);
+    check(handler);
     Sink sink =
         (message, deadline) ->
             Callbacks.stage(
@@ -155,9 +155,14 @@ public final class OutboxBuilder<P> {
    * time. If it blocks for 500 ms, it is called for other keys in parallel.
    */
   public Outbox forEach(BiFunction<Message, P, CompletionStage<?>> handler) {
+    check(handler);
     return to(
         (message, deadline) ->
             Callbacks.completion(handler.apply(message, json.readOfAnyBuild(message.payload())))
                 .thenApply(done -> new Receipt.Taken()));
+  }
+
+  private void check(Object handler) {
+    DroppedStageCheck.of(handler).report(placement.system(), "the outbox '%s'".formatted(name));
   }
 }

@@ -6,13 +6,12 @@ import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.saga.StepCalls;
-import java.io.Serializable;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** The code of a blocking step or compensation, with the application's function that it calls. */
-record BlockingCode(Serializable function, LocalStep.Code code) implements LocalStep.Code {
+/** The code of a step or compensation, with the check of the function that it calls. */
+record CheckedCode(DroppedStageCheck check, LocalStep.Code code) implements LocalStep.Code {
   @Override
   public CompletionStage<CallOutcome> call(ActorSystem<?> system, StepCalls.Invocation invocation)
       throws Exception {
@@ -27,9 +26,8 @@ record BlockingCode(Serializable function, LocalStep.Code code) implements Local
   }
 
   private static void check(ActorSystem<?> system, String saga, Step.Action action) {
-    if (action.request() instanceof LocalStep.Call call && call.code() instanceof BlockingCode it) {
-      DroppedStageCheck.check(
-          system, "'%s' in the saga '%s'".formatted(action.what(), saga), it.function());
+    if (action.request() instanceof LocalStep.Call call && call.code() instanceof CheckedCode it) {
+      it.check().report(system, "'%s' in the saga '%s'".formatted(action.what(), saga));
     }
   }
 }

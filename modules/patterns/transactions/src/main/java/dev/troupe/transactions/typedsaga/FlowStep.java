@@ -89,7 +89,7 @@ public final class FlowStep<T, R> {
           compensation.apply(it, it.ownResult(type));
           return CompletableFuture.completedStage(CallOutcome.done(Facts.NONE));
         };
-    return compensation(flow.blocking(compensation, code, Void.class));
+    return compensation(flow.calling(compensation, code, Void.class));
   }
 
   /** Like {@link #compensatedBy}, for a compensation that returns a stage. */
@@ -99,7 +99,7 @@ public final class FlowStep<T, R> {
         it ->
             Callbacks.completion(compensation.apply(it, it.ownResult(type)))
                 .thenApply(any -> CallOutcome.done(Facts.NONE));
-    return compensation(flow.code(code, false, Void.class));
+    return compensation(flow.calling(compensation, code, Void.class));
   }
 
   private FlowStep<T, R> compensation(LocalStep.Call code) {

@@ -2,13 +2,13 @@ package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.runner.DroppedStageCheck;
 import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.LocalStep.Wait;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Step;
-import java.io.Serializable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ public final class SagaFlow<T> {
       String step,
       Class<R> result,
       org.apache.pekko.japi.function.Function<SagaContext<T>, R> function) {
-    return addBlocking(
+    return add(
         result,
         step,
         function,
@@ -93,7 +93,7 @@ public final class SagaFlow<T> {
    * stage that it gets, with {@code toCompletableFuture().get()}.
    */
   public FlowStep<T, Void> step(String step, Procedure<SagaContext<T>> function) {
-    return addBlocking(
+    return add(
         Void.class,
         step,
         function,
@@ -110,13 +110,21 @@ public final class SagaFlow<T> {
   public <R> FlowStep<T, R> call(
       String step, Class<R> result, Function<SagaContext<T>, CompletionStage<R>> function) {
     return add(
-        result, step, it -> function.apply(it).thenApply(value -> it.outcome(result, value)));
+        result,
+        step,
+        function,
+        it -> function.apply(it).thenApply(value -> it.outcome(result, value)));
   }
 
   /** Like {@link #call}, without a result. */
   public FlowStep<T, Void> run(String step, Function<SagaContext<T>, CompletionStage<?>> function) {
-    return call(
-        step, Void.class, it -> Callbacks.completion(function.apply(it)).thenApply(any -> null));
+    return add(
+        Void.class,
+        step,
+        function,
+        it ->
+            Callbacks.completion(function.apply(it))
+                .thenApply(any -> it.outcome(Void.class, null)));
   }
 
   /** Adds a step that is refused unless the condition holds. */
@@ -330,19 +338,14 @@ public final class SagaFlow<T> {
         result);
   }
 
-  /** Returns code that calls this blocking function of the application. */
-  LocalStep.Call blocking(Serializable function, Code<T> caller, Class<?> result) {
-    var code = new BlockingCode(function, code(caller, false, result).code());
+  /** Returns code that calls this function of the application. */
+  LocalStep.Call calling(Object function, Code<T> caller, Class<?> result) {
+    var code = new CheckedCode(DroppedStageCheck.of(function), code(caller, false, result).code());
     return new LocalStep.Call(code, false, OptionalInt.empty(), result);
   }
 
-  private <R> FlowStep<T, R> addBlocking(
-      Class<R> result, String step, Serializable function, Code<T> caller) {
-    return add(result, Step.of(step, LocalStep.CALLS, step, blocking(function, caller, result)));
-  }
-
-  private <R> FlowStep<T, R> add(Class<R> result, String step, Code<T> function) {
-    return add(result, Step.of(step, LocalStep.CALLS, step, code(function, false, result)));
+  private <R> FlowStep<T, R> add(Class<R> result, String step, Object function, Code<T> caller) {
+    return add(result, Step.of(step, LocalStep.CALLS, step, calling(function, caller, result)));
   }
 
   private <R> FlowStep<T, R> add(Class<R> result, Step step) {

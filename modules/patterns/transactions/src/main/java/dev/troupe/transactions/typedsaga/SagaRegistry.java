@@ -42,7 +42,7 @@ public final class SagaRegistry {
     var definitions = Definitions.starting(versions);
     var json = JsonValues.of(placement.system(), data);
     if (!running.containsKey(name)) {
-      versions.forEach(it -> BlockingCode.checkForDroppedStages(placement.system(), it));
+      versions.forEach(it -> CheckedCode.checkForDroppedStages(placement.system(), it));
       versions.forEach(it -> new DefinitionRecord(placement.system(), it).declare(data));
       var check =
           new VersionCheck(

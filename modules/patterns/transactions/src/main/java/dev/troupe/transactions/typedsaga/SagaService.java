@@ -61,7 +61,7 @@ public interface SagaService<T> {
       OptionalInt concurrency,
       SagaService<T> service) {
     if (service instanceof BlockingService<T> it) {
-      DroppedStageCheck.check(system, "the service '%s'".formatted(name), it.function());
+      DroppedStageCheck.of(it.function()).report(system, "the service '%s'".formatted(name));
     }
     var json = JsonValues.of(system, type);
     calls.register(

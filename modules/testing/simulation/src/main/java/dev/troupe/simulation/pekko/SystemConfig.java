@@ -56,12 +56,8 @@ public final class SystemConfig {
           "org.apache.pekko.cluster.typed.",
           "org.apache.pekko.actor.typed.internal.pubsub.");
 
-  /**
-   * Without a reserve, a full disk stops the node, and a dropped stage is an error. A test can
-   * override both.
-   */
-  private static final Config FAILING =
-      ConfigFactory.parseString("troupe { journal.reserve = 0, calls.dropped-stages = reject }");
+  /** Without a reserve, a full disk stops the node. A test can override that. */
+  private static final Config FAILING = ConfigFactory.parseString("troupe.journal.reserve = 0");
 
   /**
    * Whether runs may share what is slow to build: Jackson mappers and the class path's settings.
