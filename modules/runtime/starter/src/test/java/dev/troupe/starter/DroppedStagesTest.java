@@ -30,12 +30,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
@@ -512,6 +514,91 @@ class DroppedStagesTest {
 
     assertThat(sim.log())
         .anyMatch(it -> it.matches(".*'undo charge'.*DroppedStagesTest.post.*whenComplete"));
+  }
+
+  @Test
+  void stageThatAnotherFailureSkipsIsOnlyLogged() {
+    flow.step(
+            "helper",
+            it -> {
+              var fee = overdraw();
+              assertThatThrownBy(() -> joinAll(List.of(post("price"), fee)));
+            })
+        .asPivot();
+    flow.step(
+        "stream",
+        it -> {
+          var fees = Stream.of(1, 2).map(any -> overdraw()).toList();
+          assertThatThrownBy(() -> joinAll(fees));
+        });
+    flow.run(
+        "chain",
+        it -> {
+          var fee = overdraw().thenApply(done -> 1);
+          return overdraw().thenCompose(done -> fee).exceptionally(failure -> 0);
+        });
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
+    assertThat(sim.log()).anyMatch(it -> it.contains("kept a stage without awaiting it"));
+  }
+
+  private static void joinAll(List<? extends CompletionStage<?>> stages) {
+    stages.forEach(it -> it.toCompletableFuture().join());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 4})
+  @SuppressWarnings({
+    "ReturnValueIgnored",
+    "OptionalMapUnusedValue"
+  }) // That mistake is the subject.
+  void failureOfALaterCallExcusesNoWayOfDropping(int way) {
+    List<Runnable> ways =
+        List.of(
+            () -> {
+              var unused = overdraw();
+            },
+            () -> {
+              var debit = overdraw();
+              debit.thenRun(() -> calls.add("paid"));
+            },
+            () -> Optional.of(1).map(any -> overdraw()),
+            this::overdraw,
+            () -> overdrawAndNote(true));
+    flow.step(
+            "pay",
+            it -> {
+              ways.get(way).run();
+              assertThatThrownBy(overdraw().toCompletableFuture()::get);
+            })
+        .asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
+  }
+
+  private CompletionStage<?> overdrawAndNote(boolean usesWallet) {
+    CompletionStage<?> debit = usesWallet ? overdraw() : post("debit");
+    calls.add("noted");
+    return debit;
+  }
+
+  @Test
+  void droppedWorkThatTakesLongIsNotRepeated() {
+    var locks = onNode(() -> CoordinationService.get(system));
+    var export = new CompletableFuture<Done>();
+    flow.step(
+            "export",
+            it -> {
+              calls.add("export");
+              locks.withLock("lock", ofSeconds(5), lock -> export);
+            })
+        .asPivot();
+    statusAfter(ofMinutes(15));
+
+    onNode(() -> export.complete(Done.done()));
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
+    assertThat(calls).containsExactly("export");
   }
 
   private static final class Entity extends EventSourcedBehavior<String, String, Integer> {

@@ -32,7 +32,17 @@ class DroppedStageRegistrationTest {
       assertRejected("'mail'", () -> jobs.process(it -> post(it).thenAccept(this::post)));
       assertRejected("'mail'", () -> jobs.process((it, claim) -> post(it).thenAccept(this::post)));
       assertRejected("'events'", () -> outbox.forEach((to, it) -> post(it).thenAccept(this::post)));
-      jobs.process(it -> post(it).thenCompose(this::post));
+      assertRejected(
+          "'bank'",
+          () ->
+              transactions.service(
+                  "bank", String.class, (call, it) -> post(it).thenAccept(this::post)));
+      jobs.process(
+          it -> {
+            var reply = post(it).thenCompose(this::post);
+            reply.thenRun(() -> {});
+            return reply;
+          });
     }
   }
 

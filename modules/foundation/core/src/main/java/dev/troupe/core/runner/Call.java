@@ -39,6 +39,7 @@ public final class Call<T extends @Nullable Object> {
   private final Runner runner;
   private final CallEnvironment environment;
   private final Attempt attempt;
+  private final StageTracker stages;
   private final boolean isComputation;
   private final Function<Steps, CompletionStage<T>> code;
   private final CompletableFuture<T> result = new CompletableFuture<>();
@@ -61,6 +62,7 @@ public final class Call<T extends @Nullable Object> {
     this.lane = lane;
     this.environment = runner.environment;
     this.attempt = attempt;
+    this.stages = new StageTracker(attempt.item(), this::report);
     this.isComputation = isComputation;
     this.code = code;
   }
@@ -198,9 +200,7 @@ public final class Call<T extends @Nullable Object> {
 
   private CompletionStage<T> callCode() {
     Callable<CompletionStage<T>> body = () -> code.apply(this::beginStep);
-    return runner.isUnattended()
-        ? new StageTracker(attempt.item()).run(body)
-        : Callbacks.stage(body);
+    return runner.isUnattended() ? stages.run(body) : Callbacks.stage(body);
   }
 
   private synchronized void beginStep(String step, Duration timeout) {
@@ -270,7 +270,7 @@ public final class Call<T extends @Nullable Object> {
   }
 
   private void abandon() {
-    if (advance(Phase.OPEN, Phase.ABANDONED)) {
+    if (!stages.hasReturned() && advance(Phase.OPEN, Phase.ABANDONED)) {
       report("call-abandoned");
       interrupt();
       fail(timeout(", and was abandoned while it may still be running"));

@@ -4,12 +4,15 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.lang.StackWalker.StackFrame;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +79,7 @@ final class ClassFile {
   private final DataInputStream in;
   private final List<List<Object>> bootstrapArguments = new ArrayList<>();
   private final Object[] constants;
+  private final String superclass;
   private final List<Body> bodies = new ArrayList<>();
 
   ClassFile(byte[] bytes) throws IOException {
@@ -85,7 +89,7 @@ final class ClassFile {
     readConstants();
     in.skipNBytes(2); // access flags
     String name = className(u2());
-    in.skipNBytes(2); // superclass
+    superclass = className(u2());
     in.skipNBytes(2L * u2()); // interfaces
     readMembers(name); // fields
     readMembers(name); // methods
@@ -121,10 +125,43 @@ final class ClassFile {
    */
   Optional<Lambda> lastArgument(StackFrame frame) {
     int at = frame.getByteCodeIndex() - 5;
+    return codeOf(frame).filter(any -> at >= 0).flatMap(code -> lambda(code, at));
+  }
+
+  /** Returns what becomes of the result of the call that this frame is making. */
+  Optional<ResultUse> useOfResult(StackFrame frame) {
+    return codeOf(frame).map(code -> useOfResult(code, frame.getByteCodeIndex()));
+  }
+
+  private ResultUse useOfResult(byte[] code, int at) {
+    String type = invocation(code, at).map(it -> it.method().returned()).orElse("");
+    IntPredicate passesOn =
+        next ->
+            invocation(code, next)
+                .filter(it -> it.method().descriptor().endsWith("L" + type + ";)L" + type + ";"))
+                .isPresent();
+    return type.isEmpty()
+        ? ResultUse.DISCARDED
+        : ResultUse.after(ByteBuffer.wrap(code), at, passesOn);
+  }
+
+  private Optional<byte[]> codeOf(StackFrame frame) {
     return bodies.stream()
-        .filter(it -> it.method().equals(Method.of(frame)) && at >= 0 && at < it.code().length)
-        .findFirst()
-        .flatMap(it -> lambda(it.code(), at));
+        .filter(it -> it.method().equals(Method.of(frame)))
+        .map(Body::code)
+        .filter(code -> frame.getByteCodeIndex() < code.length)
+        .findFirst();
+  }
+
+  /** Returns the method of the superclass, if this class does not implement it. */
+  Optional<Method> inherited(Method method) {
+    return methods().anyMatch(method::equals)
+        ? Optional.empty()
+        : Optional.of(new Method(superclass, method.name(), method.descriptor()));
+  }
+
+  Stream<Method> methods() {
+    return bodies.stream().map(Body::method);
   }
 
   /** An invocation is recognized by its opcode together with a valid reference to a method. */

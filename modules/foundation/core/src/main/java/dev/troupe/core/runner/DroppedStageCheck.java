@@ -62,7 +62,8 @@ public final class DroppedStageCheck {
     Class<?> type = function.getClass();
     var scanner = new StageScanner(type);
     if (!type.isSynthetic()) {
-      return scanner.find(type.getName().replace('.', '/'), it -> it.name().equals("apply"));
+      return scanner.find(
+          type.getName().replace('.', '/'), it -> it.name().matches("apply|perform"));
     }
     if (!(function instanceof Serializable)) {
       return passedByCaller(type, scanner).flatMap(it -> scanner.find(it.owner(), it::equals));

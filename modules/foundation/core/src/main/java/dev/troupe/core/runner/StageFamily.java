@@ -1,12 +1,12 @@
 package dev.troupe.core.runner;
 
-import java.util.LinkedHashSet;
-import java.util.Optional;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.apache.pekko.Done;
 
 /**
@@ -14,31 +14,23 @@ import org.apache.pekko.Done;
  * no longer concern the attempt that made the request. Thread-safe.
  */
 final class StageFamily {
-  private final Set<CompletableFuture<?>> members = new LinkedHashSet<>();
+  record Failure(Throwable cause, StageOrigin origin) {}
+
+  private final Map<CompletableFuture<?>, StageOrigin> members = new LinkedHashMap<>();
   private final CompletableFuture<Done> released = new CompletableFuture<>();
-  private final Consumer<CompletableFuture<?>> onAwaited;
   private boolean hasStarted;
 
-  StageFamily(Consumer<CompletableFuture<?>> onAwaited) {
-    this.onAwaited = onAwaited;
-  }
-
-  /** Reports that the code may block on this member. */
-  void awaited(CompletableFuture<?> stage) {
-    onAwaited.accept(stage);
-  }
-
   synchronized void start(CompletableFuture<?> request) {
-    members.add(request);
+    add(request);
     hasStarted = true;
   }
 
   synchronized void add(CompletableFuture<?> stage) {
-    members.add(stage);
+    members.put(stage, StageOrigin.here());
   }
 
   synchronized void remove(CompletableFuture<?> stage) {
-    members.removeIf(stage::equals);
+    members.keySet().removeIf(stage::equals);
   }
 
   synchronized boolean isTracked() {
@@ -65,7 +57,7 @@ final class StageFamily {
 
   /** Completes when all members have, and fails if one has. */
   private synchronized CompletionStage<?> outcome() {
-    return CompletableFuture.allOf(members.toArray(CompletableFuture<?>[]::new));
+    return CompletableFuture.allOf(members.keySet().toArray(CompletableFuture<?>[]::new));
   }
 
   /** Completes when all members have, or on release. */
@@ -73,12 +65,18 @@ final class StageFamily {
     return CompletableFuture.anyOf(released, outcome().toCompletableFuture());
   }
 
-  /** Returns the failure of a member. */
-  synchronized Optional<Throwable> failure() {
-    return members.stream()
-        .filter(CompletableFuture::isCompletedExceptionally)
-        .filter(it -> !(it instanceof TrackedStage<?> derived && derived.hasObservedFailure()))
-        .findFirst()
-        .map(it -> it.isCancelled() ? new CancellationException() : it.exceptionNow());
+  /** Returns the failures that the code has not seen. */
+  synchronized List<Failure> failures() {
+    var failures = new ArrayList<Failure>();
+    members.forEach(
+        (it, origin) -> {
+          if (it.isCompletedExceptionally()
+              && !(it instanceof TrackedStage<?> derived && derived.hasObservedFailure())) {
+            failures.add(
+                new Failure(
+                    it.isCancelled() ? new CancellationException() : it.exceptionNow(), origin));
+          }
+        });
+    return failures;
   }
 }

@@ -4,7 +4,6 @@ import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.runner.ClassFile.Invocation;
 import dev.troupe.core.runner.ClassFile.Method;
 import java.io.IOException;
-import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Modifier;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -50,21 +49,6 @@ final class StageScanner {
     this.loader = origin.getClassLoader();
   }
 
-  /** Returns whether the methods on this stack drop no stage, and one of them blocks on a stage. */
-  static boolean awaitsItsStages(List<StackFrame> stack) {
-    boolean blocks = false;
-    for (StackFrame frame : stack) {
-      if (frame.getDeclaringClass().getClassLoader() != null) {
-        var scanner = new StageScanner(frame.getDeclaringClass());
-        if (scanner.findIn(Method.of(frame)).isPresent()) {
-          return false;
-        }
-        blocks |= scanner.called.stream().anyMatch(scanner::blocks);
-      }
-    }
-    return blocks;
-  }
-
   /** Returns a call whose stage these methods or their helpers drop. */
   Optional<Method> find(String owner, Predicate<Method> methods) {
     Optional<Method> found = file(owner).flatMap(it -> findIn(it, methods, false));
@@ -104,15 +88,18 @@ final class StageScanner {
   }
 
   private Optional<Method> findIn(Method method) {
+    file(method.owner()).flatMap(it -> it.inherited(method)).ifPresent(called::add);
     return file(method.owner()).flatMap(it -> findIn(it, method::equals, false));
   }
 
   private Optional<Method> findIn(ClassFile file, Predicate<Method> methods, boolean isNested) {
     List<Invocation> calls = file.invocationsIn(methods);
     calls.forEach(it -> called.add(it.method()));
-    // The variables of a nested lambda may be awaited outside it.
+    // The variables of a nested lambda may be awaited outside it, and so may a returned one.
     boolean observesAny =
-        isNested || calls.stream().map(Invocation::method).anyMatch(this::observes);
+        isNested
+            || file.methods().filter(methods).anyMatch(it -> isStage(it.returned()))
+            || calls.stream().map(Invocation::method).anyMatch(this::observes);
     return firstDropped(calls, observesAny)
         .or(
             () ->
@@ -161,10 +148,6 @@ final class StageScanner {
   private static boolean wraps(Method method) {
     return method.owner().startsWith("java/util/concurrent/")
         && WRAPPERS.matcher(method.name()).matches();
-  }
-
-  private boolean blocks(Method method) {
-    return method.name().matches("get|join") && isStage(method.owner());
   }
 
   private boolean observes(Method method) {

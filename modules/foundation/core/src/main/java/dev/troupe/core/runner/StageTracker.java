@@ -2,16 +2,15 @@ package dev.troupe.core.runner;
 
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.OutcomeUnknownException;
-import java.lang.StackWalker.StackFrame;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -25,23 +24,21 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.INTERNAL)
 public final class StageTracker {
 
-  /** Which request of the attempt started a family, and which code made it. */
-  private record Origin(long request, List<StackFrame> stack) {}
-
   private static final ThreadLocal<@Nullable StageTracker> CURRENT = new ThreadLocal<>();
 
   private final String item;
+  private final Consumer<String> log;
 
-  private final Map<StageFamily, Origin> unreleased = new LinkedHashMap<>();
-
-  /** The awaited stages that have not succeeded, each with the number of requests until then. */
-  private final Map<CompletableFuture<?>, Long> awaited = new LinkedHashMap<>();
+  private final Set<StageFamily> unreleased = new LinkedHashSet<>();
 
   private long requests;
+  private volatile boolean hasReturned;
   private volatile boolean hasEnded;
 
-  StageTracker(String item) {
+  StageTracker(String item, Consumer<String> log) {
+
     this.item = item;
+    this.log = log;
   }
 
   private static Optional<StageTracker> current() {
@@ -80,7 +77,7 @@ public final class StageTracker {
       return request.apply(() -> {});
     }
 
-    var family = new StageFamily(tracker::onAwaited);
+    var family = new StageFamily();
     // What the request itself does with stages is not the application's doing.
     var reply = within(null, () -> request.apply(family::release).toCompletableFuture());
     var stage = TrackedStage.of(reply, family, tracker::runCallbacks);
@@ -123,48 +120,24 @@ public final class StageTracker {
       return CompletableFuture.completedStage(value);
     }
 
+    hasReturned = true;
     return droppedStagesEnded()
         .thenApply(
             ended -> {
-              for (StageFamily family : unreleased()) {
-                family
-                    .failure()
-                    .filter(it -> !wasSkipped(family))
-                    .ifPresent(StageTracker::failAttempt);
+              var failures = unreleased().stream().flatMap(it -> it.failures().stream()).toList();
+              failures.stream()
+                  .filter(it -> !it.origin().keepsStage())
+                  .forEach(it -> failAttempt(it.cause()));
+              if (!failures.isEmpty()) {
+                log.accept("skipped-stage-failed");
               }
               return value;
             });
   }
 
-  /**
-   * In {@code a.get(); b.get();} a failure of {@code a} skips {@code b}. Code that catches that
-   * failure has not dropped {@code b}. Only its bytecode tells the two cases apart.
-   */
-  private synchronized boolean wasSkipped(StageFamily family) {
-    Origin origin = unreleased.get(family);
-    return origin != null
-        && awaited.entrySet().stream()
-            .anyMatch(
-                it -> it.getKey().isCompletedExceptionally() && it.getValue() >= origin.request())
-        && StageScanner.awaitsItsStages(origin.stack());
-  }
-
-  private synchronized void onAwaited(CompletableFuture<?> stage) {
-    if (awaited.putIfAbsent(stage, requests) == null) {
-      var unused = stage.thenRun(() -> onSucceeded(stage));
-    }
-  }
-
-  @SuppressWarnings("CollectionUndefinedEquality") // Stages are compared by identity.
-  private synchronized void onSucceeded(CompletableFuture<?> stage) {
-    awaited.remove(stage);
-  }
-
-  /** Returns the frames between the start of the attempt or callback and the current request. */
-  private static List<StackFrame> callers() {
-    Predicate<StackFrame> isOwn = it -> it.getDeclaringClass() == StageTracker.class;
-    return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-        .walk(stack -> stack.dropWhile(isOwn).takeWhile(isOwn.negate()).toList());
+  /** Returns whether the code has succeeded, so that the attempt only awaits dropped stages. */
+  boolean hasReturned() {
+    return hasReturned;
   }
 
   /** Also awaits the requests that callbacks make meanwhile. */
@@ -188,7 +161,7 @@ public final class StageTracker {
 
   private synchronized void add(StageFamily family) {
     requests++;
-    unreleased.put(family, new Origin(requests, callers()));
+    unreleased.add(family);
     var unused = family.released().thenRun(() -> remove(family));
   }
 
@@ -202,6 +175,6 @@ public final class StageTracker {
 
   /** A family's release may not have been reported yet. */
   private synchronized List<StageFamily> unreleased() {
-    return unreleased.keySet().stream().filter(StageFamily::isTracked).toList();
+    return unreleased.stream().filter(StageFamily::isTracked).toList();
   }
 }

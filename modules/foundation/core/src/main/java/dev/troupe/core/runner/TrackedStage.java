@@ -107,16 +107,7 @@ final class TrackedStage<T> extends CompletableFuture<T> {
   @Override
   public CompletableFuture<T> toCompletableFuture() {
     observe();
-    CompletableFuture<T> future = request == null ? this : request;
-    boolean isAdopted =
-        StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .getCallerClass()
-                .getNestHost()
-            == CompletableFuture.class;
-    if (!isAdopted) {
-      family.awaited(future);
-    }
-    return future;
+    return request == null ? this : request;
   }
 
   @Override

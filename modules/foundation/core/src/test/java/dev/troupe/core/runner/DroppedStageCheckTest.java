@@ -183,6 +183,8 @@ class DroppedStageCheckTest {
       }
     }
 
-    assertThat(dropped(it -> new Payments().pay(it, 1))).contains("post");
+    class Cards extends Payments {}
+
+    assertThat(dropped(it -> new Cards().pay(it, 1))).contains("post");
   }
 }

@@ -60,9 +60,8 @@ public interface SagaService<T> {
       Class<T> type,
       OptionalInt concurrency,
       SagaService<T> service) {
-    if (service instanceof BlockingService<T> it) {
-      DroppedStageCheck.of(it.function()).report(system, "the service '%s'".formatted(name));
-    }
+    DroppedStageCheck.of(service instanceof BlockingService<T> it ? it.function() : service)
+        .report(system, "the service '%s'".formatted(name));
     var json = JsonValues.of(system, type);
     calls.register(
         name,
