@@ -1,0 +1,78 @@
+package dev.troupe.core.admission;
+
+import java.time.Duration;
+
+/**
+ * Tells a burst from an overload. A burst may wait for as long as its timeouts allow. An overload
+ * is proven once the queue is full or its answers are almost too late, and still more requests
+ * arrive than are answered. For as long as they do, the queue is kept short. Times are monotonic
+ * nanoseconds.
+ */
+final class Overload {
+  private static final long PERIOD = Duration.ofSeconds(1).toNanos();
+  private static final long MAX_WAIT = Duration.ofSeconds(2).toNanos();
+  private static final int MIN_OPEN = 16;
+
+  private long periodStart;
+  private int arrived;
+  private int answered;
+  private double answersPerNano;
+  private int open;
+
+  /** The longest timeout that was too short in this period. */
+  private long endangered;
+
+  /** Only requests with up to this timeout are shed, so that an impatient client harms no other. */
+  private long shedUpTo;
+
+  Overload(long now) {
+    this.periodStart = now;
+  }
+
+  /** Returns whether a request may wait for its turn. If so, {@link #ended} must follow. */
+  boolean admit(long timeout, boolean isQueueFull, long now) {
+    advance(now);
+    arrived++;
+    if (isQueueFull) {
+      endangered = Long.MAX_VALUE;
+    }
+
+    double capacity = answersPerNano * Math.min(MAX_WAIT, timeout / 3);
+    if (timeout <= shedUpTo && open >= Math.max(MIN_OPEN, capacity)) {
+      return false;
+    }
+    open++;
+    return true;
+  }
+
+  void ended(long timeout, long admittedAt, boolean isAnswered, long now) {
+    advance(now);
+    if (isAnswered) {
+      answered++;
+      // The first answers after an outage are late too, but say nothing about the load.
+      if (answersPerNano > 0 && now - admittedAt > timeout / 2) {
+        endangered = Math.max(endangered, timeout);
+      }
+    }
+    if (--open == 0) {
+      endangered = 0;
+      shedUpTo = 0;
+    }
+  }
+
+  int open() {
+    return open;
+  }
+
+  private void advance(long now) {
+    if (now - periodStart >= PERIOD) {
+      // A quarter more, because clients that await their answers send about as much as they get.
+      shedUpTo = arrived > 1.25 * answered ? Math.max(shedUpTo, endangered) : 0;
+      answersPerNano = (double) answered / (now - periodStart);
+      periodStart = now;
+      arrived = 0;
+      answered = 0;
+      endangered = 0;
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package dev.troupe.core.admission;
+
+import dev.troupe.core.actor.Actors;
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.node.MonotonicClock;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apiguardian.api.API;
+
+/**
+ * Limits the requests in flight to one server. The others wait here, in order, and are not sent if
+ * too little of their time is left. As in TCP Vegas, the window grows until replies slow down, so
+ * it fits both a cold JVM and a distant server. Thread-safe.
+ */
+@API(status = API.Status.INTERNAL)
+public final class SendWindow {
+  private static final long MAX_QUEUEING = Duration.ofMillis(200).toNanos();
+  private static final int MAX_SIZE = 1024;
+
+  private final ActorSystem<?> system;
+  private final MonotonicClock clock;
+  private final Supplier<UnavailableException> tooLate;
+  private final int minSize;
+  private final SequencedSet<Request<?>> waiting = new LinkedHashSet<>();
+  private int size;
+  private int inFlight;
+  private long fastest = Long.MAX_VALUE;
+  private boolean isSending;
+
+  /** The time that a reply takes, smoothed. */
+  private volatile long latency;
+
+  public SendWindow(ActorSystem<?> system, int minSize, Supplier<UnavailableException> tooLate) {
+    this.system = system;
+    this.clock = Troupe.get(system).node().monotonic();
+    this.tooLate = tooLate;
+    this.minSize = minSize;
+    this.size = minSize;
+  }
+
+  /** Returns whether a request would be sent at once. */
+  public synchronized boolean hasRoom() {
+    return waiting.isEmpty() && inFlight < size;
+  }
+
+  /**
+   * Sends a request in its turn.
+   *
+   * @param call withdraws the request if it completes first, as by being cancelled
+   */
+  public <R> CompletionStage<R> send(
+      Duration timeout, CompletionStage<?> call, Callable<CompletionStage<R>> send) {
+    var request = new Request<>(Actors.capped(timeout), send);
+    if (enter(request)) {
+      request.send();
+    }
+    var unused = call.handle((value, failure) -> request.withdraw());
+    return request.reply;
+  }
+
+  private synchronized boolean enter(Request<?> request) {
+    if (hasRoom()) {
+      inFlight++;
+      return true;
+    }
+    request.timer = Actors.schedule(system, request.timeout, request::expire);
+    waiting.add(request);
+    return false;
+  }
+
+  private synchronized boolean remove(Request<?> request) {
+    request.timer.cancel();
+    return waiting.remove(request);
+  }
+
+  private synchronized void answered(long took) {
+    fastest = Math.min(fastest, took);
+    latency += (took - latency) / 8;
+    if (took > 2 * fastest + MAX_QUEUEING) {
+      size = Math.max(minSize, size - 1);
+    } else if (!hasRoom()) {
+      size = Math.min(MAX_SIZE, size + 1);
+    }
+  }
+
+  /** A loop on one thread, because requests that end at once would otherwise overflow the stack. */
+  private void release() {
+    synchronized (this) {
+      inFlight--;
+      if (isSending) {
+        return;
+      }
+      isSending = true;
+    }
+    for (var next = takeNext(); next.isPresent(); next = takeNext()) {
+      next.get().sendIfInTime();
+    }
+  }
+
+  private synchronized Optional<Request<?>> takeNext() {
+    isSending = inFlight < size && !waiting.isEmpty();
+    if (!isSending) {
+      return Optional.empty();
+    }
+    Request<?> next = waiting.getFirst();
+    remove(next);
+    inFlight++;
+    return Optional.of(next);
+  }
+
+  private final class Request<R> {
+    private final CompletableFuture<R> reply = new CompletableFuture<>();
+    private final long createdAt = clock.nanos();
+    private final Duration timeout;
+    private final Callable<CompletionStage<R>> send;
+    private Cancellable timer = Cancellable.alreadyCancelled();
+
+    Request(Duration timeout, Callable<CompletionStage<R>> send) {
+      this.timeout = timeout;
+      this.send = send;
+    }
+
+    /** The margin is several round trips, because the caller may await more than this reply. */
+    void sendIfInTime() {
+      long margin = Math.min(timeout.toNanos() / 4, 8 * latency);
+      if (clock.nanos() - createdAt < timeout.toNanos() - margin) {
+        send();
+      } else {
+        release();
+        // The caller's callbacks must not hold up the loop.
+        system.executionContext().execute(() -> reply.completeExceptionally(tooLate.get()));
+      }
+    }
+
+    void send() {
+      long sentAt = clock.nanos();
+      var unused =
+          Callbacks.stage(send)
+              .handle(
+                  (value, failure) -> {
+                    if (failure == null) {
+                      answered(clock.nanos() - sentAt);
+                    }
+                    release();
+                    return failure == null
+                        ? reply.complete(value)
+                        : reply.completeExceptionally(failure);
+                  });
+    }
+
+    void expire() {
+      if (remove(this)) {
+        reply.completeExceptionally(tooLate.get());
+      }
+    }
+
+    boolean withdraw() {
+      return remove(this) && reply.cancel(false);
+    }
+  }
+}
