@@ -62,7 +62,7 @@ public final class Call<T extends @Nullable Object> {
     this.lane = lane;
     this.environment = runner.environment;
     this.attempt = attempt;
-    this.stages = new StageTracker(attempt.item(), this::report);
+    this.stages = new StageTracker(attempt.item(), () -> report("skipped-stage-failed"));
     this.isComputation = isComputation;
     this.code = code;
   }

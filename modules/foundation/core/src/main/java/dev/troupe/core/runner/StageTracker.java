@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
@@ -27,7 +26,7 @@ public final class StageTracker {
   private static final ThreadLocal<@Nullable StageTracker> CURRENT = new ThreadLocal<>();
 
   private final String item;
-  private final Consumer<String> log;
+  private final Runnable onSkippedFailure;
 
   private final Set<StageFamily> unreleased = new LinkedHashSet<>();
 
@@ -35,10 +34,10 @@ public final class StageTracker {
   private volatile boolean hasReturned;
   private volatile boolean hasEnded;
 
-  StageTracker(String item, Consumer<String> log) {
+  StageTracker(String item, Runnable onSkippedFailure) {
 
     this.item = item;
-    this.log = log;
+    this.onSkippedFailure = onSkippedFailure;
   }
 
   private static Optional<StageTracker> current() {
@@ -129,7 +128,7 @@ public final class StageTracker {
                   .filter(it -> !it.origin().keepsStage())
                   .forEach(it -> failAttempt(it.cause()));
               if (!failures.isEmpty()) {
-                log.accept("skipped-stage-failed");
+                onSkippedFailure.run();
               }
               return value;
             });
