@@ -90,12 +90,27 @@ public final class Admission {
 
   /** Counts a request that is not sent because of overload, and returns its failure. */
   public UnavailableException reject() {
+    return count(rejection);
+  }
+
+  /** Like {@link #reject()}, with a reason that follows the word "because". */
+  public UnavailableException reject(String reason) {
+    return count(
+        "The request to the " + server + " was not sent, because " + reason + ". Retry later");
+  }
+
+  /** Returns the requests that were admitted, and have not ended. */
+  public synchronized int open() {
+    return overload.open();
+  }
+
+  private UnavailableException count(String message) {
     if (unreported.getAndIncrement() == 0) {
       Callbacks.call(
           () -> Actors.schedule(system, REPORT_INTERVAL, this::report),
           terminated -> Cancellable.alreadyCancelled());
     }
-    return new OverloadedException(rejection);
+    return new OverloadedException(message);
   }
 
   private void report() {

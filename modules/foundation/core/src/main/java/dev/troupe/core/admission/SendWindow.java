@@ -120,6 +120,7 @@ public final class SendWindow {
 
   private final class Request<R> {
     private final CompletableFuture<R> reply = new CompletableFuture<>();
+    private final CompletableFuture<R> sent = new CompletableFuture<>();
     private final long createdAt = clock.nanos();
     private final Duration timeout;
     private final Callable<CompletionStage<R>> send;
@@ -145,17 +146,25 @@ public final class SendWindow {
     void send() {
       long sentAt = clock.nanos();
       var unused =
-          Callbacks.stage(send)
-              .handle(
-                  (value, failure) -> {
-                    if (failure == null) {
-                      answered(clock.nanos() - sentAt);
-                    }
-                    release();
-                    return failure == null
-                        ? reply.complete(value)
-                        : reply.completeExceptionally(failure);
-                  });
+          sent.handle(
+              (value, failure) -> {
+                if (failure == null) {
+                  answered(clock.nanos() - sentAt);
+                }
+                release();
+                return failure == null
+                    ? reply.complete(value)
+                    : reply.completeExceptionally(failure);
+              });
+      if (!sent.isDone()) {
+        var unusedCopy =
+            Callbacks.stage(send)
+                .handle(
+                    (value, failure) ->
+                        failure == null
+                            ? sent.complete(value)
+                            : sent.completeExceptionally(failure));
+      }
     }
 
     void expire() {
@@ -164,8 +173,9 @@ public final class SendWindow {
       }
     }
 
+    /** One that is in flight frees its place too, because it would not be resent if it was lost. */
     boolean withdraw() {
-      return remove(this) && reply.cancel(false);
+      return !reply.isDone() && (remove(this) ? reply : sent).cancel(false);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.core.runner;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -14,6 +15,10 @@ final class Permits<C> {
   private final SequencedMap<C, Grant> holders = new LinkedHashMap<>();
   private final Map<C, Grant> stragglers = new LinkedHashMap<>();
   private long grants;
+  private long successes;
+
+  /** The mean duration of about the last 64 successes. */
+  private long callTime;
 
   /** The grants up to this number have been overtaken. */
   private long overtaken;
@@ -84,6 +89,7 @@ final class Permits<C> {
       boolean isProof = grant.isProbe() && now - grant.time() < limit.stragglerAfter().toNanos();
       overtaken = Math.max(overtaken, grant.number() - (isProof ? 0 : 2L * limit.permits()));
       quietSince = now;
+      callTime += (now - grant.time() - callTime) / Math.min(++successes, 64);
       window.succeeded(now - grant.time(), grant.timeout());
     } else if (grant != null && grant.number() > overtaken && !limit.isStrict()) {
       window.failed(now - grant.time(), grant.timeout());
@@ -104,6 +110,12 @@ final class Permits<C> {
   /** Returns whether this many calls are at least half of what the limit now allows. */
   boolean areHalfOrMore(int calls) {
     return 2 * calls >= window.size();
+  }
+
+  /** An outage is no backlog: what waits for its end is stored, and retried. */
+  Backlog backlog(int waiting, long now) {
+    boolean isHealthy = !isHalved() && now - quietSince < 4 * callTime;
+    return isHealthy ? new Backlog(waiting, open(), Duration.ofNanos(callTime)) : Backlog.NONE;
   }
 
   int open() {

@@ -182,6 +182,12 @@ public final class Runner {
     call.lane.waiting.add(call, call.attempt().number() <= 1);
   }
 
+  /** Returns the first attempts that wait for a permit of this action. */
+  public synchronized Backlog backlog(String action) {
+    Lane lane = limit.isStrict() ? defaultLane : lane(action);
+    return lane.permits.backlog(lane.waiting.firstAttempts(), environment.clock.nanos());
+  }
+
   /** Returns whether a call of another item would start at once. */
   public synchronized boolean isAvailable() {
     return !isPaused()

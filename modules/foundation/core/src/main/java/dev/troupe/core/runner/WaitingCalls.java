@@ -39,6 +39,10 @@ final class WaitingCalls<C> {
     return all.size();
   }
 
+  int firstAttempts() {
+    return firstAttempts.size();
+  }
+
   boolean isEmpty() {
     return all.isEmpty();
   }

@@ -3,6 +3,7 @@ package dev.troupe.transactions.calls;
 import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.runner.Backlog;
 import dev.troupe.core.runner.Pause;
 import dev.troupe.core.runner.ShutdownDrain;
 import dev.troupe.transactions.placement.Placement;
@@ -10,8 +11,10 @@ import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LateSuccess;
 import dev.troupe.transactions.saga.Participant;
+import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.StepCalls;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
@@ -112,5 +115,10 @@ public final class NodeCalls implements StepCalls {
   @Override
   public void discard(RequestKey request) {
     tracker.tell(new CallProtocol.Discard(request));
+  }
+
+  @Override
+  public List<Backlog> backlogs(SagaDefinition definition) {
+    return runners.backlogs(definition);
   }
 }

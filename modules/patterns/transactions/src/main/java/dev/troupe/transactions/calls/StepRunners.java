@@ -4,6 +4,7 @@ import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.runner.Attempt;
+import dev.troupe.core.runner.Backlog;
 import dev.troupe.core.runner.Call;
 import dev.troupe.core.runner.CallLimit;
 import dev.troupe.core.runner.Runner;
@@ -12,7 +13,10 @@ import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.Request;
+import dev.troupe.transactions.saga.SagaDefinition;
+import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.saga.StepCalls.Invocation;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +34,12 @@ final class StepRunners {
   private record Service(NodeCalls.Service code, Runner runner) {}
 
   /** The versions of a step share their runner, unless their limits differ. */
-  private record Step(String name, CallLimit limit) {}
+  private record StepKey(String name, CallLimit limit) {}
 
   private final ActorSystem<?> system;
   private final CallSettings settings;
   private final Map<String, Service> services = new ConcurrentSkipListMap<>();
-  private final Map<Step, Runner> steps = new LinkedHashMap<>();
+  private final Map<StepKey, Runner> steps = new LinkedHashMap<>();
 
   StepRunners(ActorSystem<?> system) {
     this.system = system;
@@ -66,7 +70,7 @@ final class StepRunners {
             it.saga().facts().find(LocalStep.TRACE));
     var call =
         it.action().request() instanceof LocalStep.Call function
-            ? runnerOfStep(it)
+            ? runnerOfStep(it.saga().definition(), it.step())
                 .callAction(it.action().what(), attempt, () -> function.code().call(system, it))
             : callService(request, attempt);
     return logged(call, it.saga().id().toString(), request);
@@ -94,11 +98,37 @@ final class StepRunners {
                     .thenApply(any -> CallOutcome.done(Facts.NONE)));
   }
 
-  private synchronized Runner runnerOfStep(Invocation it) {
-    var limit = settings.limit(((LocalStep.Call) it.step().action().request()).concurrency());
+  private synchronized Runner runnerOfStep(String definition, Step step) {
+    var limit = settings.limit(((LocalStep.Call) step.action().request()).concurrency());
     return steps.computeIfAbsent(
-        new Step(it.saga().definition() + "/" + it.step().action().what(), limit),
-        step -> new Runner(system, "saga", step.name(), limit));
+        new StepKey(definition + "/" + step.action().what(), limit),
+        it -> new Runner(system, "saga", it.name(), limit));
+  }
+
+  /** Of steps that run together, the one with the longest backlog stands for all. */
+  List<Backlog> backlogs(SagaDefinition definition) {
+    return definition.stages().stream()
+        .takeWhile(stage -> stage.steps().stream().noneMatch(StepRunners::endsForecast))
+        .flatMap(
+            stage ->
+                stage.steps().stream()
+                    .map(it -> backlogOf(definition.name(), it))
+                    .max(Comparator.comparingInt(Backlog::waiting))
+                    .stream())
+        .toList();
+  }
+
+  private static boolean endsForecast(Step step) {
+    return step.participant().equals(LocalStep.WAITS)
+        || (step.action().request() instanceof LocalStep.Call it && it.isCondition());
+  }
+
+  private Backlog backlogOf(String definition, Step step) {
+    if (step.action().request() instanceof LocalStep.Call) {
+      return runnerOfStep(definition, step).backlog(step.action().what());
+    }
+    Service service = services.get(step.participant());
+    return service == null ? Backlog.NONE : service.runner().backlog(step.action().what());
   }
 
   /** Passes on the call's timeout and its outcome, unless it is withdrawn. */

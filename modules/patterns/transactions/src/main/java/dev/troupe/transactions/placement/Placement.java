@@ -170,6 +170,14 @@ public final class Placement {
     return spread.containsKey(name) && spread.get(name).isUpgraded();
   }
 
+  /** Returns among how many partitions new items are divided, if this node knows that. */
+  public Optional<Integer> partitionCount(String name) {
+    return Optional.ofNullable(spread.get(name))
+        .map(Partitions::layout)
+        .filter(it -> !it.isEmpty())
+        .map(List::getLast);
+  }
+
   /** Returns {@link Partitions#hasLevel5}; false if this node has not started the name. */
   public boolean hasLevel5(String name) {
     return spread.containsKey(name) && spread.get(name).hasLevel5();

@@ -8,8 +8,10 @@ import org.apiguardian.api.API;
  * fixed.
  *
  * @param signal stored in the same write as the start
+ * @param patienceMillis how long the caller awaits the outcome; 0 if it does not, or runs version
+ *     0.5
  */
 @API(status = API.Status.INTERNAL)
-public record Choice(Outline outline, Optional<FirstSignal> signal) {
+public record Choice(Outline outline, Optional<FirstSignal> signal, long patienceMillis) {
   public record FirstSignal(String step, Facts value, long fingerprint) {}
 }

@@ -3,6 +3,7 @@ package dev.troupe.transactions.saga;
 import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.idempotent.Sessions;
+import dev.troupe.core.runner.Backlog;
 import dev.troupe.journal.rows.WithRows;
 import dev.troupe.transactions.passivation.ItemsMoved;
 import dev.troupe.transactions.passivation.Pages;
@@ -18,6 +19,7 @@ import dev.troupe.transactions.saga.Saga.Start;
 import dev.troupe.transactions.saga.Saga.StartExpired;
 import dev.troupe.transactions.saga.Saga.StartReply;
 import dev.troupe.transactions.saga.Saga.Started;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,6 +157,10 @@ final class SagaState {
     if (load() >= settings.mostRunning()) {
       return Decision.of(overloaded(id, "max-running", settings.mostRunning()));
     }
+    if (choice.filter(it -> wouldBeLate(command.definition(), it)).isPresent()) {
+      return Decision.of(
+          new Overloaded(id, "the backlog that its steps can serve within the timeout"));
+    }
     // A handle has checked the level itself, and may have learned it before this shard.
     var problem = sizes().problemOfLevel(command.facts()).filter(any -> choice.isEmpty());
     if (problem.isPresent()) {
@@ -202,6 +208,15 @@ final class SagaState {
         .map(Outline::of)
         .filter(own -> own.steps().equals(chosen.steps()))
         .or(() -> Optional.of(chosen));
+  }
+
+  private boolean wouldBeLate(String name, Choice choice) {
+    var patience = Duration.ofMillis(choice.patienceMillis());
+    return patience.isPositive()
+        && definitions
+            .find(name, choice.outline().version())
+            .filter(it -> Backlog.makeLate(host.orElseThrow().calls().backlogs(it), patience))
+            .isPresent();
   }
 
   /** Waiting sagas count only if they come faster than they can be passivated. */

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.saga;
 
 import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.runner.Backlog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -86,4 +87,7 @@ public interface StepCalls {
 
   /** Drops the outcome of a call, which is stored or no longer matters. */
   void discard(RequestKey request);
+
+  /** Returns the backlogs of the first steps, up to one that waits or has a condition. */
+  List<Backlog> backlogs(SagaDefinition definition);
 }

@@ -6,7 +6,6 @@ import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.transactions.placement.Placement;
-import dev.troupe.transactions.saga.Saga;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -25,7 +24,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  *
  * @param call once it is complete or cancelled, nothing more is sent
  */
-record Resender(Placement placement, String target, CompletableFuture<?> call) {
+record Resender(Placement placement, String target, CompletableFuture<?> call, Resends resends) {
 
   static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -39,13 +38,22 @@ record Resender(Placement placement, String target, CompletableFuture<?> call) {
   static <R> CompletionStage<R> call(
       Placement placement, String target, Function<Resender, CompletionStage<R>> requests) {
     var call = new CompletableFuture<R>();
-    Callbacks.stage(() -> requests.apply(new Resender(placement, target, call)))
+    Callbacks.stage(
+            () ->
+                requests.apply(
+                    new Resender(
+                        placement, target, call, Resends.ofHeld(target, placement.system()))))
         .handle(
             (result, failure) ->
                 failure == null
                     ? call.complete(result)
                     : call.completeExceptionally(new CompletionException(classify(failure))));
     return call;
+  }
+
+  /** Returns a copy whose requests are judged lost by the replies to these others. */
+  Resender among(Resends others) {
+    return new Resender(placement, target, call, others);
   }
 
   private static Throwable classify(Throwable failure) {
@@ -91,16 +99,16 @@ record Resender(Placement placement, String target, CompletableFuture<?> call) {
           placement.request(target, message, call);
           if (resent.isPresent()) {
             Runnable send = () -> placement.request(target, resent.get().apply(message), call);
-            // Callers that await long sagas must not use up the resends of lost requests.
-            String budget = message instanceof Saga.AwaitEnd ? target + "/await" : target;
-            resending.complete(Resends.to(budget, system).add(send));
+            resends.add(send);
+            resending.complete(send);
           }
         };
-    call.whenComplete((reply, failure) -> resending.thenAccept(Runnable::run));
+    call.whenComplete((reply, failure) -> resending.thenAccept(it -> resends.remove(it, false)));
     return Replies.INSTANCE
         .in(system)
         .await(bounded(timeout), first)
-        .whenComplete((reply, failure) -> resending.thenAccept(Runnable::run))
+        .whenComplete(
+            (reply, failure) -> resending.thenAccept(it -> resends.remove(it, failure == null)))
         .exceptionallyCompose(failure -> CompletableFuture.failedStage(onTimeout.get()));
   }
 }

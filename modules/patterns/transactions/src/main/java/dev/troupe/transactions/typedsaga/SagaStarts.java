@@ -17,9 +17,12 @@ import dev.troupe.transactions.saga.Outline;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaSize;
 import dev.troupe.transactions.saga.SpreadOrchestrator.Begin;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 
 /**
@@ -35,39 +38,49 @@ final class SagaStarts<T> {
   }
 
   /**
+   * @param needsOutcome whether the caller awaits the outcome within its timeout
    * @param awaits whether the reply to a new start may be the saga's outcome
    */
   record Request<T>(
-      String key, T data, Optional<Choice.FirstSignal> signal, Deadline deadline, boolean awaits) {}
+      String key,
+      T data,
+      Optional<Choice.FirstSignal> signal,
+      Duration timeout,
+      Deadline deadline,
+      boolean needsOutcome,
+      boolean awaits) {}
 
   private final Placement placement;
   private final String name;
   private final JsonValues<T> json;
   private final Version version;
-  private final PendingStarts pending;
+  private final ShardQueues queues;
 
   SagaStarts(Placement placement, String name, JsonValues<T> json, Version version) {
     this.placement = placement;
     this.name = name;
     this.json = json;
     this.version = version;
-    this.pending = PendingStarts.of(name, placement.system());
+    this.queues = ShardQueues.of(name, placement);
   }
 
   boolean mayAwait() {
-    return placement.isUpgraded("saga-" + name) && pending.areFew();
+    return placement.isUpgraded("saga-" + name) && queues.mayAwait();
   }
 
   /** Completes with a successful {@link Saga.StartReply}, or with the saga's state. */
   CompletionStage<Wire> start(Resender actor, Request<T> request) {
-    Facts facts = withTrace(Sagas.facts(json, request.data()));
     RequestKey id = Sagas.checkedId(name + ":", request.key());
-    return pending.admit(
-        actor.call(),
-        () ->
-            outlineBefore(request.deadline())
-                .thenCompose(it -> whenReadable(actor, facts, request).thenApply(any -> it))
-                .thenCompose(it -> send(actor, request, id, facts, choice(it, request))));
+    return queues.start(actor, id, request, () -> prepare(actor, id, request));
+  }
+
+  /** Encodes the data at once, because the caller may change it while the start waits. */
+  private CompletionStage<Function<Resender, CompletionStage<Wire>>> prepare(
+      Resender actor, RequestKey id, Request<T> request) {
+    Facts facts = withTrace(Sagas.facts(json, request.data()));
+    return outlineBefore(request.deadline())
+        .thenCompose(it -> whenReadable(actor, facts, request).thenApply(any -> it))
+        .thenApply(it -> inTurn -> send(inTurn, request, id, facts, choice(it, request)));
   }
 
   private CompletionStage<Done> whenReadable(Resender actor, Facts data, Request<T> request) {
@@ -121,25 +134,31 @@ final class SagaStarts<T> {
               .formatted(outline.version(), LocalStep.label(unknown.get().step()));
       throw RejectedException.byTroupe(Sagas.about(name, request.key(), problem));
     }
-    return new Choice(outline, request.signal());
+    long patience = request.needsOutcome() ? request.deadline().left().toMillis() : 0;
+    return new Choice(outline, request.signal(), patience);
   }
 
   private CompletionStage<Wire> send(
       Resender actor, Request<T> request, RequestKey id, Facts facts, Choice choice) {
-    var firstAttempt = Deadline.in(placement.system(), Resender.INTERVAL);
+    var wasResent = new AtomicBoolean();
     return actor
         .<Wire>ask(
             it -> new Begin(new Saga.Start(id, name, facts, it.narrow()), choice, request.awaits()),
-            Optional.of(it -> new Begin(((Begin) it).start(), choice, false)),
+            Optional.of(
+                it -> {
+                  wasResent.set(true);
+                  return new Begin(((Begin) it).start(), choice, false);
+                }),
             request.deadline().left(),
             () -> unknown(request, "may have started: its orchestrator did not reply in time"))
         .thenApply(
             reply ->
-                reply instanceof Saga.StartReply it ? checked(it, request, firstAttempt) : reply);
+                reply instanceof Saga.StartReply it
+                    ? checked(it, request, wasResent.get())
+                    : reply);
   }
 
-  private Saga.StartReply checked(
-      Saga.StartReply reply, Request<T> request, Deadline firstAttempt) {
+  private Saga.StartReply checked(Saga.StartReply reply, Request<T> request, boolean wasResent) {
     String key = request.key();
     return switch (reply) {
       case Saga.Started it -> it;
@@ -154,7 +173,7 @@ final class SagaStarts<T> {
       case Saga.StartExpired it -> throw unknown(request, "finished too long ago to be known");
       case Saga.NoSuchDefinition it ->
           throw RejectedException.byTroupe(Sagas.about(name, key, "has no definition"));
-      case Saga.Overloaded it when firstAttempt.hasPassed() ->
+      case Saga.Overloaded it when wasResent ->
           throw unknown(request, "may yet start, but the orchestrator is at " + it.limit());
       case Saga.Overloaded it ->
           throw new UnavailableException(

@@ -80,13 +80,17 @@ public final class Sagas<T> {
    * Starts a saga unless its key is known, and awaits its outcome.
    *
    * @return the saga when it has finished or is parked. Fails like {@link #start}, and with {@link
-   *     OutcomeUnknownException} after the timeout, which does not stop the saga
+   *     OutcomeUnknownException} after the timeout, which does not stop the saga. A saga that would
+   *     miss the timeout only because of a backlog is not started
    */
   public CompletionStage<Saga.Standing> run(String key, T data, Duration timeout) {
     // A step that drops this stage awaits only the start, which therefore needs its own reply.
-    boolean awaits = starts.mayAwait() && StageTracker.currentItem().isEmpty();
+    boolean needsOutcome = StageTracker.currentItem().isEmpty();
+    boolean awaits = needsOutcome && starts.mayAwait();
     var deadline = Deadline.in(placement.system(), Resender.bounded(timeout));
-    var request = new SagaStarts.Request<>(key, data, Optional.empty(), deadline, awaits);
+    var request =
+        new SagaStarts.Request<>(
+            key, data, Optional.empty(), timeout, deadline, needsOutcome, awaits);
     return StageTracker.trackUntilReleased(release -> run(request, release));
   }
 
@@ -152,7 +156,8 @@ public final class Sagas<T> {
   private CompletionStage<Wire> start(
       Resender actor, String key, T data, Optional<Choice.FirstSignal> signal) {
     var deadline = Deadline.in(placement.system(), Resender.TIMEOUT);
-    var request = new SagaStarts.Request<>(key, data, signal, deadline, false);
+    var request =
+        new SagaStarts.Request<>(key, data, signal, Resender.TIMEOUT, deadline, false, false);
     return OPEN_STARTS.in(placement.system()).track(starts.start(actor, request));
   }
 
@@ -162,6 +167,7 @@ public final class Sagas<T> {
 
   private CompletionStage<Saga.Standing> await(Resender actor, String key, Deadline deadline) {
     return actor
+        .among(Resends.ofHeld(actor.target() + "/await", placement.system()))
         .<Saga.GetReply>ask(
             replyTo -> new Saga.AwaitEnd(id(key), replyTo),
             deadline.left(),
@@ -190,7 +196,10 @@ public final class Sagas<T> {
    * finished.
    */
   public CompletionStage<Optional<Saga.Standing>> find(String key) {
-    return StageTracker.droppable(call(it -> find(it, id(key))));
+    return StageTracker.droppable(
+        call(
+            actor ->
+                ShardQueues.of(name, placement).read(actor, id(key), it -> find(it, id(key)))));
   }
 
   static CompletionStage<Optional<Saga.Standing>> find(Resender actor, RequestKey id) {

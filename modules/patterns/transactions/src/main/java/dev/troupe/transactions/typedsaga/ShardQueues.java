@@ -1,0 +1,143 @@
+package dev.troupe.transactions.typedsaga;
+
+import dev.troupe.core.actor.PerSystem;
+import dev.troupe.core.admission.Admission;
+import dev.troupe.core.admission.SendWindow;
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.settings.Keys;
+import dev.troupe.resilience.deadline.Deadline;
+import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.saga.SagaOrchestrator;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+
+/**
+ * Where a node's starts and reads of one definition wait for their turn. Each shard has its own
+ * queues, so one that is moving blocks no other. Thread-safe.
+ */
+final class ShardQueues {
+  private static final String LIMIT = "troupe.saga.max-pending-starts";
+  private static final PerSystem<Map<String, ShardQueues>> BY_DEFINITION =
+      new PerSystem<>(system -> new ConcurrentSkipListMap<>());
+
+  /** For all shards together. */
+  private static final int MIN_IN_FLIGHT = 64;
+
+  private static final int MAX_READS = 10_000;
+
+  private record Lane(Admission admission, SendWindow window, Resends resends) {}
+
+  private final Placement placement;
+  private final String definition;
+  private final int limit;
+  private final int configuredShards;
+  private final AtomicInteger pendingStarts = new AtomicInteger();
+  private final Map<String, Lane> lanes = new ConcurrentSkipListMap<>();
+
+  /** For the starts that are answered with their saga's outcome. None waits for room here. */
+  private final Lane runs;
+
+  private ShardQueues(String definition, Placement placement) {
+    var system = placement.system();
+    this.placement = placement;
+    this.definition = definition;
+    this.limit = new Keys(system.settings().config()).integer(LIMIT, 1, Integer.MAX_VALUE);
+    this.configuredShards = Math.max(1, system.settings().config().getInt("troupe.saga.shards"));
+    this.runs =
+        newLane(
+            MIN_IN_FLIGHT / 2,
+            open -> false,
+            Resends.ofHeld("saga-" + definition + "/run", system));
+  }
+
+  static ShardQueues of(String definition, Placement placement) {
+    return BY_DEFINITION
+        .in(placement.system())
+        .computeIfAbsent(definition, any -> new ShardQueues(definition, placement));
+  }
+
+  /** Returns whether a start may stay unanswered until its saga has finished. */
+  boolean mayAwait() {
+    return pendingStarts.get() < limit / 10 && runs.window().hasRoom();
+  }
+
+  /**
+   * Sends a start in its turn, or fails with {@link UnavailableException}.
+   *
+   * @param prepare is called once the start is admitted, and returns how to send it
+   */
+  <R> CompletionStage<R> start(
+      Resender actor,
+      RequestKey id,
+      SagaStarts.Request<?> request,
+      Supplier<CompletionStage<Function<Resender, CompletionStage<R>>>> prepare) {
+    Lane lane = request.awaits() ? runs : laneOf("start", id, open -> pendingStarts.get() >= limit);
+    Deadline deadline = request.deadline();
+    Supplier<CompletionStage<R>> queued =
+        () ->
+            counted(
+                actor,
+                lane,
+                () ->
+                    prepare.get().thenCompose(send -> inTurn(actor, lane, deadline.left(), send)));
+    // How long a whole saga takes says nothing about the load.
+    return request.awaits() ? queued.get() : lane.admission().run(request.timeout(), queued::get);
+  }
+
+  /** Sends a read in its turn, or fails with {@link UnavailableException}. */
+  <R> CompletionStage<R> read(
+      Resender actor, RequestKey id, Function<Resender, CompletionStage<R>> send) {
+    Lane lane = laneOf("read", id, open -> open >= MAX_READS);
+    return lane.admission()
+        .run(Resender.TIMEOUT, () -> inTurn(actor, lane, Resender.TIMEOUT, send));
+  }
+
+  private static <R> CompletionStage<R> inTurn(
+      Resender actor, Lane lane, Duration timeout, Function<Resender, CompletionStage<R>> send) {
+    return lane.window().send(timeout, actor.call(), () -> send.apply(actor.among(lane.resends())));
+  }
+
+  /** If other shards have used up the limit, one that has few starts still gets them. */
+  private <R> CompletionStage<R> counted(
+      Resender actor, Lane lane, Callable<CompletionStage<R>> start) {
+    if (pendingStarts.get() >= limit && lane.admission().open() > limit / 100) {
+      return CompletableFuture.failedStage(
+          lane.admission().reject("this node has reached " + LIMIT + " = " + limit));
+    }
+
+    pendingStarts.incrementAndGet();
+    var ended = new CompletableFuture<Done>();
+    var unused = ended.thenRun(pendingStarts::decrementAndGet);
+    var unusedCancellation = actor.call().handle((reply, failure) -> ended.complete(Done.done()));
+    return Callbacks.stage(start).whenComplete((reply, failure) -> ended.complete(Done.done()));
+  }
+
+  private Lane laneOf(String kind, RequestKey id, IntPredicate isFull) {
+    int shards = placement.partitionCount("saga-" + definition).orElse(configuredShards);
+    return lanes.computeIfAbsent(
+        SagaOrchestrator.shard(id, shards) + "/" + shards + "/" + kind,
+        any ->
+            newLane(
+                Math.max(4, MIN_IN_FLIGHT / shards), isFull, Resends.ofPrompt(placement.system())));
+  }
+
+  private Lane newLane(int minInFlight, IntPredicate isFull, Resends resends) {
+    var admission = new Admission(placement.system(), "saga " + definition, isFull);
+    var window =
+        new SendWindow(
+            placement.system(),
+            minInFlight,
+            () -> admission.reject("its shard has not answered the earlier ones in time"));
+    return new Lane(admission, window, resends);
+  }
+}

@@ -1,0 +1,183 @@
+package dev.troupe.starter.sagas;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.typedsaga.SagaFlow;
+import dev.troupe.transactions.typedsaga.Sagas;
+import java.time.Duration;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Sagas under more load than a node or a provider can serve, in simulated time. */
+@Tag("slow")
+class SagaOverloadTest {
+  private static final Duration TIMEOUT = ofSeconds(10);
+
+  private final SagaFlow<Integer> flow = new SagaFlow<>("order", 1, Integer.class);
+  private final Set<Integer> charged = new TreeSet<>();
+  private final Set<Integer> rejected = new TreeSet<>();
+  private Shop shop;
+  private Sagas<Integer> orders;
+  private int sent;
+  private int answered;
+  private int unknown;
+
+  @AfterEach
+  void rejectedCallsHadNoEffect() {
+    try (var any = shop) {
+      assertThat(rejected).noneMatch(charged::contains);
+    }
+  }
+
+  private void start(int nodes) {
+    flow.step("charge", it -> charged.add(it.data())).leavingNothing();
+    shop = new Shop(1, nodes, "shop.closed = on");
+    shop.sim.nodes().forEach(node -> node.call("start", it -> Transactions.get(it).sagas(flow)));
+    orders = shop.await(it -> CompletableFuture.completedStage(Transactions.get(it).sagas(flow)));
+    shop.await(it -> orders.run("first", -1, ofMinutes(1)));
+    shop.sim.runFor(ofSeconds(15));
+  }
+
+  private void startWithSlowCpu() {
+    start(1);
+    shop.sim.node("n1").slowCpu(Duration.ofNanos(500_000));
+  }
+
+  /** It serves 20 sagas a second. */
+  private void startWithSlowProvider() {
+    flow.step("reserve", it -> Thread.sleep(200)).withConcurrency(4).leavingNothing();
+    start(1);
+  }
+
+  private CompletionStage<?> order(Duration timeout) {
+    int number = sent++;
+    return orders
+        .run("o" + number, number, timeout)
+        .handle(
+            (saga, failure) -> {
+              if (failure == null) {
+                answered++;
+              } else if (Callbacks.cause(failure) instanceof UnavailableException) {
+                rejected.add(number);
+              } else {
+                unknown++;
+              }
+              return number;
+            });
+  }
+
+  private void burst(int orders, Duration timeout) {
+    shop.sim
+        .node("n1")
+        .call("burst", any -> IntStream.range(0, orders).forEach(it -> order(timeout)));
+  }
+
+  /** Returns the answers per second. */
+  private double offer(int perSecond, int seconds) {
+    int before = answered;
+    for (int tick = 0; tick < 10 * seconds; tick++) {
+      burst(perSecond / 10, TIMEOUT);
+      shop.sim.runFor(ofMillis(100));
+    }
+    return (double) (answered - before) / seconds;
+  }
+
+  private int capacityWith64Clients() {
+    var left = new AtomicInteger(1_000);
+    shop.sim
+        .node("n1")
+        .call("clients", any -> IntStream.range(0, 64).forEach(it -> orderInTurn(left)));
+    shop.sim.runFor(ofSeconds(5));
+    int capacity = answered / 5;
+    assertThat(left.getAndSet(0)).isPositive();
+    return capacity;
+  }
+
+  private void orderInTurn(AtomicInteger left) {
+    if (left.decrementAndGet() > 0) {
+      var unused = order(TIMEOUT).thenRun(() -> orderInTurn(left));
+    }
+  }
+
+  private int open() {
+    return sent - answered - rejected.size() - unknown;
+  }
+
+  @Test
+  void tenTimesTheCapacityIsAnsweredAtTheCapacity() {
+    startWithSlowCpu();
+    int capacity = capacityWith64Clients();
+
+    assertThat(offer(10 * capacity, 20)).isGreaterThan(0.8 * capacity);
+    assertThat(offer(10 * capacity, 10)).isGreaterThan(0.8 * capacity);
+
+    shop.sim.eventually(ofSeconds(5), "an empty queue", () -> open() == 0);
+    assertThat(shop.sim.log()).anyMatch(it -> it.contains("saga order gets more requests"));
+    int before = rejected.size();
+    burst(5 * capacity, TIMEOUT);
+    shop.sim.runFor(TIMEOUT);
+    assertThat(rejected).as("after the overload, a burst may wait again").hasSize(before);
+  }
+
+  @Test
+  void tenTimesTheCapacityOfAProviderIsAnsweredAtItsCapacity() {
+    startWithSlowProvider();
+    offer(200, 15);
+
+    assertThat(offer(200, 10)).isGreaterThan(0.8 * 20);
+    assertThat(unknown).isZero();
+  }
+
+  @Test
+  void burstThatAProviderCanServeInTimeCompletes() {
+    startWithSlowProvider();
+
+    burst(1_000, ofMinutes(1));
+
+    shop.sim.eventually(ofMinutes(1), "all answers", () -> answered == 1_000);
+  }
+
+  @Test
+  void startsAreStoredHoweverLongTheyWaitForAProvider() {
+    startWithSlowProvider();
+
+    assertThat(shop.each(0, 1_500, (system, it) -> orders.start("o" + it, it))).hasSize(1_500);
+  }
+
+  @Test
+  void startWhoseCallerHasLeftIsNotSent() {
+    startWithSlowCpu();
+
+    burst(2_000, ofSeconds(2));
+    shop.sim.runFor(ofSeconds(30));
+
+    assertThat(open()).isZero();
+    assertThat(rejected).hasSizeGreaterThan(1_500);
+  }
+
+  @Test
+  void silentShardsBlockNoOther() {
+    start(3);
+    shop.sim.node("n3").crash();
+    shop.sim.runFor(ofMillis(100));
+
+    burst(1_500, ofMinutes(1));
+    shop.sim.runFor(ofSeconds(1));
+
+    assertThat(answered).isBetween(800, 1_200);
+    shop.sim.eventually(ofMinutes(1), "all answers", () -> answered == 1_500);
+  }
+}
