@@ -521,8 +521,9 @@ class DroppedStagesTest {
     flow.step(
             "helper",
             it -> {
+              var price = overdraw();
               var fee = overdraw();
-              assertThatThrownBy(() -> joinAll(List.of(post("price"), fee)));
+              assertThatThrownBy(() -> joinAll(List.of(price, fee)));
             })
         .asPivot();
     flow.step(
@@ -534,12 +535,13 @@ class DroppedStagesTest {
     flow.run(
         "chain",
         it -> {
+          var price = overdraw();
           var fee = overdraw().thenApply(done -> 1);
-          return overdraw().thenCompose(done -> fee).exceptionally(failure -> 0);
+          return price.thenCompose(done -> fee).exceptionally(failure -> 0);
         });
 
     assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
-    assertThat(sim.log()).anyMatch(it -> it.contains("kept a stage without awaiting it"));
+    assertThat(sim.log()).anyMatch(it -> it.contains("skipped a later stage"));
   }
 
   private static void joinAll(List<? extends CompletionStage<?>> stages) {

@@ -4,11 +4,11 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.lang.StackWalker.StackFrame;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.function.IntPredicate;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -62,7 +62,12 @@ final class ClassFile {
   private record NameAndType(int name, int descriptor) {}
 
   @SuppressWarnings("ArrayRecordComponent") // It is private, and never compared.
-  private record Body(Method method, byte[] code) {}
+  private record Body(Method method, byte[] code, NavigableMap<Integer, Integer> lines) {
+    int lineOf(int at) {
+      var line = lines.floorEntry(at);
+      return line == null ? 0 : line.getValue();
+    }
+  }
 
   private static final Pattern CLASS = Pattern.compile("L([^;]+);");
 
@@ -121,35 +126,24 @@ final class ClassFile {
   }
 
   /**
-   * Returns the last argument of the call that this frame is making, if it is written as a lambda.
+   * Returns the lambda of this type that is the last argument of a call on a frame's line. The
+   * frame's bytecode index is of no use, because an agent such as JaCoCo shifts it.
    */
-  Optional<Lambda> lastArgument(StackFrame frame) {
-    int at = frame.getByteCodeIndex() - 5;
-    return codeOf(frame).filter(any -> at >= 0).flatMap(code -> lambda(code, at));
-  }
-
-  /** Returns what becomes of the result of the call that this frame is making. */
-  Optional<ResultUse> useOfResult(StackFrame frame) {
-    return codeOf(frame).map(code -> useOfResult(code, frame.getByteCodeIndex()));
-  }
-
-  private ResultUse useOfResult(byte[] code, int at) {
-    String type = invocation(code, at).map(it -> it.method().returned()).orElse("");
-    IntPredicate passesOn =
-        next ->
-            invocation(code, next)
-                .filter(it -> it.method().descriptor().endsWith("L" + type + ";)L" + type + ";"))
-                .isPresent();
-    return type.isEmpty()
-        ? ResultUse.DISCARDED
-        : ResultUse.after(ByteBuffer.wrap(code), at, passesOn);
-  }
-
-  private Optional<byte[]> codeOf(StackFrame frame) {
+  Optional<Lambda> lastArgument(StackFrame frame, Class<?> type) {
+    String parameter = type.descriptorString() + ")";
     return bodies.stream()
         .filter(it -> it.method().equals(Method.of(frame)))
-        .map(Body::code)
-        .filter(code -> frame.getByteCodeIndex() < code.length)
+        .flatMap(
+            body ->
+                IntStream.range(5, body.code().length)
+                    .filter(at -> body.lineOf(at) == frame.getLineNumber())
+                    .filter(
+                        at ->
+                            invocation(body.code(), at)
+                                .filter(it -> it.method().descriptor().contains(parameter))
+                                .isPresent())
+                    .mapToObj(at -> lambda(body.code(), at - 5)))
+        .flatMap(Optional::stream)
         .findFirst();
   }
 
@@ -243,16 +237,32 @@ final class ClassFile {
       var member = new Method(owner, text(u2()), text(u2()));
       for (int attributes = u2(); attributes > 0; attributes--) {
         boolean isCode = text(u2()).equals("Code");
-        int left = in.readInt();
+        int length = in.readInt();
         if (isCode) {
-          in.skipNBytes(4); // sizes of the stack and the local variables
-          byte[] code = in.readNBytes(in.readInt());
-          bodies.add(new Body(member, code));
-          left -= 8 + code.length;
+          bodies.add(readBody(member));
+        } else {
+          in.skipNBytes(length);
         }
-        in.skipNBytes(left);
       }
     }
+  }
+
+  private Body readBody(Method method) throws IOException {
+    in.skipNBytes(4); // sizes of the stack and the local variables
+    var body = new Body(method, in.readNBytes(in.readInt()), new TreeMap<>());
+    in.skipNBytes(8L * u2()); // exception handlers
+    for (int attributes = u2(); attributes > 0; attributes--) {
+      boolean hasLines = text(u2()).equals("LineNumberTable");
+      int length = in.readInt();
+      if (hasLines) {
+        for (int lines = u2(); lines > 0; lines--) {
+          body.lines().put(u2(), u2());
+        }
+      } else {
+        in.skipNBytes(length);
+      }
+    }
+    return body;
   }
 
   private void readBootstrapMethods() throws IOException {

@@ -93,7 +93,10 @@ public final class DroppedStageCheck {
                     .filter(it -> lambda.getName().startsWith(it.getClassName() + "$$"))
                     .findFirst())
         .flatMap(
-            frame -> scanner.file(Method.of(frame).owner()).flatMap(it -> it.lastArgument(frame)))
+            frame ->
+                scanner
+                    .file(Method.of(frame).owner())
+                    .flatMap(it -> it.lastArgument(frame, lambda.getInterfaces()[0])))
         .map(ClassFile.Lambda::target);
   }
 }

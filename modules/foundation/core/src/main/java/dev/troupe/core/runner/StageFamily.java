@@ -14,19 +14,31 @@ import org.apache.pekko.Done;
  * no longer concern the attempt that made the request. Thread-safe.
  */
 final class StageFamily {
-  record Failure(Throwable cause, StageOrigin origin) {}
+  record Failure(Throwable cause, boolean wasSkipped) {}
 
-  private final Map<CompletableFuture<?>, StageOrigin> members = new LinkedHashMap<>();
+  private final Map<CompletableFuture<?>, Long> members = new LinkedHashMap<>();
   private final CompletableFuture<Done> released = new CompletableFuture<>();
+  private final SkippedStages skipped;
   private boolean hasStarted;
+  private long number;
+
+  StageFamily(SkippedStages skipped) {
+    this.skipped = skipped;
+  }
+
+  /** Reports that the code sees the failure of this stage. */
+  synchronized void observed(CompletableFuture<?> stage) {
+    skipped.observed(stage, number);
+  }
 
   synchronized void start(CompletableFuture<?> request) {
-    add(request);
+    number = skipped.nextNumber();
+    members.put(request, number);
     hasStarted = true;
   }
 
   synchronized void add(CompletableFuture<?> stage) {
-    members.put(stage, StageOrigin.here());
+    members.put(stage, skipped.nextNumber());
   }
 
   synchronized void remove(CompletableFuture<?> stage) {
@@ -69,12 +81,13 @@ final class StageFamily {
   synchronized List<Failure> failures() {
     var failures = new ArrayList<Failure>();
     members.forEach(
-        (it, origin) -> {
+        (it, created) -> {
           if (it.isCompletedExceptionally()
               && !(it instanceof TrackedStage<?> derived && derived.hasObservedFailure())) {
             failures.add(
                 new Failure(
-                    it.isCancelled() ? new CancellationException() : it.exceptionNow(), origin));
+                    it.isCancelled() ? new CancellationException() : it.exceptionNow(),
+                    skipped.contains(number, created)));
           }
         });
     return failures;

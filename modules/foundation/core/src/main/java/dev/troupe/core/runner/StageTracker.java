@@ -28,6 +28,7 @@ public final class StageTracker {
   private final String item;
   private final Runnable onSkippedFailure;
 
+  private final SkippedStages skipped = new SkippedStages();
   private final Set<StageFamily> unreleased = new LinkedHashSet<>();
 
   private long requests;
@@ -76,7 +77,7 @@ public final class StageTracker {
       return request.apply(() -> {});
     }
 
-    var family = new StageFamily();
+    var family = new StageFamily(tracker.skipped);
     // What the request itself does with stages is not the application's doing.
     var reply = within(null, () -> request.apply(family::release).toCompletableFuture());
     var stage = TrackedStage.of(reply, family, tracker::runCallbacks);
@@ -125,7 +126,7 @@ public final class StageTracker {
             ended -> {
               var failures = unreleased().stream().flatMap(it -> it.failures().stream()).toList();
               failures.stream()
-                  .filter(it -> !it.origin().keepsStage())
+                  .filter(it -> !it.wasSkipped())
                   .forEach(it -> failAttempt(it.cause()));
               if (!failures.isEmpty()) {
                 onSkippedFailure.run();
@@ -153,7 +154,7 @@ public final class StageTracker {
   private static void failAttempt(Throwable cause) {
     var failure =
         new OutcomeUnknownException(
-            "The function dropped a stage, which failed. Await it with toCompletableFuture().get(), or make it optional with whenComplete");
+            "The function dropped a stage, which failed. Await it with toCompletableFuture().get(), or make it optional with whenComplete. Await several stages with CompletableFuture.allOf");
     failure.initCause(cause);
     throw failure;
   }

@@ -71,6 +71,9 @@ final class TrackedStage<T> extends CompletableFuture<T> {
   }
 
   private void observe() {
+    if (!isObserved) {
+      family.observed(request == null ? this : request);
+    }
     for (TrackedStage<?> it = this; it != null; it = it.parent) {
       it.isObserved = true;
       it.leaveFamily();
