@@ -4,6 +4,7 @@ import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.FailureKind;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.runner.StageTracker;
 import dev.troupe.resilience.Guard.Call;
 import dev.troupe.resilience.breaker.CircuitBreaker;
 import dev.troupe.resilience.bulkhead.Bulkhead;
@@ -98,6 +99,10 @@ public final class Dependency implements Guard {
    */
   @Override
   public <T> CompletionStage<T> call(Deadline deadline, Call<T> call) {
+    return StageTracker.track(() -> callGuarded(deadline, call));
+  }
+
+  private <T> CompletionStage<T> callGuarded(Deadline deadline, Call<T> call) {
     // An attempt may still be waiting in the bulkhead's queue when the caller cancels.
     long start = node.monotonic().nanos();
     var isOver = new AtomicBoolean();

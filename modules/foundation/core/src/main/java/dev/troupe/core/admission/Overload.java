@@ -11,7 +11,7 @@ import java.time.Duration;
 final class Overload {
   private static final long PERIOD = Duration.ofSeconds(1).toNanos();
   private static final long MAX_WAIT = Duration.ofSeconds(2).toNanos();
-  private static final int MIN_OPEN = 16;
+  private static final int MIN_OPEN = 8;
 
   private long periodStart;
   private int arrived;

@@ -6,7 +6,9 @@ import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.MonotonicClock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.concurrent.Callable;
@@ -37,8 +39,11 @@ public final class SendWindow {
   private long fastest = Long.MAX_VALUE;
   private boolean isSending;
 
-  /** The time that a reply takes, smoothed. */
-  private volatile long latency;
+  private long sampledAt = Long.MIN_VALUE;
+  private long lastSample;
+
+  /** The shorter of the last two round trips, since an outage lengthens only one. */
+  private long latency;
 
   public SendWindow(ActorSystem<?> system, int minSize, Supplier<UnavailableException> tooLate) {
     this.system = system;
@@ -51,6 +56,10 @@ public final class SendWindow {
   /** Returns whether a request would be sent at once. */
   public synchronized boolean hasRoom() {
     return waiting.isEmpty() && inFlight < size;
+  }
+
+  public synchronized int inFlight() {
+    return inFlight;
   }
 
   /**
@@ -83,9 +92,15 @@ public final class SendWindow {
     return waiting.remove(request);
   }
 
-  private synchronized void answered(long took) {
+  private synchronized void answered(long sentAt, long now) {
+    long took = now - sentAt;
     fastest = Math.min(fastest, took);
-    latency += (took - latency) / 8;
+    if (sentAt >= sampledAt) {
+      latency = Math.min(took, lastSample);
+      lastSample = took;
+      sampledAt = now;
+    }
+
     if (took > 2 * fastest + MAX_QUEUEING) {
       size = Math.max(minSize, size - 1);
     } else if (!hasRoom()) {
@@ -102,12 +117,19 @@ public final class SendWindow {
       }
       isSending = true;
     }
-    for (var next = takeNext(); next.isPresent(); next = takeNext()) {
-      next.get().sendIfInTime();
+    var late = new ArrayList<Request<?>>();
+    for (var next = takeNext(late); next.isPresent(); next = takeNext(late)) {
+      next.get().send();
     }
+    late.forEach(Request::fail);
   }
 
-  private synchronized Optional<Request<?>> takeNext() {
+  private synchronized Optional<Request<?>> takeNext(List<Request<?>> late) {
+    while (!waiting.isEmpty() && !waiting.getFirst().isInTime()) {
+      late.add(waiting.getFirst());
+      remove(waiting.getFirst());
+    }
+
     isSending = inFlight < size && !waiting.isEmpty();
     if (!isSending) {
       return Optional.empty();
@@ -132,15 +154,9 @@ public final class SendWindow {
     }
 
     /** The margin is several round trips, because the caller may await more than this reply. */
-    void sendIfInTime() {
-      long margin = Math.min(timeout.toNanos() / 4, 8 * latency);
-      if (clock.nanos() - createdAt < timeout.toNanos() - margin) {
-        send();
-      } else {
-        release();
-        // The caller's callbacks must not hold up the loop.
-        system.executionContext().execute(() -> reply.completeExceptionally(tooLate.get()));
-      }
+    boolean isInTime() {
+      long margin = Math.min(timeout.toNanos() / 2, 6 * latency);
+      return clock.nanos() - createdAt < timeout.toNanos() - margin;
     }
 
     void send() {
@@ -149,7 +165,7 @@ public final class SendWindow {
           sent.handle(
               (value, failure) -> {
                 if (failure == null) {
-                  answered(clock.nanos() - sentAt);
+                  answered(sentAt, clock.nanos());
                 }
                 release();
                 return failure == null
@@ -169,8 +185,12 @@ public final class SendWindow {
 
     void expire() {
       if (remove(this)) {
-        reply.completeExceptionally(tooLate.get());
+        fail();
       }
+    }
+
+    void fail() {
+      reply.completeExceptionally(tooLate.get());
     }
 
     /** One that is in flight frees its place too, because it would not be resent if it was lost. */

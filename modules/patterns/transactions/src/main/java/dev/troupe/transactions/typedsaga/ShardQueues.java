@@ -55,9 +55,7 @@ final class ShardQueues {
     this.configuredShards = Math.max(1, system.settings().config().getInt("troupe.saga.shards"));
     this.runs =
         newLane(
-            MIN_IN_FLIGHT / 2,
-            open -> false,
-            Resends.ofHeld("saga-" + definition + "/run", system));
+            MIN_IN_FLIGHT, open -> false, Resends.ofHeld("saga-" + definition + "/run", system));
   }
 
   static ShardQueues of(String definition, Placement placement) {
@@ -68,7 +66,9 @@ final class ShardQueues {
 
   /** Returns whether a start may stay unanswered until its saga has finished. */
   boolean mayAwait() {
-    return pendingStarts.get() < limit / 10 && runs.window().hasRoom();
+    return pendingStarts.get() < limit
+        && runs.window().hasRoom()
+        && runs.window().inFlight() < limit / 10;
   }
 
   /**

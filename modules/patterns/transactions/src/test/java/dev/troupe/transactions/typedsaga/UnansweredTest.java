@@ -1,0 +1,69 @@
+package dev.troupe.transactions.typedsaga;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class UnansweredTest {
+  private static final long TICK = 100_000_000;
+
+  private static Unanswered<Integer> withHundredRequests(boolean areHeld) {
+    var requests = new Unanswered<Integer>(areHeld);
+    IntStream.range(0, 100).forEach(it -> requests.add(it, 0));
+    return requests;
+  }
+
+  private static List<Integer> resentUntil(Unanswered<Integer> requests, int ticks) {
+    return IntStream.rangeClosed(1, ticks)
+        .mapToObj(it -> requests.takeDue(it * TICK))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void slowServerGetsNothingTwice(boolean areHeld) {
+    var requests = withHundredRequests(areHeld);
+
+    for (int answered = 0; answered < 100; answered++) {
+      long now = 5 * TICK * (answered + 1);
+      assertThat(requests.takeDue(now)).isEmpty();
+      requests.remove(answered, true, now);
+    }
+  }
+
+  @Test
+  void silentServerGetsOneProbeASecondAndTheRestOnceItAnswers() {
+    var requests = withHundredRequests(false);
+
+    var probes = resentUntil(requests, 100);
+    assertThat(probes).hasSize(10);
+
+    requests.remove(probes.getLast(), true, 100 * TICK);
+    assertThat(requests.takeDue(101 * TICK)).hasSize(99);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void overtakenRequestIsResent(boolean areHeld) {
+    var requests = new Unanswered<String>(areHeld);
+    requests.add("lost", 0);
+    requests.add("later", 10 * TICK);
+
+    requests.remove("later", true, 11 * TICK);
+
+    assertThat(requests.takeDue(11 * TICK)).containsExactly("lost");
+  }
+
+  @Test
+  void heldRequestsAreAllPolledButFewAtATime() {
+    var requests = withHundredRequests(true);
+
+    assertThat(requests.takeDue(10 * TICK)).hasSize(20);
+    assertThat(resentUntil(requests, 15)).hasSize(80).doesNotHaveDuplicates();
+  }
+}
