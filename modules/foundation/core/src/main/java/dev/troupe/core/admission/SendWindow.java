@@ -27,6 +27,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class SendWindow {
   private static final long MAX_QUEUEING = Duration.ofMillis(200).toNanos();
+  private static final int ROUND_TRIPS = 6;
   private static final int MAX_SIZE = 1024;
 
   private final ActorSystem<?> system;
@@ -125,7 +126,7 @@ public final class SendWindow {
   }
 
   private synchronized Optional<Request<?>> takeNext(List<Request<?>> late) {
-    while (!waiting.isEmpty() && !waiting.getFirst().isInTime()) {
+    while (!waiting.isEmpty() && isFirstTooLate()) {
       late.add(waiting.getFirst());
       remove(waiting.getFirst());
     }
@@ -138,6 +139,17 @@ public final class SendWindow {
     remove(next);
     inFlight++;
     return Optional.of(next);
+  }
+
+  /**
+   * A caller may await more than this reply, so a request needs time for several round trips. Two
+   * are enough at the end of a burst, when that time suffices for all that wait.
+   */
+  private boolean isFirstTooLate() {
+    Request<?> first = waiting.getFirst();
+    boolean canSendAll = first.timeLeft() > 2 * latency + latency * waiting.size() / size;
+    long margin = Math.min(first.timeout.toNanos() / 2, ROUND_TRIPS * latency);
+    return !canSendAll && first.timeLeft() <= margin;
   }
 
   private final class Request<R> {
@@ -153,10 +165,8 @@ public final class SendWindow {
       this.send = send;
     }
 
-    /** The margin is several round trips, because the caller may await more than this reply. */
-    boolean isInTime() {
-      long margin = Math.min(timeout.toNanos() / 2, 6 * latency);
-      return clock.nanos() - createdAt < timeout.toNanos() - margin;
+    long timeLeft() {
+      return timeout.toNanos() - (clock.nanos() - createdAt);
     }
 
     void send() {

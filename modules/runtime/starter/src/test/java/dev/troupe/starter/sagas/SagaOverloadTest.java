@@ -129,7 +129,7 @@ class SagaOverloadTest {
     int before = rejected.size();
     burst(5 * capacity, TIMEOUT);
     shop.sim.runFor(TIMEOUT);
-    assertThat(rejected).as("after the overload, a burst may wait again").hasSize(before);
+    assertThat(rejected.size() - before).as("rejections of a burst after the overload").isZero();
   }
 
   @Test
