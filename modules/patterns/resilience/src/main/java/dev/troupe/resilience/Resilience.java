@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apiguardian.api.API;
@@ -49,7 +50,8 @@ public final class Resilience implements Extension {
    *     on. Cancelling the stage stops the retries
    */
   public <T> CompletionStage<T> call(String dependency, Duration timeout, Guard.Call<T> call) {
-    return StageTracker.track(() -> callGuarded(dependency, timeout, call));
+    Function<Deadline, CompletionStage<T>> tracked = StageTracker.inCurrentAttempt(call::begin);
+    return StageTracker.track(() -> callGuarded(dependency, timeout, tracked::apply));
   }
 
   private <T> CompletionStage<T> callGuarded(

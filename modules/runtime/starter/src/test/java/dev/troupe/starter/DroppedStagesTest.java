@@ -17,10 +17,12 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.replication.Replication;
 import dev.troupe.resilience.Resilience;
+import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.typedsaga.SagaContext;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaParticipant;
 import dev.troupe.transactions.typedsaga.SagaService;
@@ -133,7 +135,17 @@ class DroppedStagesTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"participant", "derived", "enqueue", "lock", "guarded", "store", "start", "run"})
+      strings = {
+        "participant",
+        "derived",
+        "enqueue",
+        "lock",
+        "guarded",
+        "dependency",
+        "store",
+        "start",
+        "run"
+      })
   @SuppressWarnings("ReturnValueIgnored") // That mistake is the subject.
   void stepThatDropsAFailingStageIsRetried(String request) {
     var children = sleepers();
@@ -147,6 +159,10 @@ class DroppedStagesTest {
               case "enqueue" -> coordination.jobQueue("jobs", String.class).enqueue("", "no key");
               case "lock" -> coordination.withLock("lock", ofSeconds(5), it -> post("lock"));
               case "guarded" -> Resilience.get(system).call("bank", ofSeconds(1), it -> post(""));
+              case "dependency" ->
+                  Resilience.get(system)
+                      .dependency("bank")
+                      .call(Deadline.in(system, ofSeconds(1)), it -> post(""));
               case "store" -> store.update("key", values -> values.getFirst());
               case "start" -> children.start("", 1L);
               default -> children.run("", 1L, ofDays(2));
@@ -527,6 +543,20 @@ class DroppedStagesTest {
             })
         .asPivot();
     flow.step(
+        "backup",
+        it -> {
+          var backup = overdraw();
+          if (wallet.state("ada").toCompletableFuture().get() == 0) {
+            backup.toCompletableFuture().get();
+          }
+        });
+    flow.step(
+        "foreign",
+        it -> {
+          var fee = overdraw();
+          assertThatThrownBy(() -> joinAll(List.of(post("price"), fee)));
+        });
+    flow.step(
         "stream",
         it -> {
           var fees = Stream.of(1, 2).map(any -> overdraw()).toList();
@@ -541,7 +571,7 @@ class DroppedStagesTest {
         });
 
     assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
-    assertThat(sim.log()).anyMatch(it -> it.contains("skipped a later stage"));
+    assertThat(sim.log()).anyMatch(it -> it.contains("skipped one that failed"));
   }
 
   private static void joinAll(List<? extends CompletionStage<?>> stages) {
@@ -554,7 +584,7 @@ class DroppedStagesTest {
     "ReturnValueIgnored",
     "OptionalMapUnusedValue"
   }) // That mistake is the subject.
-  void failureOfALaterCallExcusesNoWayOfDropping(int way) {
+  void eachWayOfDroppingFailsItsStep(int way) {
     List<Runnable> ways =
         List.of(
             () -> {
@@ -567,10 +597,33 @@ class DroppedStagesTest {
             () -> Optional.of(1).map(any -> overdraw()),
             this::overdraw,
             () -> overdrawAndNote(true));
+    flow.step("pay", it -> ways.get(way).run()).asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
+  }
+
+  @Test
+  void methodReferenceThatAwaitsOneStageAndReturnsAnotherFailsItsStep() {
+    flow.step("pay", this::readAndOverdraw).asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
+  }
+
+  private CompletionStage<Done> readAndOverdraw(SagaContext<Long> saga) throws Exception {
+    calls.add(saga.data() + " of " + wallet.state("ada").toCompletableFuture().get());
+    return overdraw();
+  }
+
+  @Test
+  void underRejectASkippedStageFailsItsStep() {
+    sim.node("n1").crash();
+    sim.node("n1").configure("troupe.calls.dropped-stages = reject");
+    sim.node("n1").restart();
+    startWallet();
     flow.step(
             "pay",
             it -> {
-              ways.get(way).run();
+              var unused = overdraw();
               assertThatThrownBy(overdraw().toCompletableFuture()::get);
             })
         .asPivot();

@@ -62,7 +62,9 @@ public final class Call<T extends @Nullable Object> {
     this.lane = lane;
     this.environment = runner.environment;
     this.attempt = attempt;
-    this.stages = new StageTracker(attempt.item(), () -> report("skipped-stage-failed"));
+    this.stages =
+        new StageTracker(
+            attempt.item(), environment.rejectsDroppedStages, () -> report("skipped-stage-failed"));
     this.isComputation = isComputation;
     this.code = code;
   }

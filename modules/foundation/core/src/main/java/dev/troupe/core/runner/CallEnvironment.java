@@ -25,6 +25,7 @@ final class CallEnvironment {
   final Monitoring monitoring;
   final Gauges gauges;
   final Duration abandonAfter;
+  final boolean rejectsDroppedStages;
   private final ActorSystem<?> system;
   private final Set<Call<?>> unfinished = new LinkedHashSet<>();
   private boolean isTerminated;
@@ -43,6 +44,7 @@ final class CallEnvironment {
     this.clock = ClockSetup.clock(system);
     this.monitoring = Monitoring.get(system);
     this.gauges = new Gauges(monitoring);
+    this.rejectsDroppedStages = DroppedStageCheck.rejects(system);
     this.abandonAfter = keys.duration("troupe.calls.abandon-after", Duration.ZERO);
     system.classicSystem().registerOnTermination((Runnable) this::terminate);
   }

@@ -127,7 +127,8 @@ final class ClassFile {
 
   /**
    * Returns the lambda of this type that is the last argument of a call on a frame's line. The
-   * frame's bytecode index is of no use, because an agent such as JaCoCo shifts it.
+   * frame's bytecode index serves only if the line is unknown, because an agent such as JaCoCo
+   * shifts it.
    */
   Optional<Lambda> lastArgument(StackFrame frame, Class<?> type) {
     String parameter = type.descriptorString() + ")";
@@ -136,7 +137,11 @@ final class ClassFile {
         .flatMap(
             body ->
                 IntStream.range(5, body.code().length)
-                    .filter(at -> body.lineOf(at) == frame.getLineNumber())
+                    .filter(
+                        at ->
+                            frame.getLineNumber() < 0
+                                ? at == frame.getByteCodeIndex()
+                                : body.lineOf(at) == frame.getLineNumber())
                     .filter(
                         at ->
                             invocation(body.code(), at)

@@ -35,7 +35,7 @@ public final class DroppedStageCheck {
    * @throws IllegalArgumentException instead, if the settings say so
    */
   public void report(ActorSystem<?> system, String subject) {
-    String reaction = new Keys(system.settings().config()).choice(SETTING, "warn", "reject");
+    boolean rejects = rejects(system);
     if (dropped.isEmpty()) {
       return;
     }
@@ -43,7 +43,7 @@ public final class DroppedStageCheck {
     String problem =
         "The function of %s drops the stage that %s returns, and so does not see its failure"
             .formatted(subject, dropped.get());
-    if (reaction.equals("reject")) {
+    if (rejects) {
       throw new IllegalArgumentException(
           "%s. %s. To only log this, set %s = warn".formatted(problem, ADVICE, SETTING));
     }
@@ -98,5 +98,9 @@ public final class DroppedStageCheck {
                     .file(Method.of(frame).owner())
                     .flatMap(it -> it.lastArgument(frame, lambda.getInterfaces()[0])))
         .map(ClassFile.Lambda::target);
+  }
+
+  static boolean rejects(ActorSystem<?> system) {
+    return new Keys(system.settings().config()).choice(SETTING, "warn", "reject").equals("reject");
   }
 }

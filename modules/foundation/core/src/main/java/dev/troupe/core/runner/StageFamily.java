@@ -1,9 +1,8 @@
 package dev.troupe.core.runner;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,35 +13,21 @@ import org.apache.pekko.Done;
  * no longer concern the attempt that made the request. Thread-safe.
  */
 final class StageFamily {
-  record Failure(Throwable cause, boolean wasSkipped) {}
-
-  private final Map<CompletableFuture<?>, Long> members = new LinkedHashMap<>();
+  private final Set<CompletableFuture<?>> members = new LinkedHashSet<>();
   private final CompletableFuture<Done> released = new CompletableFuture<>();
-  private final SkippedStages skipped;
   private boolean hasStarted;
-  private long number;
-
-  StageFamily(SkippedStages skipped) {
-    this.skipped = skipped;
-  }
-
-  /** Reports that the code sees the failure of this stage. */
-  synchronized void observed(CompletableFuture<?> stage) {
-    skipped.observed(stage, number);
-  }
 
   synchronized void start(CompletableFuture<?> request) {
-    number = skipped.nextNumber();
-    members.put(request, number);
+    members.add(request);
     hasStarted = true;
   }
 
   synchronized void add(CompletableFuture<?> stage) {
-    members.put(stage, skipped.nextNumber());
+    members.add(stage);
   }
 
   synchronized void remove(CompletableFuture<?> stage) {
-    members.keySet().removeIf(stage::equals);
+    members.removeIf(stage::equals);
   }
 
   synchronized boolean isTracked() {
@@ -69,7 +54,7 @@ final class StageFamily {
 
   /** Completes when all members have, and fails if one has. */
   private synchronized CompletionStage<?> outcome() {
-    return CompletableFuture.allOf(members.keySet().toArray(CompletableFuture<?>[]::new));
+    return CompletableFuture.allOf(members.toArray(CompletableFuture<?>[]::new));
   }
 
   /** Completes when all members have, or on release. */
@@ -77,19 +62,12 @@ final class StageFamily {
     return CompletableFuture.anyOf(released, outcome().toCompletableFuture());
   }
 
-  /** Returns the failures that the code has not seen. */
-  synchronized List<Failure> failures() {
-    var failures = new ArrayList<Failure>();
-    members.forEach(
-        (it, created) -> {
-          if (it.isCompletedExceptionally()
-              && !(it instanceof TrackedStage<?> derived && derived.hasObservedFailure())) {
-            failures.add(
-                new Failure(
-                    it.isCancelled() ? new CancellationException() : it.exceptionNow(),
-                    skipped.contains(number, created)));
-          }
-        });
-    return failures;
+  /** Returns the failure of a member. */
+  synchronized Optional<Throwable> failure() {
+    return members.stream()
+        .filter(CompletableFuture::isCompletedExceptionally)
+        .filter(it -> !(it instanceof TrackedStage<?> derived && derived.hasObservedFailure()))
+        .findFirst()
+        .map(it -> it.isCancelled() ? new CancellationException() : it.exceptionNow());
   }
 }

@@ -61,6 +61,19 @@ final class StageScanner {
     return found;
   }
 
+  /** Unlike {@link #find}, it also counts a discarded branch of a stage that is awaited. */
+  boolean discardsStage(Method method) {
+    return find(method.owner(), method::equals).isPresent()
+        || file(method.owner()).stream()
+            .flatMap(it -> it.invocationsIn(method::equals).stream())
+            .anyMatch(it -> it.dropsResult() && it.method().name().startsWith("then"));
+  }
+
+  /** Returns whether any of the searched methods awaits a stage, or handles its failure. */
+  boolean hasSeenAnAwait() {
+    return called.stream().anyMatch(this::observes);
+  }
+
   Optional<ClassFile> file(String name) {
     return files.computeIfAbsent(
         name, it -> Callbacks.call(() -> read(it), unreadable -> Optional.empty()));

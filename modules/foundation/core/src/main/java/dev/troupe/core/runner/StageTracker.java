@@ -2,10 +2,10 @@ package dev.troupe.core.runner;
 
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.OutcomeUnknownException;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,18 +26,22 @@ public final class StageTracker {
   private static final ThreadLocal<@Nullable StageTracker> CURRENT = new ThreadLocal<>();
 
   private final String item;
+
+  /** Whether the failure of a skipped stage fails the attempt too. */
+  private final boolean isStrict;
+
   private final Runnable onSkippedFailure;
 
-  private final SkippedStages skipped = new SkippedStages();
-  private final Set<StageFamily> unreleased = new LinkedHashSet<>();
+  private final Map<StageFamily, Callers> unreleased = new LinkedHashMap<>();
 
   private long requests;
   private volatile boolean hasReturned;
   private volatile boolean hasEnded;
 
-  StageTracker(String item, Runnable onSkippedFailure) {
+  StageTracker(String item, boolean isStrict, Runnable onSkippedFailure) {
 
     this.item = item;
+    this.isStrict = isStrict;
     this.onSkippedFailure = onSkippedFailure;
   }
 
@@ -77,7 +81,7 @@ public final class StageTracker {
       return request.apply(() -> {});
     }
 
-    var family = new StageFamily(tracker.skipped);
+    var family = new StageFamily();
     // What the request itself does with stages is not the application's doing.
     var reply = within(null, () -> request.apply(family::release).toCompletableFuture());
     var stage = TrackedStage.of(reply, family, tracker::runCallbacks);
@@ -124,15 +128,18 @@ public final class StageTracker {
     return droppedStagesEnded()
         .thenApply(
             ended -> {
-              var failures = unreleased().stream().flatMap(it -> it.failures().stream()).toList();
-              failures.stream()
-                  .filter(it -> !it.wasSkipped())
-                  .forEach(it -> failAttempt(it.cause()));
-              if (!failures.isEmpty()) {
-                onSkippedFailure.run();
-              }
+              unreleased()
+                  .forEach(it -> it.failure().ifPresent(cause -> onUnseenFailure(it, cause)));
               return value;
             });
+  }
+
+  private synchronized void onUnseenFailure(StageFamily family, Throwable cause) {
+    Callers callers = unreleased.get(family);
+    if (callers != null && (isStrict || !callers.awaitTheirStages())) {
+      failAttempt(cause);
+    }
+    onSkippedFailure.run();
   }
 
   /** Returns whether the code has succeeded, so that the attempt only awaits dropped stages. */
@@ -161,7 +168,7 @@ public final class StageTracker {
 
   private synchronized void add(StageFamily family) {
     requests++;
-    unreleased.add(family);
+    unreleased.put(family, Callers.current());
     var unused = family.released().thenRun(() -> remove(family));
   }
 
@@ -175,6 +182,6 @@ public final class StageTracker {
 
   /** A family's release may not have been reported yet. */
   private synchronized List<StageFamily> unreleased() {
-    return unreleased.stream().filter(StageFamily::isTracked).toList();
+    return unreleased.keySet().stream().filter(StageFamily::isTracked).toList();
   }
 }

@@ -71,9 +71,6 @@ final class TrackedStage<T> extends CompletableFuture<T> {
   }
 
   private void observe() {
-    if (!isObserved) {
-      family.observed(request == null ? this : request);
-    }
     for (TrackedStage<?> it = this; it != null; it = it.parent) {
       it.isObserved = true;
       it.leaveFamily();
