@@ -556,6 +556,15 @@ class DroppedStagesTest {
           var fee = overdraw();
           assertThatThrownBy(() -> joinAll(List.of(post("price"), fee)));
         });
+    flow.run(
+        "unneeded",
+        it -> {
+          var backup = overdraw();
+          post("audit");
+          return wallet
+              .state("ada")
+              .thenCompose(cents -> cents > 0 ? completedStage(Done.done()) : backup);
+        });
     flow.step(
         "stream",
         it -> {
@@ -571,7 +580,7 @@ class DroppedStagesTest {
         });
 
     assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
-    assertThat(sim.log()).anyMatch(it -> it.contains("skipped one that failed"));
+    assertThat(sim.log()).anyMatch(it -> it.contains("kept a stage without awaiting it"));
   }
 
   private static void joinAll(List<? extends CompletionStage<?>> stages) {

@@ -63,8 +63,7 @@ public final class Call<T extends @Nullable Object> {
     this.environment = runner.environment;
     this.attempt = attempt;
     this.stages =
-        new StageTracker(
-            attempt.item(), environment.rejectsDroppedStages, () -> report("skipped-stage-failed"));
+        new StageTracker(attempt.item(), environment.rejectsDroppedStages, this::reportSkipped);
     this.isComputation = isComputation;
     this.code = code;
   }
@@ -311,5 +310,18 @@ public final class Call<T extends @Nullable Object> {
         attempt.item(),
         "timeout",
         timeoutMillis());
+  }
+
+  private void reportSkipped(Throwable failure) {
+    environment.monitoring.emit(
+        "skipped-stage-failed",
+        "kind",
+        runner.kind,
+        "name",
+        runner.name,
+        "item",
+        attempt.item(),
+        "reason",
+        failure.toString());
   }
 }

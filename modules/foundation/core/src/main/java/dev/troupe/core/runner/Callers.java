@@ -1,47 +1,67 @@
 package dev.troupe.core.runner;
 
+import dev.troupe.core.runner.ClassFile.Method;
 import java.lang.StackWalker.Option;
 import java.lang.StackWalker.StackFrame;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
- * The methods of an attempt that have made a request. Correct code can skip a stage, as {@code
+ * The methods of an attempt through which it got a stage. Correct code can skip a stage, as {@code
  * a.get(); b.get();} does if {@code a} fails. At run time that looks like dropping it, so these
  * methods decide.
  */
 record Callers(List<StackFrame> stack) {
-  private static final Pattern EXTENSIONS =
-      Pattern.compile(
-          "dev\\.troupe\\.(core|consensus|coordination|membership|replication|resilience|transactions)\\..*");
+  private static final List<Class<?>> PLUMBING =
+      List.of(
+          Callers.class,
+          StageFamily.class,
+          TrackedStage.class,
+          StageTracker.class,
+          CompletableFuture.class);
 
+  /** Captures the stack from the method that returns the stage to the start of the attempt. */
   static Callers current() {
-    Predicate<StackFrame> isTracker = it -> it.getDeclaringClass() == StageTracker.class;
-    return new Callers(
+    var all =
         StackWalker.getInstance(
                 EnumSet.of(Option.RETAIN_CLASS_REFERENCE, Option.SHOW_HIDDEN_FRAMES))
-            .walk(all -> all.skip(1).dropWhile(isTracker).takeWhile(isTracker.negate()).toList()));
+            .walk(Stream::toList);
+    long own = all.stream().takeWhile(it -> PLUMBING.contains(it.getDeclaringClass())).count();
+    var callers =
+        all.stream().skip(own).takeWhile(it -> it.getDeclaringClass() != StageTracker.class);
+    return new Callers(Stream.concat(Stream.of(all.get((int) own - 1)), callers).toList());
   }
 
-  /** Returns whether none of the application's methods discards a stage, and one awaits a stage. */
-  boolean awaitTheirStages() {
-    boolean awaits = false;
+  /**
+   * Follows the stage outwards for as long as it may be returned, and looks for proof of a drop.
+   */
+  boolean dropStage() {
     for (int i = 1; i < stack.size(); i++) {
-      Class<?> type = stack.get(i).getDeclaringClass();
-      if (type.getClassLoader() != null && !EXTENSIONS.matcher(type.getName()).matches()) {
-        var scanner = new StageScanner(type);
-        var method = ClassFile.Method.of(stack.get(i));
-        boolean isVoidReference = type.isHidden() && method.descriptor().endsWith(")V");
-        if (isVoidReference
-            ? scanner.isStage(ClassFile.Method.of(stack.get(i - 1)).returned())
-            : scanner.discardsStage(method)) {
-          return false;
+      StackFrame frame = stack.get(i);
+      Class<?> type = frame.getDeclaringClass();
+      if (type.getNestHost() == CompletableFuture.class) {
+        // Unlike thenCompose, thenApply does not await what its function returns.
+        return (type.getName() + frame.getMethodName()).contains("Apply");
+      } else if (type.getClassLoader() == null) {
+        continue;
+      }
+
+      var scanner = new StageScanner(type);
+      var method = Method.of(frame);
+      var callee = Method.of(stack.get(i - 1));
+      if (scanner.popsResult(frame, callee)) {
+        return true;
+      } else if (type.isHidden()) {
+        if (method.returned().isEmpty()) {
+          return scanner.isStage(callee.returned()); // a method reference for a void function
         }
-        awaits |= scanner.hasSeenAnAwait();
+      } else if (method.returned().isEmpty()
+          || (scanner.isStage(callee.returned()) && !scanner.isStage(method.returned()))) {
+        return scanner.isStage(callee.returned()) && scanner.usesNoStage(method);
       }
     }
-    return awaits;
+    return false;
   }
 }

@@ -63,7 +63,20 @@ final class ClassFile {
 
   @SuppressWarnings("ArrayRecordComponent") // It is private, and never compared.
   private record Body(Method method, byte[] code, NavigableMap<Integer, Integer> lines) {
-    int lineOf(int at) {
+    /**
+     * Returns where a frame may be in this code. Its bytecode index serves only if its line is
+     * unknown, because an agent such as JaCoCo shifts the index.
+     */
+    IntStream positionsOf(StackFrame frame) {
+      return IntStream.range(0, method.equals(Method.of(frame)) ? code.length : 0)
+          .filter(
+              at ->
+                  frame.getLineNumber() < 0
+                      ? at == frame.getByteCodeIndex()
+                      : lineOf(at) == frame.getLineNumber());
+    }
+
+    private int lineOf(int at) {
       var line = lines.floorEntry(at);
       return line == null ? 0 : line.getValue();
     }
@@ -125,28 +138,23 @@ final class ClassFile {
         .toList();
   }
 
-  /**
-   * Returns the lambda of this type that is the last argument of a call on a frame's line. The
-   * frame's bytecode index serves only if the line is unknown, because an agent such as JaCoCo
-   * shifts it.
-   */
-  Optional<Lambda> lastArgument(StackFrame frame, Class<?> type) {
-    String parameter = type.descriptorString() + ")";
+  /** Returns the calls on a frame's line. */
+  Stream<Invocation> invocationsAt(StackFrame frame) {
     return bodies.stream()
-        .filter(it -> it.method().equals(Method.of(frame)))
+        .flatMap(body -> body.positionsOf(frame).mapToObj(at -> invocation(body.code(), at)))
+        .flatMap(Optional::stream);
+  }
+
+  /** Returns the lambda of this type that is the last argument of a call on a frame's line. */
+  Optional<Lambda> lastArgument(StackFrame frame, Class<?> type) {
+    Predicate<Invocation> takesIt =
+        it -> it.method().descriptor().contains(type.descriptorString() + ")");
+    return bodies.stream()
         .flatMap(
             body ->
-                IntStream.range(5, body.code().length)
+                body.positionsOf(frame)
                     .filter(
-                        at ->
-                            frame.getLineNumber() < 0
-                                ? at == frame.getByteCodeIndex()
-                                : body.lineOf(at) == frame.getLineNumber())
-                    .filter(
-                        at ->
-                            invocation(body.code(), at)
-                                .filter(it -> it.method().descriptor().contains(parameter))
-                                .isPresent())
+                        at -> at >= 5 && invocation(body.code(), at).filter(takesIt).isPresent())
                     .mapToObj(at -> lambda(body.code(), at - 5)))
         .flatMap(Optional::stream)
         .findFirst();

@@ -1,8 +1,9 @@
 package dev.troupe.core.runner;
 
-import java.util.LinkedHashSet;
-import java.util.Optional;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -13,21 +14,23 @@ import org.apache.pekko.Done;
  * no longer concern the attempt that made the request. Thread-safe.
  */
 final class StageFamily {
-  private final Set<CompletableFuture<?>> members = new LinkedHashSet<>();
+  record Failure(Throwable cause, Callers callers) {}
+
+  private final Map<CompletableFuture<?>, Callers> members = new LinkedHashMap<>();
   private final CompletableFuture<Done> released = new CompletableFuture<>();
   private boolean hasStarted;
 
   synchronized void start(CompletableFuture<?> request) {
-    members.add(request);
+    add(request);
     hasStarted = true;
   }
 
   synchronized void add(CompletableFuture<?> stage) {
-    members.add(stage);
+    members.put(stage, Callers.current());
   }
 
   synchronized void remove(CompletableFuture<?> stage) {
-    members.removeIf(stage::equals);
+    members.keySet().removeIf(stage::equals);
   }
 
   synchronized boolean isTracked() {
@@ -54,7 +57,7 @@ final class StageFamily {
 
   /** Completes when all members have, and fails if one has. */
   private synchronized CompletionStage<?> outcome() {
-    return CompletableFuture.allOf(members.toArray(CompletableFuture<?>[]::new));
+    return CompletableFuture.allOf(members.keySet().toArray(CompletableFuture<?>[]::new));
   }
 
   /** Completes when all members have, or on release. */
@@ -62,12 +65,18 @@ final class StageFamily {
     return CompletableFuture.anyOf(released, outcome().toCompletableFuture());
   }
 
-  /** Returns the failure of a member. */
-  synchronized Optional<Throwable> failure() {
-    return members.stream()
-        .filter(CompletableFuture::isCompletedExceptionally)
-        .filter(it -> !(it instanceof TrackedStage<?> derived && derived.hasObservedFailure()))
-        .findFirst()
-        .map(it -> it.isCancelled() ? new CancellationException() : it.exceptionNow());
+  /** Returns the failures that the code has not seen. */
+  synchronized List<Failure> failures() {
+    var failures = new ArrayList<Failure>();
+    members.forEach(
+        (it, callers) -> {
+          if (it.isCompletedExceptionally()
+              && !(it instanceof TrackedStage<?> derived && derived.hasObservedFailure())) {
+            failures.add(
+                new Failure(
+                    it.isCancelled() ? new CancellationException() : it.exceptionNow(), callers));
+          }
+        });
+    return failures;
   }
 }

@@ -4,6 +4,7 @@ import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.runner.ClassFile.Invocation;
 import dev.troupe.core.runner.ClassFile.Method;
 import java.io.IOException;
+import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Modifier;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -61,17 +62,25 @@ final class StageScanner {
     return found;
   }
 
-  /** Unlike {@link #find}, it also counts a discarded branch of a stage that is awaited. */
-  boolean discardsStage(Method method) {
-    return find(method.owner(), method::equals).isPresent()
-        || file(method.owner()).stream()
-            .flatMap(it -> it.invocationsIn(method::equals).stream())
-            .anyMatch(it -> it.dropsResult() && it.method().name().startsWith("then"));
+  /**
+   * Returns whether a frame discards the result of its current call. A map keeps what it computes.
+   */
+  boolean popsResult(StackFrame frame, Method callee) {
+    return file(Method.of(frame).owner()).stream()
+        .flatMap(it -> it.invocationsAt(frame))
+        .anyMatch(
+            it ->
+                it.dropsResult()
+                    && it.method().name().equals(callee.name())
+                    && !callee.owner().endsWith("Map"));
   }
 
-  /** Returns whether any of the searched methods awaits a stage, or handles its failure. */
-  boolean hasSeenAnAwait() {
-    return called.stream().anyMatch(this::observes);
+  /** Returns whether a method and its lambdas neither call a stage nor pass one on. */
+  boolean usesNoStage(Method method) {
+    var unused = findIn(method);
+    return !method.returned().equals("java/lang/Object")
+        && !called.isEmpty()
+        && called.stream().noneMatch(it -> isStage(it.owner()) || endsChain(it));
   }
 
   Optional<ClassFile> file(String name) {

@@ -2,13 +2,14 @@ package dev.troupe.core.runner;
 
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.OutcomeUnknownException;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
@@ -30,15 +31,15 @@ public final class StageTracker {
   /** Whether the failure of a skipped stage fails the attempt too. */
   private final boolean isStrict;
 
-  private final Runnable onSkippedFailure;
+  private final Consumer<Throwable> onSkippedFailure;
 
-  private final Map<StageFamily, Callers> unreleased = new LinkedHashMap<>();
+  private final Set<StageFamily> unreleased = new LinkedHashSet<>();
 
   private long requests;
   private volatile boolean hasReturned;
   private volatile boolean hasEnded;
 
-  StageTracker(String item, boolean isStrict, Runnable onSkippedFailure) {
+  StageTracker(String item, boolean isStrict, Consumer<Throwable> onSkippedFailure) {
 
     this.item = item;
     this.isStrict = isStrict;
@@ -128,18 +129,13 @@ public final class StageTracker {
     return droppedStagesEnded()
         .thenApply(
             ended -> {
-              unreleased()
-                  .forEach(it -> it.failure().ifPresent(cause -> onUnseenFailure(it, cause)));
+              var failures = unreleased().stream().flatMap(it -> it.failures().stream()).toList();
+              failures.stream()
+                  .filter(it -> isStrict || it.callers().dropStage())
+                  .forEach(it -> failAttempt(it.cause()));
+              failures.stream().findFirst().ifPresent(it -> onSkippedFailure.accept(it.cause()));
               return value;
             });
-  }
-
-  private synchronized void onUnseenFailure(StageFamily family, Throwable cause) {
-    Callers callers = unreleased.get(family);
-    if (callers != null && (isStrict || !callers.awaitTheirStages())) {
-      failAttempt(cause);
-    }
-    onSkippedFailure.run();
   }
 
   /** Returns whether the code has succeeded, so that the attempt only awaits dropped stages. */
@@ -168,7 +164,7 @@ public final class StageTracker {
 
   private synchronized void add(StageFamily family) {
     requests++;
-    unreleased.put(family, Callers.current());
+    unreleased.add(family);
     var unused = family.released().thenRun(() -> remove(family));
   }
 
@@ -182,6 +178,6 @@ public final class StageTracker {
 
   /** A family's release may not have been reported yet. */
   private synchronized List<StageFamily> unreleased() {
-    return unreleased.keySet().stream().filter(StageFamily::isTracked).toList();
+    return unreleased.stream().filter(StageFamily::isTracked).toList();
   }
 }
