@@ -136,7 +136,8 @@
                   </filterchain>
                 </copy>
                 <copy todir="${files}/bin">
-                  <fileset dir="${home}/scripts" includes="troupe jdk"/>
+                  <fileset dir="${home}/scripts" includes="troupe jdk class-data"/>
+                  <fileset dir="${home}/conf" includes="jvm.options"/>
                 </copy>
                 <copy todir="${files}/lib">
                   <fileset dir="${project.build.directory}/lib"/>

@@ -85,10 +85,13 @@ spec:
             - {name: NODE_NAME, value: $(POD_NAME).journal}
             - {name: NODE_ROLE, value: journal}
             - {name: BACKUP_FOLDER, value: /backups/journal}
+            # conf/jvm.options explains the -XX options.
             - name: JAVA_TOOL_OPTIONS
               value: >-
                 -Dconfig.file=/etc/app/kubernetes.conf -Djava.security.properties=/etc/app/java.security
                 -XX:+UseG1GC -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError
+                -XX:MaxGCPauseMillis=50 -XX:G1PeriodicGCInterval=60000 -XX:MetaspaceSize=256m -XX:+PerfDisableSharedMem
+                -XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500
           ports:
             - {name: artery, containerPort: 7355}
             - {name: management, containerPort: 7626}
@@ -184,10 +187,13 @@ spec:
               valueFrom:
                 fieldRef: {fieldPath: status.podIP}
             - {name: NODE_ROLE, value: entities}
+            # conf/jvm.options explains the -XX options.
             - name: JAVA_TOOL_OPTIONS
               value: >-
                 -Dconfig.file=/etc/app/kubernetes.conf -Djava.security.properties=/etc/app/java.security
                 -XX:+UseG1GC -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError
+                -XX:MaxGCPauseMillis=50 -XX:G1PeriodicGCInterval=60000 -XX:MetaspaceSize=256m -XX:+PerfDisableSharedMem
+                -XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500
           ports:
             - {name: artery, containerPort: 7355}
             - {name: management, containerPort: 7626}

@@ -84,10 +84,13 @@ spec:
             - name: NAMESPACE
               valueFrom:
                 fieldRef: {fieldPath: metadata.namespace}
+            # conf/jvm.options explains the -XX options.
             - name: JAVA_TOOL_OPTIONS
               value: >-
                 -Dconfig.file=/etc/app/kubernetes.conf -Djava.security.properties=/etc/app/java.security
                 -XX:+UseG1GC -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError
+                -XX:MaxGCPauseMillis=50 -XX:G1PeriodicGCInterval=60000 -XX:MetaspaceSize=256m -XX:+PerfDisableSharedMem
+                -XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500
           ports:
             - {name: artery, containerPort: 7355}
             - {name: management, containerPort: 7626}

@@ -176,8 +176,13 @@ class KubernetesManifestsTest {
     assertPodMatches(container(template), entities);
   }
 
-  private static void assertPodMatches(Container container, Config settings) {
+  private static void assertPodMatches(Container container, Config settings) throws IOException {
     KnownKeys.check(settings);
+    var recommended =
+        Files.readAllLines(Path.of("../../conf/jvm.options")).stream()
+            .filter(line -> line.startsWith("-"))
+            .toList();
+    assertThat(settings.getString("JAVA_TOOL_OPTIONS").split(" ")).containsAll(recommended);
     assertThat(settings.getString("pekko.remote.artery.transport")).isEqualTo("tls-tcp");
     assertThat(container.getPorts())
         .map(ContainerPort::getContainerPort)

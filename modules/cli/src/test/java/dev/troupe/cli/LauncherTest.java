@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests {@code scripts/troupe} in different environments. Java and Maven are stubs, and the Java
@@ -34,6 +36,19 @@ class LauncherTest {
       echo "names in $(locale charmap)"
       for word; do echo "<$word>"; done
       """;
+
+  /** Also writes archives. A node that lists its classes runs until the list is removed. */
+  private static final String ARCHIVING_JAVA =
+      JAVA
+          + """
+          echo "size_t MaxHeapSize = ${MEMORY:-4000000000}"
+          for word; do
+            case "$1 $word" in
+              "-Xshare:dump -XX:SharedArchiveFile="*) touch "${word#*=}"; exit ${DUMP:-0} ;;
+              *DumpLoadedClassList=*) while [ -f "${word#*=}" ]; do sleep 1; done ;;
+            esac
+          done
+          """;
 
   /** Exits with the configured code, or hangs. */
   private static final String MAVEN =
@@ -58,13 +73,15 @@ class LauncherTest {
     checkout = folder.resolve("Träger büro/troupe");
     stamp = checkout.resolve("modules/cli/target/built");
     machine = new BareMachine(folder);
-    for (String script : List.of("troupe", "jdk")) {
+    for (String script : List.of("troupe", "jdk", "class-data")) {
       // Only the stub may be found, whatever is installed on this machine.
       String text = Files.readString(ProjectCopy.HOME.resolve("scripts").resolve(script));
       program(
           checkout.resolve("scripts").resolve(script),
           text.replace("/usr/lib/jvm/*", "").replace("/opt/*jdk*", ""));
     }
+    String options = "conf/jvm.options";
+    program(checkout.resolve(options), Files.readString(ProjectCopy.HOME.resolve(options)));
     program(checkout.resolve("jdk/bin/java"), JAVA);
     program(checkout.resolve("jdk/bin/javac"), "");
     program(checkout.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
@@ -162,6 +179,62 @@ class LauncherTest {
         .contains("<-XX:+UseZGC>\n<-Xlog:gc*>\n<*>\n<-cp>")
         .doesNotContain("UseG1GC");
     assertThat(troupe("list").out()).contains("<-XX:+UseZGC>").doesNotContain("UseSerialGC");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+  void optionsInTheJvmsOwnVariablesReplaceTroupes(String variable) throws Exception {
+    installWithArchivingJava();
+    machine.environment.put(variable, "-XX:+UseZGC -XX:MetaspaceSize=1g -XX:AOTCache=app.aot");
+    assertThat(node())
+        .contains("ExitOnOutOfMemoryError")
+        .doesNotContain("UseG1GC", "MetaspaceSize", "ClassList", "Xshare");
+  }
+
+  // The class-data archive
+
+  @Test
+  void nodeUsesTheArchiveOfItsFirstRunUntilAJarOrTheJdkChanges() throws Exception {
+    installWithArchivingJava();
+    node();
+    for (String file : List.of("modules/cli/target/lib/a.jar", "jdk/lib/modules")) {
+      program(checkout.resolve(file), "changed");
+      assertThat(node()).as(file).doesNotContain("SharedArchiveFile");
+      assertThat(node()).as(file).contains("SharedArchiveFile").doesNotContain("ClassList");
+    }
+    try (var files = Files.walk(stamp.resolveSibling("class-data"))) {
+      assertThat(files.filter(Files::isRegularFile)).hasSize(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"MEMORY", "DUMP"})
+  void littleMemoryOrAFailedWriteLeavesNoArchive(String fault) throws Exception {
+    installWithArchivingJava();
+    machine.environment.put(fault, "1");
+    node();
+    assertThat(node()).contains("ClassList").doesNotContain("SharedArchiveFile");
+  }
+
+  @Test
+  void nodeStartsWithoutAUsableCacheFolder() throws Exception {
+    installWithArchivingJava();
+    Files.createFile(stamp.resolveSibling("class-data"));
+    assertThat(node()).doesNotContain("ClassList");
+  }
+
+  private void installWithArchivingJava() throws IOException {
+    program(checkout.resolve("jdk/bin/java"), ARCHIVING_JAVA);
+    program(checkout.resolve("jdk/lib/modules"), "");
+    program(stamp.resolveSibling("lib/a.jar"), "");
+    machine.install("sleep", "#!/bin/sh\n");
+  }
+
+  private String node() throws Exception {
+    var node = troupe("node", "node.conf");
+    assertThat(node.err()).isEmpty();
+    assertThat(node.code()).isZero();
+    return node.out();
   }
 
   // A failure to start exits with 2, because 1 would mean that a pattern failed
