@@ -2,6 +2,7 @@ package com.example.shop;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,35 +18,38 @@ public final class LocalCluster implements AutoCloseable {
 
   private final Path data;
   private final List<String> options;
+  private final ClassDataArchive archive;
   private final Map<String, Process> nodes = new TreeMap<>();
   private boolean isClosed;
 
-  LocalCluster(Path data, List<String> options) {
+  LocalCluster(Path data, List<String> options) throws IOException {
     this.data = data;
     this.options = options;
+    Path cache = Files.createDirectories(Path.of("target", "class-data"));
+    this.archive = new ClassDataArchive(cache, System.getProperty("java.class.path"));
     HOSTS.forEach(this::start);
   }
 
-  public static void main(String[] args) throws InterruptedException {
+  public static void main(String[] args) throws IOException, InterruptedException {
     var cluster = new LocalCluster(Path.of("data"), List.of(args));
     Runtime.getRuntime().addShutdownHook(new Thread(cluster::close));
+    cluster.archive.learnFrom(cluster.firstNode());
     Thread.currentThread().join(); // until Ctrl-C
+  }
+
+  private synchronized Process firstNode() {
+    return nodes.get(HOSTS.getFirst());
   }
 
   private synchronized void start(String host) {
     if (isClosed) {
       return;
     }
-    var command = new ArrayList<String>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    if (Runtime.version().feature() >= 24) {
-      command.add("--sun-misc-unsafe-memory-access=allow"); // Pekko uses it
-    }
-    command.add("-Dtroupe.node-name=" + host);
-    command.add("-Dtroupe.data-directory=" + data.resolve(host));
-    command.addAll(options);
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+    var own = new ArrayList<String>();
+    own.add("-Dtroupe.node-name=" + host);
+    own.add("-Dtroupe.data-directory=" + data.resolve(host));
+    own.addAll(options);
+    List<String> command = NodeJvm.command(archive, own);
     try {
       Process node = new ProcessBuilder(command).redirectErrorStream(true).start();
       Thread.startVirtualThread(() -> node.inputReader().lines().forEach(System.out::println));
