@@ -32,7 +32,7 @@ class LauncherTest {
   private static final String JAVA =
       """
       #!/bin/sh
-      case "$*" in *--dry-run*) echo "$TRIAL"; exit ${TRIAL:+1} ;; esac
+      case "$*" in *--dry-run*) echo "$TRIAL$FLAGS"; exit ${TRIAL:+1} ;; esac
       echo "names in $(locale charmap)"
       for word; do echo "<$word>"; done
       """;
@@ -214,6 +214,14 @@ class LauncherTest {
     machine.environment.put(fault, "1");
     node();
     assertThat(node()).contains("ClassList").doesNotContain("SharedArchiveFile");
+  }
+
+  @Test
+  void anotherObjectLayoutGetsItsOwnArchive() throws Exception {
+    installWithArchivingJava();
+    node();
+    machine.environment.put("FLAGS", "bool UseCompressedOops = false {product} {ergonomic}");
+    assertThat(node()).doesNotContain("SharedArchiveFile");
   }
 
   @Test

@@ -22,11 +22,11 @@ final class NodeJvm {
     var command =
         new ArrayList<>(
             List.of(JAVA, "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=256m"));
-    // The JVM rejects two collectors, and two caches.
+    // The JVM rejects two collectors, two caches, and an archive of another object layout.
     if (given.stream().noneMatch(it -> it.matches("-XX:\\+Use(Parallel|G1|Z|Shenandoah)GC"))) {
       command.add("-XX:+UseSerialGC");
     }
-    if (given.stream().noneMatch(it -> it.matches("-Xshare.*|-XX:.*(AOT|Archive).*"))) {
+    if (given.stream().noneMatch(it -> it.matches("-Xshare.*|-XX:.*(AOT|Archive|ZGC|Headers).*"))) {
       command.addAll(archive.options());
     }
     if (hasHugePagesOnRequest()) {

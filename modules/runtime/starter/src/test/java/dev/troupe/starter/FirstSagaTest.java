@@ -45,7 +45,8 @@ class FirstSagaTest {
           var transactions = Transactions.get(context.getSystem());
           transactions.service(
               "stock", Integer.class, (call, count) -> CompletableFuture.completedStage("ok"));
-          var order = SagaDefinition.named("order", 1).step(Step.of("stock", "check").leavingNothing());
+          var order =
+              SagaDefinition.named("order", 1).step(Step.of("stock", "check").leavingNothing());
           var orders = transactions.sagas(Integer.class, order.build());
           replies.add(orders.run(key, 1, Duration.ofMinutes(1)).toCompletableFuture());
           return Behaviors.empty();
