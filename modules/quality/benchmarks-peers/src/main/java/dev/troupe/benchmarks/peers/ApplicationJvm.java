@@ -16,20 +16,24 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 public record ApplicationJvm(Class<?> main, List<String> flags) {
 
-  public static final String THREE_VOTERS =
-      "troupe.voters = [\"127.0.0.1\", \"127.0.0.2\", \"127.0.0.3\"]";
+  /** Returns a loopback address; the number is 1, 2 or 3. */
+  public static String host(int number) {
+    return System.getenv().getOrDefault("BENCHMARK_NETWORK", "127.0.0") + "." + number;
+  }
 
-  /** Starts a JVM with the node 127.0.0.{@code number}. */
+  /**
+   * Starts a JVM with the node on {@link #host}. Unless the settings differ, it is the only voter.
+   */
   public ChildJvm start(int number, int port, Path data, String settings) throws IOException {
     return new ChildJvm(
         flags,
         main,
         """
-        troupe { node-name = "127.0.0.%d", data-directory = %s }
+        troupe { node-name = "%s", voters = [${troupe.node-name}], data-directory = %s }
         pekko.remote.artery.canonical.port = %d
         %s
         """
-            .formatted(number, ConfigUtil.quoteString(data.toString()), port, settings));
+            .formatted(host(number), ConfigUtil.quoteString(data.toString()), port, settings));
   }
 
   /** Creates the actor system of such a JVM. */

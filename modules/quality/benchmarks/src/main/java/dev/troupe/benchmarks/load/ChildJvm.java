@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** A child JVM that reads one command per line and replies to each with a number. */
+/** A child JVM that reads one command per line and replies to each with a number or a record. */
 public final class ChildJvm implements AutoCloseable {
 
   /** The commands that the child executes. */
   public interface Commands {
-    double run(String[] words) throws Exception;
+    Object run(String[] words) throws Exception;
   }
 
   private final Process process;
@@ -43,7 +43,11 @@ public final class ChildJvm implements AutoCloseable {
   }
 
   public double answer() throws IOException {
-    return Forks.next(process.inputReader(StandardCharsets.UTF_8), Double.class)
+    return answer(Double.class);
+  }
+
+  public <T> T answer(Class<T> type) throws IOException {
+    return Forks.next(process.inputReader(StandardCharsets.UTF_8), type)
         .orElseThrow(() -> new IOException("JVM %d has ended: see above".formatted(process.pid())));
   }
 
@@ -64,6 +68,17 @@ public final class ChildJvm implements AutoCloseable {
       replies.accept(jvm.answer());
     }
     return replies;
+  }
+
+  public ProcessHandle handle() {
+    return process.toHandle();
+  }
+
+  /** Closes the JVM's input, and waits for its exit. */
+  public void finish() throws IOException, InterruptedException {
+    commands.close();
+process.getInputStream().transferTo(System.err);
+    process.waitFor();
   }
 
   /** Kills the JVM with SIGKILL, and waits for its exit. */

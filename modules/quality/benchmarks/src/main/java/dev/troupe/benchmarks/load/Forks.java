@@ -67,14 +67,15 @@ public final class Forks {
     return Optional.empty();
   }
 
-  /** Starts a JVM without waiting for it. */
+  /** Starts a JVM without waiting for it. The flags may name another class path. */
   public static Process start(List<String> flags, Class<?> main, Object... arguments)
       throws IOException {
     var command = new ArrayList<String>();
     command.add(ProcessHandle.current().info().command().orElseThrow());
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.addAll(flags);
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    command.add(main.getName());
     Stream.of(arguments).map(Object::toString).forEach(command::add);
     return new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();
   }

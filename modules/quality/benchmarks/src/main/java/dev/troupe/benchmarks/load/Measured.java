@@ -77,7 +77,8 @@ public record Measured(long[] nanos, long failed, Duration took) {
     return rounds.stream().mapToLong(Measured::failed).sum();
   }
 
-  static Measured of(List<Measured> clients, Duration took) {
+  /** Merges the results of concurrent clients. */
+  public static Measured of(List<Measured> clients, Duration took) {
     long[] nanos = clients.stream().flatMapToLong(client -> Arrays.stream(client.nanos)).toArray();
     return new Measured(nanos, failures(clients), took);
   }

@@ -1,12 +1,17 @@
 package dev.troupe.benchmarks.results;
 
+import com.sun.management.GarbageCollectorMXBean;
+import com.sun.management.GcInfo;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -44,6 +49,23 @@ public final class Usage {
     System.gc(); // collects what the first run's reference processing freed
     Runtime runtime = Runtime.getRuntime();
     return runtime.totalMemory() - runtime.freeMemory();
+  }
+
+  /** Returns the heap use after the latest collection of any kind, without causing a pause. */
+  public static long heapAfterLastCollection() {
+    var heap =
+        ManagementFactory.getMemoryPoolMXBeans().stream()
+            .filter(it -> it.getType() == MemoryType.HEAP)
+            .map(MemoryPoolMXBean::getName)
+            .toList();
+    return ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class).stream()
+        .flatMap(it -> Stream.ofNullable(it.getLastGcInfo()))
+        .max(Comparator.comparingLong(GcInfo::getEndTime))
+        .stream()
+        .flatMap(it -> it.getMemoryUsageAfterGc().entrySet().stream())
+        .filter(it -> heap.contains(it.getKey()))
+        .mapToLong(it -> it.getValue().getUsed())
+        .sum();
   }
 
   /** Returns the size of a file or folder. It tolerates files that are deleted meanwhile. */

@@ -1,9 +1,7 @@
 package dev.troupe.benchmarks.peers.etcd;
 
-import static dev.troupe.benchmarks.log.Loopback.HOST;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.troupe.benchmarks.load.ClosedLoop;
 import dev.troupe.benchmarks.load.Wait;
 import dev.troupe.benchmarks.log.Loopback;
 import io.etcd.jetcd.ByteSequence;
@@ -21,21 +19,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Three etcd processes, and jetcd with one connection to each. */
-final class EtcdService extends Service implements Service.WithKeys {
-
-  private static final ByteSequence LOCK = bytes("lock");
+final class EtcdService extends Service implements Work.Keys {
 
   /** Troupe's default. Without compaction, etcd's memory would grow with every write. */
   private static final int RETAINED_REVISIONS = 10_000;
 
   private final Map<String, Client> clients = new LinkedHashMap<>();
   private Client leader;
-  private String version;
+  private String version = "";
   private long revision;
   private long compacted;
 
   EtcdService(Path program, Path folder) throws IOException {
-    super("etcd", folder);
+    super("etcd", "no JVM", folder);
     var urls =
         Loopback.freePorts(2 * Servers.COUNT).stream()
             .map(port -> "http://%s:%d".formatted(HOST, port))
@@ -64,8 +60,9 @@ final class EtcdService extends Service implements Service.WithKeys {
     }
   }
 
-  String version() {
-    return version;
+  @Override
+  public String name() {
+    return super.name() + " " + version;
   }
 
   @Override
@@ -89,14 +86,15 @@ final class EtcdService extends Service implements Service.WithKeys {
     return Optional.empty();
   }
 
-  /** Discards old revisions, and returns once that work is done. */
-  void compact() throws Exception {
+  /** Discards old revisions, and returns the oldest remaining one once that work is done. */
+  long compact() throws Exception {
     findLeader();
     if (revision - RETAINED_REVISIONS > compacted) {
       compacted = revision - RETAINED_REVISIONS;
       var physically = CompactOption.builder().withCompactPhysical(true);
       await(leader.getKVClient().compact(compacted, physically.build()));
     }
+    return compacted;
   }
 
   @Override
@@ -111,16 +109,6 @@ final class EtcdService extends Service implements Service.WithKeys {
         .getFirst()
         .getValue()
         .toString(UTF_8);
-  }
-
-  @Override
-  public ClosedLoop.Client contender() throws Exception {
-    long lease = await(leader.getLeaseClient().grant(LEASE_TTL.toSeconds())).getID();
-    return () -> {
-      var locks = leader.getLockClient();
-      await(locks.unlock(await(locks.lock(LOCK, lease)).getKey()));
-      return true;
-    };
   }
 
   private static ByteSequence bytes(String text) {

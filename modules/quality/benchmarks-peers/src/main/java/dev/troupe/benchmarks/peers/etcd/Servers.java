@@ -1,10 +1,10 @@
 package dev.troupe.benchmarks.peers.etcd;
 
-import dev.troupe.benchmarks.results.Usage;
+import dev.troupe.benchmarks.peers.contest.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -30,22 +30,19 @@ final class Servers implements AutoCloseable {
             .start());
   }
 
-  /** Returns the CPU time that all processes have used so far. */
-  Duration cpu() {
-    return Usage.cpu(processes.stream().map(Process::toHandle));
+  /** Starts a JVM in the same way. */
+  void startJava(String name, Build build, String... mainAndArguments) throws IOException {
+    var command = new ArrayList<String>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add("-Dlogback.configurationFile=log-benchmark-logback.xml");
+    command.add("-Djava.util.concurrent.ForkJoinPool.common.parallelism=2"); // as in scripts/troupe
+    command.addAll(build.flags());
+    command.addAll(List.of(mainAndArguments));
+    start(name, command.toArray(String[]::new));
   }
 
-  /** Returns the resident memory of the largest process. It needs Linux. */
-  double residentMebibytes() {
-    long kibibytes = 0;
-    for (Process process : processes) {
-      var resident = Usage.procNumber(Path.of("/proc/" + process.pid(), "status"), "VmRSS:");
-      if (resident.isEmpty()) {
-        throw new IllegalStateException("process %d has exited".formatted(process.pid()));
-      }
-      kibibytes = Math.max(kibibytes, resident.get());
-    }
-    return kibibytes / 1024.0;
+  List<ProcessHandle> handles() {
+    return processes.stream().map(Process::toHandle).toList();
   }
 
   @Override

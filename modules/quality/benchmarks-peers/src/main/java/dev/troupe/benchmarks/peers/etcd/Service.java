@@ -1,41 +1,68 @@
 package dev.troupe.benchmarks.peers.etcd;
 
-import dev.troupe.benchmarks.load.ClosedLoop.Client;
+import dev.troupe.benchmarks.load.ClosedLoop;
+import dev.troupe.benchmarks.load.Measured;
+import dev.troupe.benchmarks.peers.ApplicationJvm;
+import dev.troupe.benchmarks.peers.contest.Contestant;
+import dev.troupe.benchmarks.peers.contest.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /** A running coordination service, with a client library that is connected to its leader. */
-abstract class Service implements AutoCloseable {
+abstract class Service implements Contestant {
 
+  static final String HOST = ApplicationJvm.host(1);
   static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /** The TTL of a lock client's lease. It outlasts the benchmark, so nothing is renewed. */
-  static final Duration LEASE_TTL = Duration.ofHours(12);
-
-  /** A service whose keys are measured too. */
-  interface WithKeys {
-
-    void put(String key, String value) throws Exception;
-
-    /** Reads linearizably. */
-    String get(String key) throws Exception;
-  }
-
-  final String name;
   final Servers servers;
+  private final String name;
+  private final String jvmOptions;
+  private final Map<Workload, List<ClosedLoop.Client>> clients = new HashMap<>();
 
-  Service(String name, Path folder) throws IOException {
+  Service(String name, String jvmOptions, Path folder) throws IOException {
     this.name = name;
+    this.jvmOptions = jvmOptions;
     this.servers = new Servers(folder);
   }
 
   /** Waits for a leader, and directs all further requests to it. */
   abstract void findLeader() throws Exception;
 
-  /** Returns a client with its own lease or session, which acquires one lock and releases it. */
-  abstract Client contender() throws Exception;
+  @Override
+  public String name() {
+    return name;
+  }
 
   @Override
-  public abstract void close();
+  public String jvmOptions() {
+    return jvmOptions;
+  }
+
+  @Override
+  public List<ProcessHandle> processes() {
+    return servers.handles();
+  }
+
+  @Override
+  public void awaitReady() throws Exception {
+    findLeader();
+    if (this instanceof Work.Keys keys) {
+      Work.fill(keys);
+    }
+  }
+
+  @Override
+  public Measured run(Workload workload, Duration time) throws Exception {
+    findLeader();
+    var connected = clients.computeIfAbsent(workload, any -> new ArrayList<>());
+    while (connected.size() < workload.clients()) {
+      connected.add(Work.client(this, workload));
+    }
+    return ClosedLoop.run(connected, time);
+  }
 }

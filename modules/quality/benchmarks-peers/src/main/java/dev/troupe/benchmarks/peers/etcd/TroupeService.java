@@ -1,12 +1,12 @@
 package dev.troupe.benchmarks.peers.etcd;
 
-import static dev.troupe.benchmarks.log.Loopback.HOST;
 import static dev.troupe.harness.support.Tooling.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.benchmarks.load.ClosedLoop.Client;
 import dev.troupe.benchmarks.load.Wait;
 import dev.troupe.benchmarks.log.Loopback;
+import dev.troupe.benchmarks.peers.contest.Build;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -19,6 +19,7 @@ import io.vertx.core.http.PoolOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -26,13 +27,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Three {@code troupe node} processes. The client is that of Vert.x, on which jetcd runs too. */
-final class TroupeService extends Service implements Service.WithKeys {
+final class TroupeService extends Service implements Work.Keys, Work.Locks {
+
+  /** The TTL of a lock client's lease. It outlasts the benchmark, so nothing is renewed. */
+  private static final Duration LEASE_TTL = Duration.ofHours(12);
 
   private static final String SETTINGS =
       """
-      troupe.node { id = n%d, roles = [coordination], data = "%s", http.port = %d }
+      troupe.node { id = n%d, roles = [coordination], data = "%s", http { host = "%s", port = %d } }
       troupe.replicated-log.voters = [n0, n1, n2]
-      pekko.remote.artery.canonical.port = %d
+      pekko.remote.artery.canonical { hostname = "%s", port = %d }
       pekko.cluster.seed-nodes = [%s]
       """;
 
@@ -46,11 +50,8 @@ final class TroupeService extends Service implements Service.WithKeys {
       vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(Work.MAX_CLIENTS));
   private int leaderPort;
 
-  /**
-   * @param launcher the {@code troupe} script, which chooses the JVM's flags
-   */
-  TroupeService(Path launcher, Path folder) throws IOException {
-    super("Troupe", folder);
+  TroupeService(Build build, Path folder) throws IOException {
+    super(build.name(), build.optionsText(), folder);
     var ports = Loopback.freePorts(2 * Servers.COUNT);
     httpPorts = ports.subList(0, Servers.COUNT);
     var peerPorts = ports.subList(Servers.COUNT, ports.size());
@@ -63,8 +64,9 @@ final class TroupeService extends Service implements Service.WithKeys {
       Path file = folder.resolve(name + ".conf");
       Files.writeString(
           file,
-          SETTINGS.formatted(i, folder.resolve(name), httpPorts.get(i), peerPorts.get(i), seeds));
-      servers.start(name, launcher.toString(), "node", file.toString());
+          SETTINGS.formatted(
+              i, folder.resolve(name), HOST, httpPorts.get(i), HOST, peerPorts.get(i), seeds));
+      servers.startJava(name, build, "dev.troupe.cli.Troupe", "node", file.toString());
     }
   }
 

@@ -1,55 +1,61 @@
 package dev.troupe.benchmarks.peers.etcd;
 
-import dev.troupe.benchmarks.load.ClosedLoop.Client;
+import dev.troupe.benchmarks.load.ClosedLoop;
+import dev.troupe.benchmarks.peers.contest.Contestant;
+import dev.troupe.benchmarks.peers.contest.Workload;
 import dev.troupe.benchmarks.peers.journal.Load;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** What the clients do in one row of the table. */
-enum Work {
-  PUT_MANY("put, 64 clients", 64),
-  PUT_ALONE("put, 1 client", 1),
-  GET("linearizable get, 64 clients", 64),
-  LOCK("handovers of one lock, 16 clients", 16);
+/** The workloads, and what each needs from a service. */
+final class Work {
 
   static final int MAX_CLIENTS = 64;
   static final int KEYS = 1000;
   static final String VALUE = "v".repeat(256);
 
-  final String title;
-  private final int clients;
+  private static final Workload GET = new Workload("get", MAX_CLIENTS);
+  private static final Workload LOCK = new Workload("lock", 16);
+  static final List<Workload> ALL =
+      List.of(new Workload("put", MAX_CLIENTS), new Workload("put", 1), GET, LOCK);
 
-  Work(String title, int clients) {
-    this.title = title;
-    this.clients = clients;
+  interface Keys {
+    void put(String key, String value) throws Exception;
+
+    /** Reads linearizably. */
+    String get(String key) throws Exception;
+  }
+
+  interface Locks {
+    /** Returns a client with its own lease or session, which acquires one lock and releases it. */
+    ClosedLoop.Client contender() throws Exception;
+  }
+
+  private Work() {}
+
+  static List<Workload> of(Contestant service) {
+    return ALL.stream()
+        .filter(it -> it.equals(LOCK) ? service instanceof Locks : service instanceof Keys)
+        .toList();
   }
 
   /** Writes every key, so that each read finds a value. */
-  static void fill(Service.WithKeys service) throws Exception {
+  static void fill(Keys service) throws Exception {
     Load.each(KEYS, i -> service.put("k" + i, VALUE));
   }
 
-  boolean appliesTo(Service service) {
-    return this == LOCK || service instanceof Service.WithKeys;
-  }
-
-  List<Client> clientsOf(Service service) throws Exception {
-    var all = new ArrayList<Client>();
-    while (all.size() < clients) {
-      all.add(
-          switch (this) {
-            case LOCK -> service.contender();
-            case GET -> () -> ((Service.WithKeys) service).get(anyKey()).equals(VALUE);
-            case PUT_MANY, PUT_ALONE -> () -> put((Service.WithKeys) service, anyKey());
-          });
+  static ClosedLoop.Client client(Service service, Workload workload) throws Exception {
+    if (workload.equals(LOCK)) {
+      return ((Locks) service).contender();
     }
-    return all;
-  }
-
-  private static boolean put(Service.WithKeys service, String key) throws Exception {
-    service.put(key, VALUE);
-    return true;
+    var keys = (Keys) service;
+    if (workload.equals(GET)) {
+      return () -> keys.get(anyKey()).equals(VALUE);
+    }
+    return () -> {
+      keys.put(anyKey(), VALUE);
+      return true;
+    };
   }
 
   private static String anyKey() {

@@ -1,11 +1,11 @@
 package dev.troupe.benchmarks.peers.etcd;
 
-import static dev.troupe.benchmarks.log.Loopback.HOST;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.benchmarks.load.ClosedLoop.Client;
 import dev.troupe.benchmarks.load.Wait;
 import dev.troupe.benchmarks.log.Loopback;
+import dev.troupe.benchmarks.peers.contest.Build;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ import org.apache.curator.retry.RetryOneTime;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** Three ZooKeeper processes, and Curator's mutex with one session per contender. */
-final class ZooKeeperService extends Service {
+final class ZooKeeperService extends Service implements Work.Locks {
 
   /** The timing of ZooKeeper's sample configuration. It fsyncs by default. */
   private static final String SETTINGS =
@@ -42,8 +42,8 @@ final class ZooKeeperService extends Service {
   private final List<CuratorFramework> sessions = new ArrayList<>();
   private int leaderPort;
 
-  ZooKeeperService(Path folder) throws IOException {
-    super("ZooKeeper", folder);
+  ZooKeeperService(Build build, Path folder) throws IOException {
+    super(build.name(), build.optionsText(), folder);
     var ports = Loopback.freePorts(3 * Servers.COUNT);
     clientPorts = ports.subList(2 * Servers.COUNT, ports.size());
     String members =
@@ -59,15 +59,7 @@ final class ZooKeeperService extends Service {
       Files.writeString(data.resolve("myid"), Integer.toString(i + 1));
       Path file = folder.resolve(name + ".cfg");
       Files.writeString(file, SETTINGS.formatted(data, HOST, clientPorts.get(i), members));
-      servers.start(
-          name,
-          Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-          "-Xmx1000m", // as in zkServer.sh
-          "-Dlogback.configurationFile=log-benchmark-logback.xml",
-          "-cp",
-          System.getProperty("java.class.path"),
-          QuorumPeerMain.class.getName(),
-          file.toString());
+      servers.startJava(name, build, QuorumPeerMain.class.getName(), file.toString());
     }
   }
 

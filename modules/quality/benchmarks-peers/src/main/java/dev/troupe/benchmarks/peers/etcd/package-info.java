@@ -1,5 +1,5 @@
 /**
- * Compares the coordination service with etcd, and its lock also with ZooKeeper's. Each service
- * runs as three processes on loopback, and this JVM is the client of all of them.
+ * Compares the coordination service with etcd, and its lock with ZooKeeper's. Each service runs as
+ * three processes on loopback, and this JVM is the client of all of them.
  */
 package dev.troupe.benchmarks.peers.etcd;

@@ -2,18 +2,19 @@ package dev.troupe.benchmarks.peers.jobs;
 
 import dev.troupe.benchmarks.load.ChildJvm;
 import dev.troupe.benchmarks.load.ClosedLoop;
+import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.benchmarks.peers.ApplicationJvm;
-import dev.troupe.benchmarks.results.Usage;
-import dev.troupe.coordination.Coordination;
+import dev.troupe.benchmarks.peers.contest.Clients;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.coordination.extension.JobQueue;
 import dev.troupe.coordination.jobs.Claims;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /** One node of an application with {@code troupe.conf}, with a worker and its share of clients. */
@@ -41,32 +42,28 @@ public final class JobNode {
     ClosedLoop.Client client = () -> mails.enqueue(Mail.create()).toCompletableFuture().get() > 0;
     Callable<Long> size =
         () -> service.ask(new Claims.GetUsage(QUEUE)).toCompletableFuture().get().jobs();
+    var delayed = new AtomicInteger();
     ChildJvm.serve(
         words ->
             switch (words[0]) {
-              case "start" -> {
-                Coordination.of(service.protocol().system()).toCompletableFuture().get();
-                yield size.call();
-              }
               case "delay" -> fill(mails, Integer.parseInt(words[1]));
-              case "heap" -> Usage.heapBytes() / 1e6;
-              default -> serve(words, client, size);
+              case "ignore" -> delayed.addAndGet(Integer.parseInt(words[1]));
+              default -> serve(words, client, () -> size.call() - delayed.get());
             });
   }
 
-  /** Executes the commands that both systems have. */
-  static double serve(String[] words, ClosedLoop.Client enqueue, Callable<Long> size)
+  /** Executes a command of {@link Clients}. A run lasts until no job is due. */
+  static Object serve(String[] words, ClosedLoop.Client enqueue, Callable<Long> due)
       throws Exception {
-    if (words[0].equals("enqueue")) {
-      var clients = Collections.nCopies(Integer.parseInt(words[1]), enqueue);
-      var time = Duration.ofSeconds(Long.parseLong(words[2]));
-      return ClosedLoop.run(clients, time).requireNoFailures().count();
+    long began = System.nanoTime();
+    Object reply = Clients.serve(words, enqueue);
+    if (!(reply instanceof Measured enqueued)) {
+      return reply;
     }
-    long remaining = Long.parseLong(words[1]);
-    while (size.call() > remaining) {
+    while (due.call() > 0) {
       Thread.sleep(50);
     }
-    return remaining;
+    return Measured.of(List.of(enqueued), Duration.ofNanos(System.nanoTime() - began));
   }
 
   /** Enqueues jobs with idempotency keys, which are due at random times of a later month. */

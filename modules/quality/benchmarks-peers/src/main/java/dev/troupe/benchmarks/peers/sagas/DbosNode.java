@@ -4,6 +4,7 @@ import dev.dbos.transact.DBOS;
 import dev.dbos.transact.config.DBOSConfig;
 import dev.dbos.transact.workflow.Workflow;
 import dev.troupe.benchmarks.load.ChildJvm;
+import dev.troupe.benchmarks.peers.contest.Clients;
 
 /** An application on DBOS with default settings, and its clients. */
 public final class DbosNode {
@@ -34,6 +35,6 @@ public final class DbosNode {
                 .withDbPassword("unused"));
     Orders orders = dbos.registerProxy(Orders.class, new DurableOrders(dbos));
     dbos.launch();
-    ChildJvm.serve(words -> SagaNode.serve(words, () -> orders.place(1) == 1));
+    ChildJvm.serve(words -> Clients.serve(words, () -> orders.place(1) == 1));
   }
 }

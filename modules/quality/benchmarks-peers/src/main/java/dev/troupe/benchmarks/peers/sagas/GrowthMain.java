@@ -1,6 +1,7 @@
 package dev.troupe.benchmarks.peers.sagas;
 
 import dev.troupe.benchmarks.load.ChildJvm;
+import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.benchmarks.log.Loopback;
 import dev.troupe.benchmarks.peers.ApplicationJvm;
 import dev.troupe.benchmarks.results.Results;
@@ -45,7 +46,8 @@ public final class GrowthMain extends Results {
     }
 
     double finishSagas() throws IOException {
-      double rate = jvm.ask("run 64 %d approval".formatted(SECONDS));
+      jvm.tell("run 64 %d approval".formatted(1000 * SECONDS));
+      double rate = jvm.answer(Measured.class).requireNoFailures().perSecond();
       finished += SECONDS * rate;
       return rate;
     }

@@ -2,22 +2,21 @@ package dev.troupe.benchmarks.peers.sagas;
 
 import dev.troupe.benchmarks.load.ChildJvm;
 import dev.troupe.benchmarks.load.ClosedLoop;
-import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.benchmarks.peers.ApplicationJvm;
-import dev.troupe.benchmarks.results.Usage;
+import dev.troupe.benchmarks.peers.contest.Clients;
 import dev.troupe.transactions.Transactions;
-import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.SagaStatus;
-import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Sagas;
 import dev.troupe.transactions.typedsaga.Signal;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** One node of an application with {@code troupe.conf}, and its share of the clients. */
@@ -26,23 +25,16 @@ public final class SagaNode {
   static final List<String> STEPS = List.of("reserve", "charge", "ship");
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
-
-  private static Measured lastRound;
+  private static final Duration BLOCKING_STEP = Duration.ofMillis(200);
+  private static final int DATA_CHARACTERS = 2_048;
 
   private SagaNode() {}
 
   /** The argument is the application's settings. */
   public static void main(String[] arguments) {
     var transactions = Transactions.get(ApplicationJvm.system(arguments[0]));
-    var flow = new SagaFlow<>("order", 1, Integer.class);
-    STEPS.forEach(
-        step -> flow.run(step, it -> CompletableFuture.completedStage(step)).leavingNothing());
-    var definition = SagaDefinition.named("definition", 1);
-    STEPS.forEach(step -> definition.step(Step.of("services", step).leavingNothing()));
-    transactions.service(
-        "services", Integer.class, (call, data) -> CompletableFuture.completedStage(data));
-    var orders = transactions.sagas(flow);
-    var defined = transactions.sagas(Integer.class, definition.build());
+    var orders = emptySagas(transactions);
+    var blocking = blockingSagas(transactions);
     ChildJvm.serve(
         words ->
             switch (words[words.length - 1]) {
@@ -51,31 +43,40 @@ public final class SagaNode {
                       approvals(transactions),
                       Integer.parseInt(words[1]),
                       Integer.parseInt(words[2]));
-              case "approval" -> serve(words, client(approvals(transactions)));
-              case "SagaDefinition" -> serve(words, client(defined));
-              default -> serve(words, client(orders));
+              case "approval" -> Clients.serve(words, client(approvals(transactions), () -> -1));
+              case "blocking" -> Clients.serve(words, client(blocking, SagaNode::randomData));
+              default -> Clients.serve(words, client(orders, () -> -1));
             });
   }
 
-  private static ClosedLoop.Client client(Sagas<Integer> sagas) {
-    return () ->
-        sagas.run(UUID.randomUUID().toString(), -1, TIMEOUT).toCompletableFuture().get().status()
-            == SagaStatus.COMPLETED;
+  /** Returns sagas of three empty steps. */
+  public static Sagas<Integer> emptySagas(Transactions transactions) {
+    var flow = new SagaFlow<>("order", 1, Integer.class);
+    STEPS.forEach(
+        step -> flow.run(step, it -> CompletableFuture.completedStage(step)).leavingNothing());
+    return transactions.sagas(flow);
   }
 
-  /** Executes the commands that both systems have. */
-  static double serve(String[] words, ClosedLoop.Client order) throws Exception {
-    return switch (words[0]) {
-      case "once" -> order.ask() ? 1 : 0;
-      case "run" -> {
-        var clients = Collections.nCopies(Integer.parseInt(words[1]), order);
-        lastRound = ClosedLoop.run(clients, Duration.ofSeconds(Long.parseLong(words[2])));
-        yield lastRound.requireNoFailures().perSecond();
-      }
-      case "p99" -> lastRound.millis(0.99);
-      case "heap" -> Usage.heapBytes() / 1e6;
-      default -> throw new IllegalArgumentException(words[0]);
-    };
+  private static Sagas<String> blockingSagas(Transactions transactions) {
+    var flow = new SagaFlow<>("blocking", 1, String.class);
+    STEPS.forEach(step -> flow.step(step, it -> Thread.sleep(BLOCKING_STEP)).leavingNothing());
+    return transactions.sagas(flow);
+  }
+
+  private static String randomData() {
+    var bytes = new byte[DATA_CHARACTERS * 3 / 4];
+    ThreadLocalRandom.current().nextBytes(bytes);
+    return Base64.getEncoder().encodeToString(bytes);
+  }
+
+  private static <T> ClosedLoop.Client client(Sagas<T> sagas, Supplier<T> data) {
+    return () ->
+        sagas
+                .run(UUID.randomUUID().toString(), data.get(), TIMEOUT)
+                .toCompletableFuture()
+                .get()
+                .status()
+            == SagaStatus.COMPLETED;
   }
 
   /** Returns sagas that wait for a signal, unless their data is negative. */
