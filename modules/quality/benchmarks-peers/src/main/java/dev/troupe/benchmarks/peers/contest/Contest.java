@@ -33,6 +33,9 @@ public final class Contest implements AutoCloseable {
   /** How much longer than planned a step may take. */
   private static final Duration GRACE = Duration.ofMinutes(2);
 
+/** A process that uses more has a backlog, which does not last through the rounds. */
+private static final double MAX_IDLE_CORES = 0.05;
+
   private final Plan plan;
   private final Results results;
   private final Attempts attempts;
@@ -135,6 +138,7 @@ public final class Contest implements AutoCloseable {
       throws InterruptedException {
     Duration time = plan.turn().dividedBy(3);
     var cores = new HashMap<Contestant, Double>();
+contestants.forEach(it -> cores.put(it, MAX_IDLE_CORES * it.processes().size()));
     for (int sample = 0; sample < 3; sample++) {
       var before =
           contestants.stream()
@@ -155,7 +159,7 @@ public final class Contest implements AutoCloseable {
   public void tabulate(String title, Map<String, List<Turn>> turns) {
     results.section(title);
     results.table(
-        "| contestant | rounds | per second | p50, ms | p99, ms | failed | compilers | CPU, µs | driver's CPU, µs | largest process, MiB |");
+        "| contestant | rounds | per second | p50, ms | p99, ms | failed | compilers | CPU, µs | CPU with clients, µs | largest process, MiB |");
     turns.forEach(this::row);
     results.table("| ratio | rate | p99 | both warm |");
     var all = List.copyOf(turns.entrySet());
@@ -178,7 +182,7 @@ public final class Contest implements AutoCloseable {
         turns.stream().mapToLong(it -> it.measured().failed()).sum(),
         Turn.compilers(turns),
         Measured.median(turns, it -> it.measured().microsEach(it.cpu())),
-        Measured.median(turns, it -> it.measured().microsEach(it.driverCpu())),
+        Measured.median(turns, it -> it.measured().microsEach(it.totalCpu())),
         Measured.median(turns, Turn::mebibytes));
   }
 

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
  * One run of one contestant. It reads Linux's {@code /proc}.
  *
  * @param cpu of the contestant's processes
- * @param compilerCpu the part of that time which their JIT compiler threads took
- * @param driverCpu of this JVM
+ * @param totalCpu of those processes and the JVM of their clients
+ * @param compilerCpu the part of that total which their JIT compiler threads took
  * @param mebibytes the resident memory of the largest process afterwards
  */
 public record Turn(
-    Measured measured, Duration cpu, Duration compilerCpu, Duration driverCpu, double mebibytes) {
+    Measured measured, Duration cpu, Duration totalCpu, Duration compilerCpu, double mebibytes) {
 
   private static final double WARM_PERCENT = 5;
   private static final Duration CLOCK_TICK = Duration.ofMillis(10);
@@ -33,20 +33,21 @@ public record Turn(
   public static Turn take(String phase, Contestant contestant, Workload workload, Duration time)
       throws Exception {
     var processes = contestant.processes();
-    Map<File, Long> compilers = compilerTicks(processes);
+var all = contestant.processesWithClients();
+    Map<File, Long> compilers = compilerTicks(all);
     Duration cpu = Usage.cpu(processes.stream());
-    Duration driverCpu = Usage.cpu();
+    Duration totalCpu = Usage.cpu(all.stream());
     Measured measured = contestant.run(workload, time);
     long ticks =
-        compilerTicks(processes).entrySet().stream()
+        compilerTicks(all).entrySet().stream()
             .mapToLong(it -> it.getValue() - compilers.getOrDefault(it.getKey(), 0L))
             .sum();
     var turn =
         new Turn(
             measured,
             Usage.cpu(processes.stream()).minus(cpu),
-            CLOCK_TICK.multipliedBy(ticks),
-            Usage.cpu().minus(driverCpu),
+            Usage.cpu(all.stream()).minus(totalCpu), CLOCK_TICK.multipliedBy(ticks),
+            
             processes.stream().mapToDouble(Turn::residentMebibytes).max().orElseThrow());
     System.err.printf(
         "  %s; %s; %s: %.0f/s, p99 %.0f ms, %d failed, compilers %s%n",
@@ -102,7 +103,7 @@ public record Turn(
   private static double compilerPercent(List<Turn> turns) {
     return 100.0
         * turns.stream().mapToLong(it -> it.compilerCpu().toMillis()).sum()
-        / Math.max(1, turns.stream().mapToLong(it -> it.cpu().toMillis()).sum());
+        / Math.max(1, turns.stream().mapToLong(it -> it.totalCpu().toMillis()).sum());
   }
 
   private static double residentMebibytes(ProcessHandle process) {

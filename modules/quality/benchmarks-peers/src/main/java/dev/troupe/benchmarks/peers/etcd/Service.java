@@ -1,5 +1,6 @@
 package dev.troupe.benchmarks.peers.etcd;
 
+import java.util.stream.Stream;
 import dev.troupe.benchmarks.load.ClosedLoop;
 import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.benchmarks.peers.ApplicationJvm;
@@ -47,6 +48,8 @@ abstract class Service implements Contestant {
   public List<ProcessHandle> processes() {
     return servers.handles();
   }
+
+@Override public List<ProcessHandle> processesWithClients() { return Stream.concat(processes().stream(), Stream.of(ProcessHandle.current())).toList(); }
 
   @Override
   public void awaitReady() throws Exception {
