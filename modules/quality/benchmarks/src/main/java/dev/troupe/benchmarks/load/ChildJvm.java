@@ -77,7 +77,7 @@ public final class ChildJvm implements AutoCloseable {
   /** Closes the JVM's input, and waits for its exit. */
   public void finish() throws IOException, InterruptedException {
     commands.close();
-process.getInputStream().transferTo(System.err);
+    process.getInputStream().transferTo(System.err);
     process.waitFor();
   }
 

@@ -33,8 +33,8 @@ public final class Contest implements AutoCloseable {
   /** How much longer than planned a step may take. */
   private static final Duration GRACE = Duration.ofMinutes(2);
 
-/** A process that uses more has a backlog, which does not last through the rounds. */
-private static final double MAX_IDLE_CORES = 0.05;
+  /** A process that uses more has a backlog, which does not last through the rounds. */
+  private static final double MAX_IDLE_CORES = 0.05;
 
   private final Plan plan;
   private final Results results;
@@ -138,7 +138,7 @@ private static final double MAX_IDLE_CORES = 0.05;
       throws InterruptedException {
     Duration time = plan.turn().dividedBy(3);
     var cores = new HashMap<Contestant, Double>();
-contestants.forEach(it -> cores.put(it, MAX_IDLE_CORES * it.processes().size()));
+    contestants.forEach(it -> cores.put(it, MAX_IDLE_CORES * it.processes().size()));
     for (int sample = 0; sample < 3; sample++) {
       var before =
           contestants.stream()

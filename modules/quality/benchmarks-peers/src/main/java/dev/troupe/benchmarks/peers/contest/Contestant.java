@@ -13,8 +13,12 @@ public interface Contestant extends AutoCloseable {
 
   List<ProcessHandle> processes();
 
-/** Returns the processes whose compilers must settle: the servers, and the JVM of their clients. */
-default List<ProcessHandle> processesWithClients() { return processes(); }
+  /**
+   * Returns the processes whose compilers must settle: the servers, and the JVM of their clients.
+   */
+  default List<ProcessHandle> processesWithClients() {
+    return processes();
+  }
 
   /** Waits until the system answers requests. */
   void awaitReady() throws Exception;

@@ -33,7 +33,7 @@ public record Turn(
   public static Turn take(String phase, Contestant contestant, Workload workload, Duration time)
       throws Exception {
     var processes = contestant.processes();
-var all = contestant.processesWithClients();
+    var all = contestant.processesWithClients();
     Map<File, Long> compilers = compilerTicks(all);
     Duration cpu = Usage.cpu(processes.stream());
     Duration totalCpu = Usage.cpu(all.stream());
@@ -46,8 +46,8 @@ var all = contestant.processesWithClients();
         new Turn(
             measured,
             Usage.cpu(processes.stream()).minus(cpu),
-            Usage.cpu(all.stream()).minus(totalCpu), CLOCK_TICK.multipliedBy(ticks),
-            
+            Usage.cpu(all.stream()).minus(totalCpu),
+            CLOCK_TICK.multipliedBy(ticks),
             processes.stream().mapToDouble(Turn::residentMebibytes).max().orElseThrow());
     System.err.printf(
         "  %s; %s; %s: %.0f/s, p99 %.0f ms, %d failed, compilers %s%n",

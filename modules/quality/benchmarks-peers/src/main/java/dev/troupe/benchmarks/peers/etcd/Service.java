@@ -1,6 +1,5 @@
 package dev.troupe.benchmarks.peers.etcd;
 
-import java.util.stream.Stream;
 import dev.troupe.benchmarks.load.ClosedLoop;
 import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.benchmarks.peers.ApplicationJvm;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A running coordination service, with a client library that is connected to its leader. */
 abstract class Service implements Contestant {
@@ -49,7 +49,10 @@ abstract class Service implements Contestant {
     return servers.handles();
   }
 
-@Override public List<ProcessHandle> processesWithClients() { return Stream.concat(processes().stream(), Stream.of(ProcessHandle.current())).toList(); }
+  @Override
+  public List<ProcessHandle> processesWithClients() {
+    return Stream.concat(processes().stream(), Stream.of(ProcessHandle.current())).toList();
+  }
 
   @Override
   public void awaitReady() throws Exception {

@@ -25,7 +25,7 @@ final class Requests {
   static final String MACHINE = "counter";
   private static final int KEYS = 1_000;
 
-  /** So many that concurrent updates seldom leave siblings. */
+  /** With this number of keys, concurrent updates seldom leave siblings. */
   private static final int STORE_KEYS = 20_000;
 
   private static final String VALUE = "v".repeat(80);
