@@ -185,7 +185,7 @@ class LauncherTest {
   @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
   void optionsInTheJvmsOwnVariablesReplaceTroupes(String variable) throws Exception {
     installWithArchivingJava();
-    machine.environment.put(variable, "-XX:+UseZGC -XX:MetaspaceSize=1g -XX:AOTCache=app.aot");
+    machine.environment.put(variable, "-XX:+UseSerialGC -XX:MetaspaceSize=1g -XX:AOTCache=a");
     assertThat(node())
         .contains("ExitOnOutOfMemoryError")
         .doesNotContain("UseG1GC", "MetaspaceSize", "ClassList", "Xshare");
