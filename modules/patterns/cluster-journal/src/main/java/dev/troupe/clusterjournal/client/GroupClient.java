@@ -43,7 +43,8 @@ import org.apiguardian.api.API;
 
 /**
  * Sends this node's requests to one group. It tracks the leader and retries until it gets a reply,
- * so every request must be idempotent.
+ * so every request must be idempotent. It does not resend a request that the leader may still be
+ * working on, because each copy would add to the load that makes the leader slow.
  */
 @API(status = API.Status.INTERNAL)
 public final class GroupClient {
@@ -99,6 +100,7 @@ public final class GroupClient {
   private final GroupErrors errors;
   private final Map<Long, Pending> pending = new TreeMap<>();
   private long lastId;
+  private long lastProbe;
 
   private final LeaderTracker<NodeId> tracker = new LeaderTracker<>(SEARCH_EVERY, this::witnesses);
 
@@ -142,7 +144,7 @@ public final class GroupClient {
       case Answered late -> {
         // The request was retried, and another attempt was answered first.
       }
-      case Due(long id, var timer) -> pending.get(id).onTimer(timer);
+      case Due(long id, var timer) -> pending.get(id).due(timer);
     }
     return Behaviors.same();
   }
@@ -178,7 +180,7 @@ public final class GroupClient {
   private void search() {
     tracker
         .search(node.monotonic().nanos())
-        .forEach(it -> peers.tell(it, new GetStatus(0, replies)));
+        .forEach(it -> peers.tell(it, new GetStatus(++lastProbe, replies)));
   }
 
   private SortedSet<NodeId> witnesses() {
@@ -193,6 +195,7 @@ public final class GroupClient {
       if (tracker.confirm(status.node(), status.term())) { // the previous leader may never reply
         pending.values().forEach(Pending::leaderChanged);
       }
+      pending.values().forEach(it -> it.detectLoss(status));
     }
   }
 
@@ -208,6 +211,15 @@ public final class GroupClient {
     /** Whether that attempt has been unanswered for longer than is usual. */
     private boolean isOverdue;
 
+    /** Whether the retry interval has passed, and the retry waits for a sign of loss. */
+    private boolean isRetryDue;
+
+    /** The last probe that was sent before that attempt. */
+    private long precedingProbe;
+
+    /** If that attempt has reached the leader, its log index is no higher than this. */
+    private long maxIndex;
+
     Pending(long id, Ask ask, long until) {
       super(timers, timer -> new Due(id, timer), peers, Optional.of(settings.retryInterval()));
       this.id = id;
@@ -220,6 +232,7 @@ public final class GroupClient {
       // Only the first attempt goes to the local member, which may be far behind.
       boolean isLocal = isFirstAttempt && ask.needsNoLeader() && isMember && !wasRemoved();
       isFirstAttempt = false;
+      sent = false;
       target.ifPresent(tracker::suspect);
       target = isLocal ? Optional.of(node.id()) : tracker.leader();
       var member = target.flatMap(peers::find);
@@ -235,6 +248,9 @@ public final class GroupClient {
         return; // After a pause of this process, a retry can come before the timeout.
       }
       isOverdue = false;
+      isRetryDue = false;
+      precedingProbe = lastProbe;
+      maxIndex = Long.MAX_VALUE;
       Bytes bytes = ask.bytes().get();
       var policy = ask.allowsAnyMember() ? ReadPolicy.LOCAL : ReadPolicy.LINEARIZABLE;
       member.tell(
@@ -252,6 +268,31 @@ public final class GroupClient {
     protected void probe() {
       isOverdue = true;
       search();
+    }
+
+    void due(Timer timer) {
+      if (timer == Timer.RETRY && sent) {
+        isRetryDue = true;
+      } else {
+        onTimer(timer);
+      }
+    }
+
+    /**
+     * Messages normally arrive in order. So no reply will come once the leader has committed all
+     * entries that it had when a later probe arrived. A wrong conclusion only costs a duplicate.
+     */
+    void detectLoss(Status leader) {
+      if (!sent || leader.id() <= precedingProbe) {
+        return;
+      }
+      maxIndex = Math.min(maxIndex, leader.last());
+      if (leader.commit() >= maxIndex || !target.equals(Optional.of(leader.node()))) {
+        sent = false;
+        if (isRetryDue) {
+          tryNextContact();
+        }
+      }
     }
 
     void leaderChanged() {
@@ -288,6 +329,7 @@ public final class GroupClient {
         }
         default -> {
           lastStatus = GroupErrors.reason(reply);
+          sent = false;
           pause();
         }
       }

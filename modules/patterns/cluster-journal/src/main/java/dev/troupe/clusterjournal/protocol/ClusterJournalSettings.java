@@ -97,7 +97,7 @@ public record ClusterJournalSettings(
         DataFolders.of(config, keys.text(PATH + ".folder")));
   }
 
-  /** Returns the time after which a request is retried. All requests are idempotent. */
+  /** Returns the time after which a lost request is retried. All requests are idempotent. */
   public Duration retryInterval() {
     return Duration.ofNanos(timeout.toNanos() / 4); // dividedBy computes with BigDecimal
   }
