@@ -118,6 +118,8 @@ public record ReplicatedLogSettings(
   private static final String PATH = "troupe.replicated-log";
   private static final Duration MILLISECOND = Duration.ofMillis(1);
   private static final int GIBIBYTE = 1 << 30;
+  private static final List<Duration> DEFAULT_ELECTION_TIMEOUTS =
+      List.of(Duration.ofMillis(400), Duration.ofMillis(800));
 
   /**
    * The timing of elections and leases.
@@ -131,6 +133,8 @@ public record ReplicatedLogSettings(
    *     acknowledged
    * @param drift the fraction by which one member's clock may be slower than another's
    * @param preVote whether an election starts with a pre-vote
+   * @param leaderTimeout how long an elected leader and its quorum wait for each other. It is
+   *     raised to {@code shortest}. No lease relies on it, so members may differ in it
    */
   public record Timing(
       Duration heartbeat,
@@ -139,7 +143,25 @@ public record ReplicatedLogSettings(
       Duration longest,
       Duration lease,
       double drift,
-      boolean preVote) {}
+      boolean preVote,
+      Duration leaderTimeout) {
+
+    public Timing {
+      leaderTimeout = leaderTimeout.compareTo(shortest) < 0 ? shortest : leaderTimeout;
+    }
+
+    /** Creates a timing whose leader timeout is the minimum election timeout. */
+    public Timing(
+        Duration heartbeat,
+        double jitter,
+        Duration shortest,
+        Duration longest,
+        Duration lease,
+        double drift,
+        boolean preVote) {
+      this(heartbeat, jitter, shortest, longest, lease, drift, preVote, shortest);
+    }
+  }
 
   /**
    * The limits on replication to each follower.
@@ -313,8 +335,18 @@ public record ReplicatedLogSettings(
           PATH + ".lease",
           "make it longer than heartbeat-interval with its jitter, or it expires between two heartbeats");
     }
+    Duration leaderTimeout = keys.duration(PATH + ".leader-timeout", Duration.ZERO);
+    // An application that has chosen its election timeouts has chosen its failover time.
+    boolean isTuned = !List.of(shortest, longest).equals(DEFAULT_ELECTION_TIMEOUTS);
     return new Timing(
-        heartbeat, jitter, shortest, longest, lease, drift, keys.flag(PATH + ".pre-vote"));
+        heartbeat,
+        jitter,
+        shortest,
+        longest,
+        lease,
+        drift,
+        keys.flag(PATH + ".pre-vote"),
+        isTuned ? shortest : leaderTimeout);
   }
 
   private static Pipeline pipeline(Keys keys, FrameLimit frame) {

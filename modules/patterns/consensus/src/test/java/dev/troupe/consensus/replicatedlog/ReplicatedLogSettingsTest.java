@@ -26,6 +26,20 @@ class ReplicatedLogSettingsTest {
     assertThat(settings.timing().preVote()).isTrue();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "pre-vote = on, 1500",
+    "lease = 200ms, 1500",
+    "leader-timeout = 0s, 400",
+    "max-election-timeout = 500ms, 400",
+    "min-election-timeout = 600ms, 600",
+    "longest-timeout = 3s, 400"
+  })
+  void leaderTimeoutYieldsToChosenElectionTimeouts(String setting, long millis) {
+    var timing = Settings.of("voters = [n1], leader-timeout = 1500ms, " + setting).timing();
+    assertThat(timing.leaderTimeout()).hasMillis(millis);
+  }
+
   @Test
   void groupSettingsOverrideTheDefaults() {
     var settings =

@@ -150,8 +150,8 @@ final class Following implements Role {
       Role.reportRival(server, leader.get(), from);
       return false;
     }
-    server.bindUntil(now + server.settings.timing().shortest().toNanos());
-    electionAt = now + server.timeout();
+    server.bindUntil(now + server.settings.timing().leaderTimeout().toNanos());
+    electionAt = now + server.leaderGrace() + server.timeout();
     return true;
   }
 

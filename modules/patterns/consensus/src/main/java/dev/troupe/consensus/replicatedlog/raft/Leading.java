@@ -11,6 +11,7 @@ import dev.troupe.consensus.replicatedlog.Letter.AppendAnswer;
 import dev.troupe.consensus.replicatedlog.Letter.AskReadIndex;
 import dev.troupe.consensus.replicatedlog.Letter.ChunkAnswer;
 import dev.troupe.consensus.replicatedlog.Members;
+import dev.troupe.consensus.replicatedlog.NoCommands;
 import dev.troupe.consensus.replicatedlog.ReadPolicy.Level;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ChangeMembers;
@@ -149,7 +150,10 @@ final class Leading implements Role {
   @Override
   public Role wakeup(long now) {
     if (now >= lease.quorumLostAt()) {
-      return stepDown("no quorum responded within min-election-timeout", now);
+      return stepDown("no quorum responded in time", now);
+    }
+    if (onlyElects() && lease.isAlwaysRenewedLate()) {
+      return stepDown("the quorum responds too slowly for this leader to hold a lease", now);
     }
     proposals.giveUp(now);
     reads.giveUp(now);
@@ -188,6 +192,12 @@ final class Leading implements Role {
     Role next = wakeup(now);
     beatAt = Long.MAX_VALUE;
     return next;
+  }
+
+  /** In such a group, a leader without a lease can do no work. */
+  private boolean onlyElects() {
+    return server.machine.user instanceof LeaderToken.Receiver
+        || server.machine.user instanceof NoCommands;
   }
 
   private boolean mayChangeMembers() {

@@ -1,6 +1,7 @@
 package dev.troupe.consensus.replicatedlog.raft;
 
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -11,6 +12,7 @@ import java.util.function.BooleanSupplier;
 final class Lease {
 
   private static final long NEVER = Long.MIN_VALUE;
+  private static final long MAX_LAPSE = Duration.ofSeconds(10).toNanos();
 
   private final ReplicatedLogSettings.Timing timing;
   private final Replication replication;
@@ -18,6 +20,9 @@ final class Lease {
   private final BooleanSupplier canReadmit;
   private final long electedAt;
   private long told;
+
+  /** When a renewal last came in time to be of use. */
+  private long heldAt;
 
   Lease(
       ReplicatedLogSettings.Timing timing,
@@ -30,6 +35,7 @@ final class Lease {
     this.handover = handover;
     this.canReadmit = canReadmit;
     this.electedAt = electedAt;
+    this.heldAt = electedAt;
   }
 
   /**
@@ -38,13 +44,13 @@ final class Lease {
    * has no lease in the meantime.
    */
   long quorumLostAt() {
-    long shortest = timing.shortest().toNanos();
-    long own = Long.MAX_VALUE - shortest;
+    long timeout = timing.leaderTimeout().toNanos();
+    long own = Long.MAX_VALUE - timeout;
     long confirmed = replication.confirmed(own);
     if (canReadmit.getAsBoolean()) {
       confirmed = Math.max(confirmed, Math.min(own, replication.confirmedByAll()));
     }
-    return Math.max(confirmed, electedAt) + shortest;
+    return Math.max(confirmed, electedAt) + timeout;
   }
 
   /**
@@ -73,7 +79,15 @@ final class Lease {
       return Optional.empty();
     }
     told = until;
+    if (now < until) {
+      heldAt = now;
+    }
     return Optional.of(until);
+  }
+
+  /** Whether the quorum responds, but for a long time only after the lease has expired. */
+  boolean isAlwaysRenewedLate() {
+    return told > heldAt + timing.lease().toNanos() + MAX_LAPSE;
   }
 
   /** Returns until when a subscriber may still act on the lease. */

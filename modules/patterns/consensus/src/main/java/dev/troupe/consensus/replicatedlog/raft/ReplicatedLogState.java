@@ -339,13 +339,13 @@ public final class ReplicatedLogState {
   // Votes
 
   /**
-   * Whether this member must withhold its vote: it has heard from a leader recently, or holds a
-   * lease itself. This makes leases safe, and keeps a returning member from disrupting the leader
-   * (thesis §4.2.3, §6.4.1).
+   * Whether this member must withhold its vote: it has heard from a leader recently, or has held a
+   * lease itself recently. This makes leases safe, and keeps a returning member from disrupting the
+   * leader (thesis §4.2.3, §6.4.1).
    */
   private boolean isBoundAt(long now) {
     return server.isBoundAt(now)
-        || role instanceof Leading leading && leading.lease().isValidAt(now);
+        || role instanceof Leading leading && leading.lease().isValidAt(now - server.leaderGrace());
   }
 
   private void answerPreVote(NodeId from, PreVote asked, long now) {
@@ -387,7 +387,7 @@ public final class ReplicatedLogState {
   /** Votes, and resets the election timeout to give the candidate time to win. */
   private void vote(long term, NodeId candidate, long now) {
     server.vote(term, candidate);
-    become(new Following(server, now + server.timeout()), now);
+    become(new Following(server, now + server.leaderGrace() + server.timeout()), now);
   }
 
   // For observers

@@ -208,6 +208,11 @@ public final class Server {
     return random.nextLong(timing.shortest().toNanos(), timing.longest().toNanos());
   }
 
+  /** Returns by how much an elected leader may exceed the election timeout. */
+  long leaderGrace() {
+    return settings.timing().leaderTimeout().toNanos() - settings.timing().shortest().toNanos();
+  }
+
   /** The initial voters that this member is waiting for, and itself while it has lost its vote. */
   List<Missing> missing() {
     var missing = new ArrayList<>(bootstrap.missing());
