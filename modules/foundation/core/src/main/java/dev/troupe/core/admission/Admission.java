@@ -53,13 +53,19 @@ public final class Admission {
    * @param isQueueFull gets the number of open requests. The queue itself enforces its limit
    */
   public Admission(ActorSystem<?> system, String server, IntPredicate isQueueFull) {
+    this(system, Troupe.get(system).node().monotonic(), server, isQueueFull);
+  }
+
+  /** For a node that may not use the {@link Troupe} extension. */
+  public Admission(
+      ActorSystem<?> system, MonotonicClock clock, String server, IntPredicate isQueueFull) {
     this.system = system;
     this.server = server;
     this.rejection =
         "The request was not sent, because the %s gets more than it can answer in time. Retry later"
             .formatted(server);
     this.isQueueFull = isQueueFull;
-    this.clock = Troupe.get(system).node().monotonic();
+    this.clock = clock;
     this.overload = new Overload(clock.nanos());
   }
 

@@ -12,8 +12,10 @@ final class Overload {
   private static final long PERIOD = Duration.ofSeconds(1).toNanos();
   private static final long MAX_WAIT = Duration.ofSeconds(2).toNanos();
   private static final int MIN_OPEN = 8;
+  private static final long QUIET = Duration.ofMillis(250).toNanos();
 
   private long periodStart;
+  private long lastActive;
   private int arrived;
   private int answered;
   private double answersPerNano;
@@ -25,6 +27,9 @@ final class Overload {
   /** Only requests with up to this timeout are shed, so that an impatient client harms no other. */
   private long shedUpTo;
 
+  /** The open requests with which the queue became full in this overload. */
+  private int fullAt = Integer.MAX_VALUE;
+
   Overload(long now) {
     this.periodStart = now;
   }
@@ -32,12 +37,23 @@ final class Overload {
   /** Returns whether a request may wait for its turn. If so, {@link #ended} must follow. */
   boolean admit(long timeout, boolean isQueueFull, long now) {
     advance(now);
+    // An empty queue alone proves nothing, because one batch may have answered all of a short one.
+    if (open == 0 && now - lastActive > QUIET) {
+      endangered = 0;
+      shedUpTo = 0;
+    }
+    lastActive = now;
     arrived++;
     if (isQueueFull) {
       endangered = Long.MAX_VALUE;
+      fullAt = Math.min(fullAt, open);
+      if (open - fullAt >= Math.max(MIN_OPEN, fullAt / 8)) {
+        return false; // The queue cannot even reject requests as fast as they arrive.
+      }
     }
 
-    double capacity = answersPerNano * Math.min(MAX_WAIT, timeout / 3);
+    // A full queue would also reject the requests of those who share it.
+    double capacity = Math.min(fullAt / 2.0, answersPerNano * Math.min(MAX_WAIT, timeout / 3));
     if (timeout <= shedUpTo && open >= Math.max(MIN_OPEN, capacity)) {
       return false;
     }
@@ -54,10 +70,8 @@ final class Overload {
         endangered = Math.max(endangered, timeout);
       }
     }
-    if (--open == 0) {
-      endangered = 0;
-      shedUpTo = 0;
-    }
+    open--;
+    lastActive = now;
   }
 
   int open() {
@@ -67,7 +81,12 @@ final class Overload {
   private void advance(long now) {
     if (now - periodStart >= PERIOD) {
       // A quarter more, because clients that await their answers send about as much as they get.
-      shedUpTo = arrived > 1.25 * answered ? Math.max(shedUpTo, endangered) : 0;
+      if (arrived > 1.25 * answered) {
+        shedUpTo = Math.max(shedUpTo, endangered);
+      } else if (arrived > 0) { // Otherwise the callers may only be stalled.
+        shedUpTo = 0;
+      }
+      fullAt = shedUpTo == 0 ? Integer.MAX_VALUE : fullAt;
       answersPerNano = (double) answered / (now - periodStart);
       periodStart = now;
       arrived = 0;
