@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -75,6 +76,15 @@ public final class CborRecords {
           return renamed != null
               ? renamed.value()
               : kebab(type.getEnclosingClass()) + "." + kebab(type);
+        }
+      };
+
+  /** Cached, because resolving a type takes a fifth of the time of reading a small record. */
+  private static final ClassValue<ObjectReader> READERS =
+      new ClassValue<>() {
+        @Override
+        protected ObjectReader computeValue(Class<?> type) {
+          return CBOR.readerFor(type);
         }
       };
 
@@ -169,7 +179,7 @@ public final class CborRecords {
         throw new UnknownRecordException(name);
       }
       from.nextToken();
-      return CBOR.readValue(from, type);
+      return READERS.get(type).readValue(from);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot be read: " + e.getMessage(), e);
     }
