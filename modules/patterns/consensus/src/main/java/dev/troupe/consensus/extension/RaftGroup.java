@@ -1,6 +1,7 @@
 package dev.troupe.consensus.extension;
 
 import com.typesafe.config.Config;
+import dev.troupe.consensus.replicatedlog.GroupErrors;
 import dev.troupe.consensus.replicatedlog.Members;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
@@ -15,11 +16,13 @@ import dev.troupe.consensus.replicatedlog.SharedHeartbeats;
 import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.replicatedlog.raft.LeaderToken;
 import dev.troupe.consensus.state.Ask;
+import dev.troupe.consensus.state.Inbox;
 import dev.troupe.consensus.state.OpenCalls;
 import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.StateClient;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.core.actor.OwnThreads;
+import dev.troupe.core.admission.SendWindow;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.core.extension.OutcomeUnknownException;
@@ -63,12 +66,16 @@ public final class RaftGroup {
   private static final String VOTERS = "troupe.replicated-log.voters";
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(500);
   private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(2);
+  private static final int MIN_READS_IN_FLIGHT = 64;
+  private static final String READ_NOT_SENT =
+      "the read timed out behind earlier ones, because the group is overloaded or has no leader";
 
   private final ActorSystem<?> system;
   private final NodeContext node;
   private final String name;
   private final ReplicatedLogSettings settings;
   private final Peers<Command> members;
+  private final SendWindow reads;
   private CompletableFuture<Optional<String>> diagnosis = CompletableFuture.completedFuture(null);
 
   public RaftGroup(ActorSystem<?> system, NodeContext node, String name) {
@@ -77,6 +84,7 @@ public final class RaftGroup {
     this.name = name;
     this.members = node.discovery().peers(ReplicatedLog.key(name));
     this.settings = settings(system, name);
+    this.reads = new SendWindow(system, MIN_READS_IN_FLIGHT, this::readNotSent);
     settings.founders().all().forEach(members::find); // starts the lookups
     CoordinatedShutdown.get(system)
         .addTask(CoordinatedShutdown.PhaseBeforeClusterShutdown(), "leave-" + name, this::resign);
@@ -159,10 +167,9 @@ public final class RaftGroup {
   }
 
   /** Sends a request. After a timeout, finding the cause takes up to half a second more. */
-  public <R> CompletionStage<R> ask(
-      ActorRef<StateClient.Message> client, Ask<R> request, Duration timeout) {
+  public <R> CompletionStage<R> ask(Inbox client, Ask<R> request, Duration timeout) {
     return OpenCalls.of(system)
-        .ask(client, request, timeout, system.executionContext())
+        .send(client::add, request, timeout, system.executionContext())
         .thenCompose(
             outcome ->
                 switch (outcome) {
@@ -173,6 +180,24 @@ public final class RaftGroup {
                       fail(reason, OutcomeUnknownException::new);
                   case Outcome.Unknown<R>(String reason) -> fail(reason, UnavailableException::new);
                 });
+  }
+
+  /**
+   * Sends a read of the application in its turn, because the client has a window only for changes.
+   *
+   * @param call withdraws the read if it completes first
+   * @param send gets the rest of the timeout
+   */
+  public <R> CompletionStage<R> read(
+      Duration timeout, CompletionStage<?> call, Function<Duration, CompletionStage<R>> send) {
+    long start = node.monotonic().nanos();
+    return reads.send(
+        timeout, call, () -> send.apply(timeout.minusNanos(node.monotonic().nanos() - start)));
+  }
+
+  private UnavailableException readNotSent() {
+    return new UnavailableException(
+        "group '" + name + "': " + GroupErrors.get(system).explain(name, READ_NOT_SENT));
   }
 
   /** See {@link SkippedTime#key}. */

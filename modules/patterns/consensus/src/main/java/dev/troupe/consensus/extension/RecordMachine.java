@@ -3,6 +3,7 @@ package dev.troupe.consensus.extension;
 import dev.troupe.consensus.extension.RecordCalls.Answer;
 import dev.troupe.consensus.extension.RecordCalls.Submit;
 import dev.troupe.consensus.state.Ask;
+import dev.troupe.consensus.state.Inbox;
 import dev.troupe.consensus.state.StateClient;
 import dev.troupe.consensus.state.StateClient.Withdrawable;
 import dev.troupe.core.codec.Codec;
@@ -19,11 +20,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
 /**
  * A replicated state machine whose state, commands and queries are your records. Thread-safe. Its
- * stages fail with a {@link dev.troupe.core.extension.TroupeException}.
+ * stages fail with a {@link dev.troupe.core.extension.TroupeException}. Under overload, commands
+ * and queries fail at once with {@link UnavailableException}, and have no effect.
  *
  * @param <S> the state, which must be immutable
  */
@@ -60,13 +63,25 @@ public final class RecordMachine<S extends Record> {
   private static final int MAX_KEY_LENGTH = 200;
 
   private final RaftGroup group;
-  private final ActorRef<StateClient.Message> client;
+  private final Inbox client;
   private final RecordCodec<S> codec;
+  private final Duration timeout;
+  private final GroupCalls commands;
+  private final GroupCalls queries;
 
-  RecordMachine(RaftGroup group, ActorRef<StateClient.Message> client, RecordCodec<S> codec) {
+  RecordMachine(
+      ActorSystem<?> system,
+      String name,
+      RaftGroup group,
+      ActorRef<StateClient.Message> client,
+      RecordCodec<S> codec) {
     this.group = group;
-    this.client = client;
+    this.client = new Inbox(client);
     this.codec = codec;
+    // Enough for one attempt that times out, and another.
+    this.timeout = group.settings().waiting().patience().multipliedBy(2);
+    this.commands = GroupCalls.changes(system, name, timeout);
+    this.queries = GroupCalls.reads(system, name, timeout);
   }
 
   /**
@@ -119,29 +134,32 @@ public final class RecordMachine<S extends Record> {
       Request<S, R> request,
       BiFunction<String, String, Ask<Answer>> message,
       Ask<RecordCodec.Reply> former) {
-    // Enough for one attempt that times out, and another.
-    Duration timeout = group.settings().waiting().patience().multipliedBy(2);
-    return Stages.cancellable(
-        call -> {
-          String json = encode(request);
-          var ask = message.apply(request.getClass().getSimpleName(), json);
-          return group
-              .ask(client, Withdrawable.of(ask, call), timeout)
-              .<CompletionStage<R>>handle(
-                  (answer, failure) -> {
-                    if (failure == null) {
-                      return CompletableFuture.completedStage(result(request, answer));
-                    } else if (!(Callbacks.cause(failure) instanceof RejectedException)) {
-                      return CompletableFuture.failedStage(failure);
-                    } else if (former == null) {
-                      throw RejectedException.byTroupe(Callbacks.cause(failure).getMessage());
-                    }
-                    return group
-                        .ask(client, Withdrawable.of(former, call), timeout)
-                        .thenApply(it -> decode(request, () -> codec.reply(request, it)));
-                  })
-              .thenCompose(stage -> stage);
-        });
+    return (request instanceof Command ? commands : queries)
+        .run(
+            call -> {
+              String json = encode(request);
+              var ask = message.apply(request.getClass().getSimpleName(), json);
+              return ask(ask, call)
+                  .<CompletionStage<R>>handle(
+                      (answer, failure) -> {
+                        if (failure == null) {
+                          return CompletableFuture.completedStage(result(request, answer));
+                        } else if (!(Callbacks.cause(failure) instanceof RejectedException)) {
+                          return CompletableFuture.failedStage(failure);
+                        } else if (former == null) {
+                          throw RejectedException.byTroupe(Callbacks.cause(failure).getMessage());
+                        }
+                        return ask(former, call)
+                            .thenApply(it -> decode(request, () -> codec.reply(request, it)));
+                      })
+                  .thenCompose(stage -> stage);
+            });
+  }
+
+  private <R> CompletionStage<R> ask(Ask<R> request, CompletableFuture<?> call) {
+    return request instanceof Ask.Change
+        ? group.ask(client, Withdrawable.of(request, call), timeout)
+        : group.read(timeout, call, left -> group.ask(client, request, left));
   }
 
   private String encode(Request<S, ?> request) {

@@ -1,5 +1,6 @@
 package dev.troupe.consensus.extension;
 
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.runner.StageTracker;
@@ -7,7 +8,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
@@ -31,21 +31,23 @@ public final class Stages {
 
   /** Like {@link #call}, for code that withdraws its request once the given future is cancelled. */
   public static <T> CompletionStage<T> cancellable(
-      Function<Future<?>, ? extends CompletionStage<T>> code) {
+      Function<CompletableFuture<?>, ? extends CompletionStage<T>> code) {
     return StageTracker.track(() -> copyOf(code));
   }
 
   private static <T> CompletionStage<T> copyOf(
-      Function<Future<?>, ? extends CompletionStage<T>> code) {
+      Function<CompletableFuture<?>, ? extends CompletionStage<T>> code) {
     var copy = new CompletableFuture<T>();
-    CompletableFuture.completedFuture(copy)
-        .thenCompose(code)
+    // Composing would wrap each failure, at the cost of a stack trace.
+    Callbacks.<T>stage(() -> code.apply(copy))
         .handle(
             (value, failure) ->
                 failure == null
                     ? copy.complete(value)
                     : copy.completeExceptionally(
-                        Objects.requireNonNullElse(failure.getCause(), failure)));
+                        failure instanceof CompletionException
+                            ? Objects.requireNonNullElse(failure.getCause(), failure)
+                            : failure));
     return copy;
   }
 

@@ -23,7 +23,7 @@ final class Batcher {
   static final int MAX_CHANGES = 128;
 
   /** Limits what a renewal waits behind, and how many outcomes a lost leader leaves unknown. */
-  private static final int MAX_IN_FLIGHT = 2 * MAX_CHANGES;
+  private static final int MAX_IN_FLIGHT = 3 * MAX_CHANGES;
 
   private static final int MAX_BYTES = 32 << 10;
 
@@ -48,6 +48,14 @@ final class Batcher {
     this.again = again;
   }
 
+  /**
+   * Returns whether another batch should wait. Sent alone meanwhile, each change would cost a log
+   * entry.
+   */
+  boolean isFull() {
+    return inFlight + MAX_CHANGES > MAX_IN_FLIGHT;
+  }
+
   /** Returns whether this change may become part of a batch. */
   boolean accepts(Pending pending) {
     return form instanceof Batch.Form batching
@@ -69,7 +77,7 @@ final class Batcher {
     }
     var members = new ArrayList<>(List.of(first));
     int space = MAX_BYTES - first.bytes.length();
-    while (members.size() < Math.min(MAX_CHANGES, MAX_IN_FLIGHT - inFlight)) {
+    while (members.size() < MAX_CHANGES) {
       int maxBytes = space;
       Optional<Pending> more = next.apply(it -> it.bytes.length() <= maxBytes && joins(it, first));
       if (more.isEmpty()) {

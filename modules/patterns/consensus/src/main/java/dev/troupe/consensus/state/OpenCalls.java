@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -48,6 +49,14 @@ public final class OpenCalls {
   /** Returns a stage that never fails, and that completes on the executor. */
   public <R> CompletionStage<Outcome<R>> ask(
       ActorRef<StateClient.Message> client, Ask<R> request, Duration timeout, Executor executor) {
+    return send(client::tell, request, timeout, executor);
+  }
+
+  /**
+   * Like {@link #ask}, for a client that is reached another way, such as through its {@link Inbox}.
+   */
+  public <R> CompletionStage<Outcome<R>> send(
+      Consumer<StateClient.Call<R>> client, Ask<R> request, Duration timeout, Executor executor) {
     var outcome = new CompletableFuture<Outcome<R>>();
     long number = numbers.incrementAndGet();
     Runnable giveUp =
@@ -63,7 +72,7 @@ public final class OpenCalls {
       giveUp.run();
       return outcome;
     }
-    client.tell(
+    client.accept(
         new StateClient.Call<>(
             request,
             timeout,

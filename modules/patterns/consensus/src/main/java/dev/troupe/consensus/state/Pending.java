@@ -24,6 +24,12 @@ final class Pending {
   /** The session in which a change was sent; 0 until it is sent. */
   long session;
 
+  /** When a change entered the window, on the monotonic clock. */
+  long admittedAt;
+
+  /** See {@link StateClient.Overtaking}. */
+  boolean overtakes;
+
   boolean wasSubmitted;
   boolean wasBatched;
   boolean wasDeferred;
@@ -67,6 +73,21 @@ final class Pending {
   /** Whether another attempt could outlast the deadline, which would leave the outcome unknown. */
   boolean isLastTry() {
     return left() < host.settings().waiting().patience().toNanos();
+  }
+
+  /**
+   * Whether to send a change that has waited. With too little time left, its outcome would be
+   * unknown. A renewal or a release is useful even then.
+   */
+  boolean isWorthSending(RoundTrip roundTrip) {
+    long left = left();
+    long margin = Math.min(call.timeout().toNanos() / 4, 2 * roundTrip.nanos());
+    return !isWithdrawn.getAsBoolean()
+        && (left > margin || left > 0 && queueClass() != QueueClass.ORDINARY);
+  }
+
+  QueueClass queueClass() {
+    return ((Ask.Change<?>) call.ask()).queueClass();
   }
 
   boolean isBatch() {

@@ -49,6 +49,14 @@ import org.apiguardian.api.API;
  */
 public final class StateClient extends AbstractBehavior<StateClient.Message> {
 
+  /**
+   * The maximum number of waiting changes of each {@link QueueClass}.
+   *
+   * @hidden
+   */
+  @API(status = API.Status.INTERNAL)
+  public static final int MAX_WAITING = Backlog.CAPACITY;
+
   private static final String FULL =
       Backlog.CAPACITY + " changes are already pending on this node: retry later";
   private static final Duration PAUSE = Duration.ofMillis(50);
@@ -105,6 +113,22 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     }
   }
 
+  /**
+   * A change that depends on no waiting one, and so need not wait behind them.
+   *
+   * @hidden
+   */
+  @API(status = API.Status.INTERNAL)
+  public record Overtaking<R>(Change<R> change) implements Change<R> {
+
+    /** Wraps a change, and returns a query as it is. */
+    public static <R> Ask<R> of(Ask<R> request) {
+      return request instanceof Change<R> change ? new Overtaking<>(change) : request;
+    }
+  }
+
+  record CallsWaiting(Inbox inbox) implements Message {}
+
   private record Replied(ReplicatedLog.Reply reply) implements Message {}
 
   private record WaiterReplied(StateKeeper.Reply reply) implements Message {}
@@ -148,6 +172,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   private final TreeSet<Long> unsent = new TreeSet<>();
   private final Backlog<Pending> backlog = new Backlog<>();
   private final Batcher batcher;
+  private final RoundTrip roundTrip = new RoundTrip();
   private long lastChange = -1;
   private long lastOther;
   private long session;
@@ -200,6 +225,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     switch (message) {
       case Asked<?> asked -> ask(new Call<>(asked));
       case Call<?> call -> ask(call);
+      case CallsWaiting(var inbox) -> inbox.take().forEach(this::ask);
       case Replied(var reply) -> replied(reply);
       case WaiterReplied(Arrived(long id, Bytes answer)) -> answered(id, answer);
       case WaiterReplied(NotYet(long id)) -> notYet(id);
@@ -222,13 +248,15 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
 
   private <R> void ask(Call<R> call) {
     if (call.ask() instanceof Withdrawable<R>(var change, var future)) {
-      ask(new Call<>(change, call.timeout(), call.callback()), future::isCancelled);
+      ask(new Call<>(change, call.timeout(), call.callback()), future::isCancelled, false);
+    } else if (call.ask() instanceof Overtaking<R>(var change)) {
+      ask(new Call<>(change, call.timeout(), call.callback()), () -> false, true);
     } else {
-      ask(call, () -> false);
+      ask(call, () -> false, false);
     }
   }
 
-  private void ask(Call<?> call, BooleanSupplier isWithdrawn) {
+  private void ask(Call<?> call, BooleanSupplier isWithdrawn, boolean overtakes) {
     Bytes bytes;
     try {
       bytes = new Bytes(form.bytes(call.ask()));
@@ -242,6 +270,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       return;
     }
     var pending = new Pending(host, call, bytes, isWithdrawn);
+    pending.overtakes = overtakes;
     if (!(call.ask() instanceof Change<?>)) {
       lastOther += 2;
       questions.put(lastOther, pending);
@@ -253,13 +282,12 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   }
 
   private void queue(Pending pending) {
-    var change = (Change<?>) pending.call.ask();
     var timeout = Duration.ofNanos(Math.max(0, pending.left()));
     boolean awaitsOthers = changes.size() >= BUSY && batcher.accepts(pending);
     if (hasFreeSlot() && backlog.isEmpty() && !awaitsOthers) {
       admit(pending, timeout);
       send();
-    } else if (backlog.offer(lastOther + 2, change.queueClass(), pending)) {
+    } else if (backlog.offer(lastOther + 2, pending.queueClass(), pending.overtakes, pending)) {
       lastOther += 2;
       timers.startSingleTimer(new TimedOut(lastOther), timeout);
       if (!awaitsOthers || backlog.size() >= Batcher.MAX_CHANGES) {
@@ -279,7 +307,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   private void defer(long id, Pending pending, String reason) {
     pending.lastFailure = reason;
     if (pending.mayBeApplied) {
-      if (hasFreeSlot()) {
+      if (hasFreeSlot() && !batcher.isFull()) {
         later(id, PAUSE);
       } else {
         late(id);
@@ -291,7 +319,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       timers.cancel(new TimedOut(id));
       pending.wasDeferred = true;
       lastOther += 2;
-      if (backlog.defer(lastOther, ((Change<?>) pending.call.ask()).queueClass(), pending)) {
+      if (backlog.defer(lastOther, pending.queueClass(), pending)) {
         timers.startSingleTimer(
             new TimedOut(lastOther), Duration.ofNanos(Math.max(0, pending.left())));
       } else {
@@ -311,6 +339,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   /** Gives a change the next sequence number of the window. */
   private void admit(Pending change, Duration timeout) {
     lastChange += 2;
+    change.admittedAt = host.node().monotonic().nanos();
     changes.put(lastChange, change);
     unsent.add(lastChange);
     timers.startSingleTimer(new TimedOut(lastChange), timeout);
@@ -318,10 +347,10 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
 
   /** Fills the window and sends its unsent changes, opening a session first if necessary. */
   private void send() {
-    while (!backlog.isEmpty() && hasFreeSlot()) {
-      Pending next = dequeue(backlog.nextId());
+    for (var id = nextId(); id.isPresent(); id = nextId()) {
+      Pending next = dequeue(id.get());
       long left = next.left();
-      if (left > 0) {
+      if (next.isWorthSending(roundTrip)) {
         admit(
             batcher.merge(next, it -> backlog.oldestIf(it).map(this::dequeue)),
             Duration.ofNanos(left));
@@ -339,6 +368,12 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       changes.get(next).session = session;
       again(next);
     }
+  }
+
+  private Optional<Long> nextId() {
+    return hasFreeSlot()
+        ? backlog.nextId(it -> batcher.isFull() && batcher.accepts(it))
+        : Optional.empty();
   }
 
   private Pending dequeue(long id) {
@@ -471,11 +506,13 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   }
 
   private boolean mayDefer(Pending change) {
-    return form instanceof Batch.Form
-        && ((Change<?>) change.call.ask()).queueClass() != QueueClass.RENEWAL;
+    return form instanceof Batch.Form && change.queueClass() != QueueClass.RENEWAL;
   }
 
   private void answered(long id, Bytes result) {
+    if (changes.containsKey(id)) {
+      roundTrip.answered(changes.get(id).admittedAt, host.node().monotonic().nanos());
+    }
     end(id, Pending.outcomeOf(form, result));
   }
 

@@ -1,9 +1,11 @@
 package dev.troupe.coordination.extension;
 
+import dev.troupe.consensus.extension.GroupCalls;
 import dev.troupe.consensus.extension.RaftGroup;
 import dev.troupe.consensus.extension.Stages;
 import dev.troupe.consensus.extension.Tasks;
 import dev.troupe.consensus.state.Ask;
+import dev.troupe.consensus.state.Inbox;
 import dev.troupe.consensus.state.StateClient;
 import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.CoordinationSettings;
@@ -48,8 +50,13 @@ import org.apiguardian.api.API;
  *
  * <p><b>Backpressure.</b> On each node, up to 10,000 changes wait to be sent to the group, and more
  * are rejected. Renewals, and changes that free something, each have a further capacity of 10,000.
- * Renewals also overtake the other waiting changes. Waiting writes of keys and jobs share a log
- * entry.
+ * Renewals, and the claims and completions of workers, also overtake the other waiting changes.
+ * Waiting writes of keys and jobs share a log entry.
+ *
+ * <p><b>Overload.</b> While enqueues or calls of {@link KeyValues} keep arriving faster than the
+ * group can answer them in time, the excess fails at once with {@link
+ * dev.troupe.core.extension.UnavailableException}. Locks, leases, workers and {@link #ask} are not
+ * shed.
  */
 @API(status = API.Status.STABLE)
 public final class CoordinationService implements Extension {
@@ -81,11 +88,17 @@ public final class CoordinationService implements Extension {
   /** Completes when the workers' phase is over, so that they return the jobs that still run. */
   final CompletableFuture<Done> drained = new CompletableFuture<>();
 
-  final OpenRequests enqueues;
+  final GroupCalls enqueues;
+  final GroupCalls gets;
+  final GroupCalls puts;
+  final GroupCalls deletes;
+  final GroupCalls updates;
+  final OpenRequests openEnqueues;
   final AtomicLong workersStarted = new AtomicLong();
   final double clockDrift;
   private final WorkerSettings workerSettings;
   private final RaftGroup group;
+  private final Inbox inbox;
   private final Coordination protocol;
 
   private CoordinationService(ActorSystem<?> system) {
@@ -95,8 +108,14 @@ public final class CoordinationService implements Extension {
     settings = CoordinationSettings.from(system.settings().config());
     tasks = new Tasks(system, Coordination.GROUP);
     workers = new Tasks(system, "jobs");
-    enqueues = new OpenRequests(system, "a job that is being enqueued");
+    enqueues = GroupCalls.changes(system, Coordination.GROUP, settings.timeout());
+    gets = GroupCalls.reads(system, Coordination.GROUP, settings.timeout());
+    puts = GroupCalls.changes(system, Coordination.GROUP, settings.timeout());
+    deletes = GroupCalls.changes(system, Coordination.GROUP, settings.timeout());
+    updates = GroupCalls.changes(system, Coordination.GROUP, settings.timeout());
+    openEnqueues = new OpenRequests(system, "a job that is being enqueued");
     group = new RaftGroup(system, node, Coordination.GROUP);
+    inbox = new Inbox(client);
     workerSettings = WorkerSettings.from(system.settings().config());
     clockDrift = group.settings().timing().drift();
     // Its own lease holder, because singletons and shards need their leases in later phases.
@@ -214,10 +233,14 @@ public final class CoordinationService implements Extension {
     return ask(StateClient.Withdrawable.of(request, call), settings.timeout());
   }
 
+  <R> CompletionStage<R> read(Ask<R> query, CompletionStage<?> call) {
+    return group.read(settings.timeout(), call, left -> ask(query, left));
+  }
+
   /** This group runs none of the application's code, so each rejection is Troupe's own. */
   <R> CompletionStage<R> ask(Ask<R> request, Duration timeout) {
     return group
-        .ask(protocol.group(), request, timeout)
+        .ask(inbox, request, timeout)
         .exceptionallyCompose(
             failure ->
                 CompletableFuture.failedStage(

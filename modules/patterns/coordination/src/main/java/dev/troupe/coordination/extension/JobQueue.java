@@ -1,6 +1,5 @@
 package dev.troupe.coordination.extension;
 
-import dev.troupe.consensus.extension.Stages;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.coordination.Requests;
 import dev.troupe.coordination.jobs.Claims;
@@ -133,11 +132,14 @@ public final class JobQueue<T> {
     return new JobQueue<>(service, name, payloads, priority, delay, dueTime, maxAttempts, other);
   }
 
-  /** Adds a job, and returns its id. */
+  /**
+   * Adds a job, and returns its id. Under overload it may fail at once; see {@link
+   * CoordinationService}.
+   */
   public CompletionStage<Long> enqueue(T payload) {
-    return Stages.cancellable(
+    return service.enqueues.run(
         call ->
-            traced(request(payload), it -> service.enqueues.track(service.ask(it, call)))
+            traced(request(payload), it -> service.openEnqueues.track(service.ask(it, call)))
                 .thenApply(Job.Enqueued::job));
   }
 
@@ -148,11 +150,11 @@ public final class JobQueue<T> {
    * deploy has changed that type. Each queue has its own keys.
    */
   public CompletionStage<Long> enqueue(String key, T payload) {
-    return Stages.cancellable(
+    return service.enqueues.run(
         call ->
             traced(
                     request(payload),
-                    it -> service.enqueues.track(service.ask(once(key, payload, it), call)))
+                    it -> service.openEnqueues.track(service.ask(once(key, payload, it), call)))
                 .thenCompose(
                     reply ->
                         reply instanceof Job.Enqueued

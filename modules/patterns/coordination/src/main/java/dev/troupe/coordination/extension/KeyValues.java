@@ -1,6 +1,5 @@
 package dev.troupe.coordination.extension;
 
-import dev.troupe.consensus.extension.Stages;
 import dev.troupe.coordination.config.Key;
 import dev.troupe.coordination.config.Key.Condition;
 import dev.troupe.coordination.config.Key.Operation;
@@ -24,7 +23,10 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.javadsl.SourceQueueWithComplete;
 import org.apiguardian.api.API;
 
-/** The keys, with values of one type. Reads and writes are linearizable. Thread-safe. */
+/**
+ * The keys, with values of one type. Reads and writes are linearizable. Under overload they may
+ * fail at once; see {@link CoordinationService}. Thread-safe.
+ */
 @API(status = API.Status.STABLE)
 public final class KeyValues<T> {
 
@@ -46,18 +48,18 @@ public final class KeyValues<T> {
     Function<Key.Entry, Versioned<T>> typed =
         entry -> new Versioned<>(key, entry.value().map(payloads::read), entry.revision());
     return StageTracker.droppable(
-        Stages.call(() -> service.ask(new Key.Get(key)).thenApply(typed)));
+        service.gets.run(call -> service.read(new Key.Get(key), call).thenApply(typed)));
   }
 
   /** Writes a key, whatever its value is. */
   public CompletionStage<Done> put(String key, T value) {
-    return Stages.cancellable(
+    return service.puts.run(
         call -> write(call, List.of(), putting(key, value)).thenApply(it -> Done.done()));
   }
 
   /** Deletes a key, if it exists. */
   public CompletionStage<Done> delete(String key) {
-    return Stages.cancellable(
+    return service.deletes.run(
         call ->
             write(call, List.of(), Operation.delete(present(key))).thenApply(it -> Done.done()));
   }
@@ -66,13 +68,13 @@ public final class KeyValues<T> {
   public CompletionStage<Boolean> compareAndSet(Versioned<T> read, T value) {
     var unchanged = List.of(Condition.revision(read.key(), read.revision()));
     if (read.value().isEmpty() || value instanceof String) {
-      return Stages.cancellable(call -> write(call, unchanged, putting(read.key(), value)));
+      return service.updates.run(call -> write(call, unchanged, putting(read.key(), value)));
     }
     // Only the stored text has the fields that this build does not know.
-    return Stages.cancellable(
+    return service.updates.run(
         call ->
             service
-                .ask(new Key.Get(read.key()))
+                .read(new Key.Get(read.key()), call)
                 .thenCompose(
                     now ->
                         now.revision() == read.revision()
@@ -93,11 +95,11 @@ public final class KeyValues<T> {
    * @return the value that was written
    */
   public CompletionStage<T> update(String key, Function<Optional<T>, T> change) {
-    return Stages.cancellable(call -> update(call, key, change, MAX_UPDATE_ATTEMPTS));
+    return service.updates.run(call -> update(call, key, change, MAX_UPDATE_ATTEMPTS));
   }
 
   private CompletionStage<T> update(
-      Future<?> call, String key, Function<Optional<T>, T> change, int attempts) {
+      CompletableFuture<?> call, String key, Function<Optional<T>, T> change, int attempts) {
     if (attempts == 0) {
       throw new UnavailableException(
           "key '%s' was changed by other writers in each of %d attempts: use a lock or a state machine"
@@ -111,7 +113,7 @@ public final class KeyValues<T> {
               return next;
             });
     return service
-        .ask(new Key.Get(key))
+        .read(new Key.Get(key), call)
         .thenCompose(
             read ->
                 Runner.callAlone(

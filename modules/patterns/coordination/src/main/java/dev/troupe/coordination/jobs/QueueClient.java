@@ -4,6 +4,7 @@ import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.OpenCalls;
 import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.Outcome.Refused;
+import dev.troupe.consensus.state.StateClient;
 import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.jobs.Claims.Cause;
 import dev.troupe.coordination.jobs.Claims.Lane;
@@ -93,6 +94,10 @@ record QueueClient(Coordination coordination, String queue, WorkerSettings setti
   private <R> CompletionStage<Outcome<R>> send(Ask<R> request, Duration timeout) {
     var system = coordination.system();
     return OpenCalls.of(system)
-        .ask(coordination.group(), request, Actors.capped(timeout), OwnThreads.executor(system));
+        .ask(
+            coordination.group(),
+            StateClient.Overtaking.of(request),
+            Actors.capped(timeout),
+            OwnThreads.executor(system));
   }
 }

@@ -1,0 +1,41 @@
+package dev.troupe.consensus.extension;
+
+import dev.troupe.consensus.state.StateClient;
+import dev.troupe.core.admission.Admission;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apiguardian.api.API;
+
+/**
+ * The application's calls of one kind to a group, such as its enqueues. Each kind has its own
+ * {@link Admission}, so that only the kind that overloads the group is shed. Thread-safe.
+ */
+@API(status = API.Status.INTERNAL)
+public final class GroupCalls {
+  /** Reads have no limit of their own. This many hold tens of megabytes. */
+  private static final int MAX_READS = 50_000;
+
+  private final Admission admission;
+  private final Duration timeout;
+
+  private GroupCalls(ActorSystem<?> system, String group, Duration timeout, int maxOpen) {
+    this.admission = new Admission(system, "group " + group, open -> open >= maxOpen);
+    this.timeout = timeout;
+  }
+
+  public static GroupCalls changes(ActorSystem<?> system, String group, Duration timeout) {
+    return new GroupCalls(system, group, timeout, StateClient.MAX_WAITING);
+  }
+
+  public static GroupCalls reads(ActorSystem<?> system, String group, Duration timeout) {
+    return new GroupCalls(system, group, timeout, MAX_READS);
+  }
+
+  /** Like {@link Stages#cancellable}, but under overload it may fail without running the code. */
+  public <T> CompletionStage<T> run(Function<CompletableFuture<?>, CompletionStage<T>> code) {
+    return Stages.cancellable(call -> admission.run(timeout, () -> code.apply(call)));
+  }
+}
