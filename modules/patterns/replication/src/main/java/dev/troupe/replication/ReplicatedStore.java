@@ -27,7 +27,8 @@ import org.apiguardian.api.API;
 /**
  * Values of type {@code V} in the store, as JSON. A stage fails with {@link RejectedException} for
  * an invalid key or value, with {@link UnavailableException} if nothing was written, and with
- * {@link OutcomeUnknownException} if a write may still appear. Immutable.
+ * {@link OutcomeUnknownException} if a write may still appear. Under overload, a call fails at once
+ * with {@link UnavailableException}. Immutable.
  */
 @API(status = API.Status.STABLE)
 public final class ReplicatedStore<V> {
@@ -78,7 +79,7 @@ public final class ReplicatedStore<V> {
   }
 
   public CompletionStage<Entry<V>> get(String key) {
-    return StageTracker.droppable(StageTracker.track(() -> read(key)));
+    return StageTracker.droppable(node.calls.run(level, () -> read(key)));
   }
 
   private CompletionStage<Entry<V>> read(String key) {
@@ -97,7 +98,7 @@ public final class ReplicatedStore<V> {
 
   /** Replaces the values that were read. A concurrent write is kept as a sibling. */
   public CompletionStage<Done> put(Entry<V> read, V value) {
-    return replace(read, value).thenApply(written -> Done.done());
+    return node.calls.run(level, () -> replace(read, value));
   }
 
   /**
@@ -105,13 +106,16 @@ public final class ReplicatedStore<V> {
    * also has the values that were written concurrently, because the next write replaces them all.
    */
   public CompletionStage<Entry<V>> putAndGet(Entry<V> read, V value) {
-    return replace(read, value)
-        .thenCompose(written -> readBack(read.key(), written.dot(), READ_BACK_ATTEMPTS));
+    return node.calls.run(
+        level,
+        () ->
+            writeValue(read, value)
+                .thenCompose(written -> readBack(read.key(), written.dot(), READ_BACK_ATTEMPTS)));
   }
 
   /** A read at a low level can miss the write, until that has reached the other replicas. */
   private CompletionStage<Entry<V>> readBack(String key, Dot write, int attempts) {
-    return get(key)
+    return read(key)
         .handle((entry, failure) -> Optional.ofNullable(entry))
         .thenCompose(
             found -> {
@@ -127,8 +131,8 @@ public final class ReplicatedStore<V> {
             });
   }
 
-  private CompletionStage<Store.Written> replace(Entry<V> read, V value) {
-    return StageTracker.track(() -> writeValue(read, value));
+  private CompletionStage<Done> replace(Entry<V> read, V value) {
+    return writeValue(read, value).thenApply(written -> Done.done());
   }
 
   private CompletionStage<Store.Written> writeValue(Entry<V> read, V value) {
@@ -148,24 +152,28 @@ public final class ReplicatedStore<V> {
 
   /** Deletes the values that were read. A concurrent write is kept. */
   public CompletionStage<Done> delete(Entry<V> read) {
-    return StageTracker.track(
-            () ->
-                write(read, to -> new Store.Delete(prefix + read.key(), read.context(), level, to)))
-        .thenApply(written -> Done.done());
+    return node.calls.run(
+        level,
+        () ->
+            write(read, to -> new Store.Delete(prefix + read.key(), read.context(), level, to))
+                .thenApply(written -> Done.done()));
   }
 
   /** Reads a key, and replaces its values with the function's result. It is not atomic. */
   public CompletionStage<Done> update(String key, Function<List<V>, V> merge) {
-    return get(key)
-        .thenCompose(
-            read ->
-                Runner.callAlone(
-                        node.system,
-                        "store",
-                        "update",
-                        prefix + key,
-                        () -> put(read, merge.apply(read.values())))
-                    .result());
+    return node.calls.run(
+        level,
+        () ->
+            read(key)
+                .thenCompose(
+                    read ->
+                        Runner.callAlone(
+                                node.system,
+                                "store",
+                                "update",
+                                prefix + key,
+                                () -> replace(read, merge.apply(read.values())))
+                            .result()));
   }
 
   private CompletionStage<Store.Written> write(

@@ -42,6 +42,7 @@ public final class Replication implements Extension {
   private final Ring ring;
   private final Duration timeout;
   private final Deadline startup;
+  final StoreCalls calls;
 
   private Replication(ActorSystem<?> system) {
     var troupe = Troupe.get(system);
@@ -66,6 +67,7 @@ public final class Replication implements Extension {
     this.system = system;
     this.store = troupe.spawnEssential(behavior, PersistentActor.NODE_LOCAL + "store");
     this.ring = settings.ring();
+    this.calls = new StoreCalls(system, settings);
     this.timeout = settings.timeout().multipliedBy(2); // the coordinator's own comes first
     this.startup = Deadline.in(system, Duration.ofSeconds(10));
   }

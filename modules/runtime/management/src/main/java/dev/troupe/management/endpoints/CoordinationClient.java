@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Sends requests to the coordination group, and turns their outcomes into HTTP responses. */
@@ -39,12 +40,18 @@ final class CoordinationClient {
   private final NodeId self;
   private final Peers<StateClient.Message> clients;
   private final Duration timeout;
+  private final RouteAdmission gets;
+  private final RouteAdmission writes;
+  private final RouteAdmission enqueues;
 
   CoordinationClient(ActorSystem<?> system, NodeContext node, Duration timeout) {
     this.dispatcher = system.executionContext();
     this.self = node.id();
     this.clients = node.discovery().peers(GROUP);
     this.timeout = timeout;
+    this.gets = new RouteAdmission(system, node, "group " + Coordination.GROUP, timeout);
+    this.writes = new RouteAdmission(system, node, "group " + Coordination.GROUP, timeout);
+    this.enqueues = new RouteAdmission(system, node, "group " + Coordination.GROUP, timeout);
     clients.find(self); // start discovery now
   }
 
@@ -72,9 +79,18 @@ final class CoordinationClient {
     return outcome(request, timeout).thenApply(CoordinationClient::response);
   }
 
+  CompletionStage<Response> get(String key) {
+    return gets.run(() -> ask(new Key.Get(key)));
+  }
+
   /** Applies a command, at most once per idempotency key if the HTTP request has one. */
   CompletionStage<Response> change(RequestParams params, Change<?> command) {
-    return ask(keyed(params, command));
+    Supplier<CompletionStage<Response>> send = () -> ask(keyed(params, command));
+    return switch (command) {
+      case Job.Enqueue job -> enqueues.run(send);
+      case Key.Write write -> writes.run(send);
+      default -> send.get();
+    };
   }
 
   static Change<?> keyed(RequestParams params, Change<?> command) {

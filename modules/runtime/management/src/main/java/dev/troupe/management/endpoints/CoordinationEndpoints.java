@@ -117,7 +117,7 @@ public final class CoordinationEndpoints {
           Endpoint.get(
               Key.Entry.class,
               "/keys/{key}",
-              (endpoints, params) -> endpoints.group.ask(new Key.Get(params.part("key")))),
+              (endpoints, params) -> endpoints.group.get(params.part("key"))),
           Endpoint.deduplicated(
               Endpoint.post(
                   Key.Written.class, "/keys", Writes.class, CoordinationEndpoints::write)),

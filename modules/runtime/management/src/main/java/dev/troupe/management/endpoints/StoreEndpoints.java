@@ -24,11 +24,15 @@ import dev.troupe.replication.store.Store.Unknown;
 import dev.troupe.replication.store.Store.Written;
 import dev.troupe.time.version.VersionVector;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -60,21 +64,25 @@ public final class StoreEndpoints {
               ReadBody.class,
               "/store/{key}?level=one|zone|sloppy|quorum|all&session=SESSION",
               (endpoints, params) ->
-                  params.query("session").isPresent()
-                      ? endpoints.sessions.get(params, params.query("session").get())
-                      : endpoints.get(params.part("key"), params.query("level"))),
+                  endpoints.admit(
+                      params,
+                      () ->
+                          params.query("session").isPresent()
+                              ? endpoints.sessions.get(params, params.query("session").get())
+                              : endpoints.get(params.part("key"), params.query("level")))),
           Endpoint.notIdempotent(
               Endpoint.put(
                   WriteBody.class,
                   "/store/{key}?level=one|zone|sloppy|quorum|all&token=1&session=SESSION",
                   StoreBody.class,
-                  StoreEndpoints::put),
+                  (endpoints, params, form) ->
+                      endpoints.admit(params, () -> endpoints.put(params, form))),
               "Omit the header. A retry may add a sibling with the same value, which a write with the context of a later read replaces"),
           Endpoint.idempotent(
               Endpoint.delete(
                   WriteBody.class,
                   "/store/{key}?context=CONTEXT&level=one|zone|sloppy|quorum|all&token=1&session=SESSION",
-                  StoreEndpoints::delete)));
+                  (endpoints, params) -> endpoints.admit(params, () -> endpoints.delete(params)))));
 
   /** Added to the store's own timeout, so that the store's reply arrives first. */
   private static final Duration GRACE = Duration.ofSeconds(1);
@@ -84,6 +92,7 @@ public final class StoreEndpoints {
   private final NodeContext node;
   private final LocalActor<Store.Command> store;
   private final StoreSessionEndpoints sessions;
+  private final Map<Level, RouteAdmission> admissions = new EnumMap<>(Level.class);
 
   /**
    * @param timeout the store's timeout; empty if this cluster has no store
@@ -95,6 +104,14 @@ public final class StoreEndpoints {
             .local(Store.KEY, "the store")
             .runningIf(timeout.isPresent(), 400, NO_STORE);
     this.sessions = new StoreSessionEndpoints(store);
+    for (Level level : Level.values()) {
+      admissions.put(level, new RouteAdmission(system, node, "store", timeout.orElse(GRACE)));
+    }
+  }
+
+  private CompletionStage<Response> admit(
+      RequestParams params, Supplier<CompletionStage<Response>> route) {
+    return Objects.requireNonNull(admissions.get(level(params.query("level")))).run(route);
   }
 
   /**

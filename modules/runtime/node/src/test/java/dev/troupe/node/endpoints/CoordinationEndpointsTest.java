@@ -15,15 +15,23 @@ import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.CoordinationSettings;
 import dev.troupe.coordination.Requests;
 import dev.troupe.coordination.config.Key;
+import dev.troupe.coordination.jobs.Job;
 import dev.troupe.coordination.lock.Lock;
+import dev.troupe.core.node.Delegated;
+import dev.troupe.core.node.MonotonicClock;
+import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.TestNode;
 import dev.troupe.management.api.Endpoints;
 import dev.troupe.management.api.Json;
+import dev.troupe.management.api.Response;
 import dev.troupe.management.endpoints.CoordinationEndpoints;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -64,6 +72,35 @@ class CoordinationEndpointsTest {
   @SuppressWarnings("unchecked") // the group answers what it was asked
   private static <R> void answer(StateClient.Call<R> call, Function<Ask<?>, Outcome<?>> outcome) {
     call.callback().accept((Outcome<R>) outcome.apply(call.ask()));
+  }
+
+  private record Timed(NodeContext node, MonotonicClock monotonic) implements Delegated {}
+
+  @Test
+  void floodOfEnqueuesGets503WhileOtherRoutesReachTheGroup() {
+    var seconds = new AtomicLong();
+    var timed = new Timed(node, () -> Duration.ofSeconds(seconds.get()).toNanos());
+    var group = kit.createTestProbe(StateClient.Message.class);
+    node.discovery().announce(StateGroup.key(Coordination.GROUP), group.ref());
+    var routes =
+        Endpoints.none()
+            .with(
+                CoordinationEndpoints.ENDPOINTS,
+                new CoordinationEndpoints(kit.system(), timed, Duration.ofSeconds(5), false));
+    byte[] job = "{\"payload\":\"x\"}".getBytes(StandardCharsets.UTF_8);
+    var responses = new ArrayDeque<CompletableFuture<Response>>();
+
+    while (seconds.incrementAndGet() < 8) {
+      for (int i = 0; i < 10; i++) {
+        responses.add(routes.ask("POST", "/jobs/mails", job).toCompletableFuture());
+      }
+      answer(
+          (StateClient.Call<?>) group.receiveMessage(), any -> new Answered<>(new Job.Enqueued(1)));
+      assertThat(responses.remove().join().status()).isEqualTo(200);
+    }
+
+    assertThat(responses.getLast()).isCompletedWithValueMatching(it -> it.status() == 503);
+    assertThat(routes.ask("GET", "/keys/a", new byte[0])).isNotDone();
   }
 
   private String look() {
