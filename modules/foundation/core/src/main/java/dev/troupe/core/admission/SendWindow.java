@@ -35,16 +35,11 @@ public final class SendWindow {
   private final Supplier<UnavailableException> tooLate;
   private final int minSize;
   private final SequencedSet<Request<?>> waiting = new LinkedHashSet<>();
+  private final RoundTrip roundTrip = new RoundTrip();
   private int size;
   private int inFlight;
   private long fastest = Long.MAX_VALUE;
   private boolean isSending;
-
-  private long sampledAt = Long.MIN_VALUE;
-  private long lastSample;
-
-  /** The shorter of the last two round trips, since an outage lengthens only one. */
-  private long latency;
 
   public SendWindow(ActorSystem<?> system, int minSize, Supplier<UnavailableException> tooLate) {
     this.system = system;
@@ -96,11 +91,7 @@ public final class SendWindow {
   private synchronized void answered(long sentAt, long now) {
     long took = now - sentAt;
     fastest = Math.min(fastest, took);
-    if (sentAt >= sampledAt) {
-      latency = Math.min(took, lastSample);
-      lastSample = took;
-      sampledAt = now;
-    }
+    roundTrip.answered(sentAt, now);
 
     if (took > 2 * fastest + MAX_QUEUEING) {
       size = Math.max(minSize, size - 1);
@@ -147,6 +138,7 @@ public final class SendWindow {
    */
   private boolean isFirstTooLate() {
     Request<?> first = waiting.getFirst();
+    long latency = roundTrip.nanos();
     boolean canSendAll = first.timeLeft() > 2 * latency + latency * waiting.size() / size;
     long margin = Math.min(first.timeout.toNanos() / 2, ROUND_TRIPS * latency);
     return !canSendAll && first.timeLeft() <= margin;

@@ -41,6 +41,11 @@ class OverloadTest {
     }
   }
 
+  private void answerAll() {
+    queue.forEach(it -> overload.ended(it.timeout(), it.admittedAt(), true, now));
+    queue.clear();
+  }
+
   @Test
   void lastingOverloadKeepsAQueueOfTwoSeconds() {
     offer(1_000, 30, 10);
@@ -61,6 +66,37 @@ class OverloadTest {
     offer(50, 120, 60);
 
     assertThat(rejected).isZero();
+  }
+
+  @Test
+  void sheddingOutlastsAnEmptyQueueButNotAQuietOne() {
+    offer(1_000, 30, 10);
+    answerAll();
+    arrive(1_000, 10);
+    assertThat(queue).hasSizeLessThan(1_000);
+
+    answerAll();
+    now += SECOND;
+    arrive(1_000, 10);
+    assertThat(queue).hasSize(1_000);
+  }
+
+  @Test
+  void sheddingOutlastsAStallOfTheCallers() {
+    offer(2_000, 10, 3_600);
+    offer(0, 3, 3_600);
+    int before = rejected;
+
+    arrive(100, 3_600);
+
+    assertThat(rejected).isEqualTo(before + 100);
+  }
+
+  @Test
+  void floodFarBeyondAFullQueueIsRejectedBeforeThePeriodEnds() {
+    arrive(100_000, 10);
+
+    assertThat(queue).hasSizeBetween(11_000, 12_000);
   }
 
   @Test

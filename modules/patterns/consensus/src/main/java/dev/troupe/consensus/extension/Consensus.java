@@ -94,7 +94,7 @@ public final class Consensus implements Extension {
       var group = new RaftGroup(system, troupe.node(), name);
       var client =
           RaftGroup.start(system, new StateGroup<>(name, new RecordState<>(initial), codec));
-      machines.put(name, new RecordMachine<>(system, name, group, client, codec));
+      machines.put(name, new RecordMachine<>(group, client, codec));
       kinds.put(name, initial.getClass());
     }
     return (RecordMachine<S>) machines.get(name);

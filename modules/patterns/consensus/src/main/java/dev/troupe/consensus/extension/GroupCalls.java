@@ -1,6 +1,5 @@
 package dev.troupe.consensus.extension;
 
-import dev.troupe.consensus.state.StateClient;
 import dev.troupe.core.admission.Admission;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -15,23 +14,13 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class GroupCalls {
-  /** Reads have no limit of their own. This many hold tens of megabytes. */
-  private static final int MAX_READS = 50_000;
 
   private final Admission admission;
   private final Duration timeout;
 
-  private GroupCalls(ActorSystem<?> system, String group, Duration timeout, int maxOpen) {
+  GroupCalls(ActorSystem<?> system, String group, Duration timeout, int maxOpen) {
     this.admission = new Admission(system, "group " + group, open -> open >= maxOpen);
     this.timeout = timeout;
-  }
-
-  public static GroupCalls changes(ActorSystem<?> system, String group, Duration timeout) {
-    return new GroupCalls(system, group, timeout, StateClient.MAX_WAITING);
-  }
-
-  public static GroupCalls reads(ActorSystem<?> system, String group, Duration timeout) {
-    return new GroupCalls(system, group, timeout, MAX_READS);
   }
 
   /** Like {@link Stages#cancellable}, but under overload it may fail without running the code. */

@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -66,6 +67,10 @@ public final class RaftGroup {
   private static final String VOTERS = "troupe.replicated-log.voters";
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(500);
   private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(2);
+
+  /** Reads have no limit of their own. This many hold tens of megabytes. */
+  private static final int MAX_READS = 50_000;
+
   private static final int MIN_READS_IN_FLIGHT = 64;
   private static final String READ_NOT_SENT =
       "the read timed out behind earlier ones, because the group is overloaded or has no leader";
@@ -76,6 +81,10 @@ public final class RaftGroup {
   private final ReplicatedLogSettings settings;
   private final Peers<Command> members;
   private final SendWindow reads;
+
+  /** A flood expires as fast as it arrived, so a task for each would crowd out the useful work. */
+  private final Executor failures;
+
   private CompletableFuture<Optional<String>> diagnosis = CompletableFuture.completedFuture(null);
 
   public RaftGroup(ActorSystem<?> system, NodeContext node, String name) {
@@ -84,6 +93,7 @@ public final class RaftGroup {
     this.name = name;
     this.members = node.discovery().peers(ReplicatedLog.key(name));
     this.settings = settings(system, name);
+    this.failures = new BatchingExecutor(system.executionContext());
     this.reads = new SendWindow(system, MIN_READS_IN_FLIGHT, this::readNotSent);
     settings.founders().all().forEach(members::find); // starts the lookups
     CoordinatedShutdown.get(system)
@@ -166,10 +176,20 @@ public final class RaftGroup {
         PLUGINS, () -> movable.isNew(incarnation.resultNow()), incarnation, heartbeats, SPARE_LAG);
   }
 
+  /** Creates the admission for one kind of change. */
+  public GroupCalls changes(Duration timeout) {
+    return new GroupCalls(system, name, timeout, StateClient.MAX_WAITING);
+  }
+
+  /** Creates the admission for one kind of read. */
+  public GroupCalls reads(Duration timeout) {
+    return new GroupCalls(system, name, timeout, MAX_READS);
+  }
+
   /** Sends a request. After a timeout, finding the cause takes up to half a second more. */
   public <R> CompletionStage<R> ask(Inbox client, Ask<R> request, Duration timeout) {
     return OpenCalls.of(system)
-        .send(client::add, request, timeout, system.executionContext())
+        .send(client::add, request, timeout, system.executionContext(), failures)
         .thenCompose(
             outcome ->
                 switch (outcome) {

@@ -20,7 +20,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
 /**
@@ -69,19 +68,14 @@ public final class RecordMachine<S extends Record> {
   private final GroupCalls commands;
   private final GroupCalls queries;
 
-  RecordMachine(
-      ActorSystem<?> system,
-      String name,
-      RaftGroup group,
-      ActorRef<StateClient.Message> client,
-      RecordCodec<S> codec) {
+  RecordMachine(RaftGroup group, ActorRef<StateClient.Message> client, RecordCodec<S> codec) {
     this.group = group;
     this.client = new Inbox(client);
     this.codec = codec;
     // Enough for one attempt that times out, and another.
     this.timeout = group.settings().waiting().patience().multipliedBy(2);
-    this.commands = GroupCalls.changes(system, name, timeout);
-    this.queries = GroupCalls.reads(system, name, timeout);
+    this.commands = group.changes(timeout);
+    this.queries = group.reads(timeout);
   }
 
   /**

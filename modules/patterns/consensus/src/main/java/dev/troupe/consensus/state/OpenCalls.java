@@ -49,14 +49,20 @@ public final class OpenCalls {
   /** Returns a stage that never fails, and that completes on the executor. */
   public <R> CompletionStage<Outcome<R>> ask(
       ActorRef<StateClient.Message> client, Ask<R> request, Duration timeout, Executor executor) {
-    return send(client::tell, request, timeout, executor);
+    return send(client::tell, request, timeout, executor, executor);
   }
 
   /**
    * Like {@link #ask}, for a client that is reached another way, such as through its {@link Inbox}.
+   *
+   * @param ifNotDone replaces the executor for {@link Outcome.NotDone}
    */
   public <R> CompletionStage<Outcome<R>> send(
-      Consumer<StateClient.Call<R>> client, Ask<R> request, Duration timeout, Executor executor) {
+      Consumer<StateClient.Call<R>> client,
+      Ask<R> request,
+      Duration timeout,
+      Executor executor,
+      Executor ifNotDone) {
     var outcome = new CompletableFuture<Outcome<R>>();
     long number = numbers.incrementAndGet();
     Runnable giveUp =
@@ -77,12 +83,13 @@ public final class OpenCalls {
             request,
             timeout,
             reply ->
-                executor.execute(
-                    () -> {
-                      timer.cancel();
-                      open.remove(number);
-                      outcome.complete(reply);
-                    })));
+                (reply instanceof Outcome.NotDone ? ifNotDone : executor)
+                    .execute(
+                        () -> {
+                          timer.cancel();
+                          open.remove(number);
+                          outcome.complete(reply);
+                        })));
     return outcome;
   }
 }

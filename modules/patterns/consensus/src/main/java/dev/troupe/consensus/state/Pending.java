@@ -5,6 +5,7 @@ import dev.troupe.consensus.replicatedlog.GroupErrors;
 import dev.troupe.consensus.state.Outcome.NotDone;
 import dev.troupe.consensus.state.Outcome.Unknown;
 import dev.troupe.core.Bytes;
+import dev.troupe.core.admission.RoundTrip;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 

@@ -23,6 +23,7 @@ import dev.troupe.consensus.state.StateKeeper.Arrived;
 import dev.troupe.consensus.state.StateKeeper.Await;
 import dev.troupe.consensus.state.StateKeeper.NotYet;
 import dev.troupe.core.Bytes;
+import dev.troupe.core.admission.RoundTrip;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

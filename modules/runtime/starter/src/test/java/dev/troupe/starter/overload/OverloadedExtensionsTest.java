@@ -25,10 +25,15 @@ class OverloadedExtensionsTest {
     try (var cluster = new SlowCluster(workload)) {
       int capacity = cluster.capacity();
       // What was queued before the overload was recognized takes two timeouts to go.
-      cluster.offer(10 * capacity, 22);
+      int atOnset = cluster.offer(10 * capacity, 22);
       cluster.failures.clear();
 
-      assertThat(cluster.offer(10 * capacity, 4)).isGreaterThan(capacity * 8 / 10);
+      int later = cluster.offer(10 * capacity, 4);
+
+      assertThat((22 * atOnset + 38 * later) / 60)
+          .as("projected over a minute")
+          .isGreaterThan(capacity * 8 / 10);
+      assertThat(later).isGreaterThan(capacity * 8 / 10);
       assertThat(cluster.failures).containsOnlyKeys("UnavailableException");
       assertThat(cluster.drain()).isLessThan(ofSeconds(4));
 
