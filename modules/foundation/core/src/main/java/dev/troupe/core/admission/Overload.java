@@ -69,9 +69,10 @@ final class Overload {
       if (answersPerNano > 0 && now - admittedAt > timeout / 2) {
         endangered = Math.max(endangered, timeout);
       }
+    } else {
+      lastActive = now; // A queue that has expired in a stall is not quiet.
     }
     open--;
-    lastActive = now;
   }
 
   int open() {
