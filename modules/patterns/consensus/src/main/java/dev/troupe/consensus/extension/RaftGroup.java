@@ -178,7 +178,7 @@ public final class RaftGroup {
 
   /** Creates the admission for one kind of change. */
   public GroupCalls changes(Duration timeout) {
-    return new GroupCalls(system, name, timeout, StateClient.MAX_WAITING);
+    return new GroupCalls(system, name, timeout, Inbox.MAX_WAITING);
   }
 
   /** Creates the admission for one kind of read. */

@@ -14,6 +14,9 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class Inbox {
+  /** The maximum number of changes of each {@link QueueClass} that wait in the client. */
+  public static final int MAX_WAITING = Backlog.CAPACITY;
+
   private final ActorRef<StateClient.Message> client;
   private final Deque<StateClient.Call<?>> calls = new ArrayDeque<>();
 

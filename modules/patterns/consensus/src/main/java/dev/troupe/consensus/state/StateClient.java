@@ -50,14 +50,6 @@ import org.apiguardian.api.API;
  */
 public final class StateClient extends AbstractBehavior<StateClient.Message> {
 
-  /**
-   * The maximum number of waiting changes of each {@link QueueClass}.
-   *
-   * @hidden
-   */
-  @API(status = API.Status.INTERNAL)
-  public static final int MAX_WAITING = Backlog.CAPACITY;
-
   private static final String FULL =
       Backlog.CAPACITY + " changes are already pending on this node: retry later";
   private static final Duration PAUSE = Duration.ofMillis(50);
