@@ -114,7 +114,7 @@ class BusyLeaderTest {
       assertNoElection(
           sim,
           () -> {
-            sim.nodes().forEach(it -> it.slowCpu(ofMillis(4)));
+            sim.nodes().forEach(it -> it.slowCpu(ofMillis(5)));
             sim.runFor(ofSeconds(8));
             sim.nodes().forEach(it -> it.slowCpu(Duration.ZERO));
           });

@@ -133,8 +133,8 @@ public record ReplicatedLogSettings(
    *     acknowledged
    * @param drift the fraction by which one member's clock may be slower than another's
    * @param preVote whether an election starts with a pre-vote
-   * @param leaderTimeout how long an elected leader and its quorum wait for each other. It is
-   *     raised to {@code shortest}. No lease relies on it, so members may differ in it
+   * @param leaderTimeout how long the followers wait for an elected leader. It is raised to {@code
+   *     shortest}. No lease relies on it, so members may differ in it
    */
   public record Timing(
       Duration heartbeat,

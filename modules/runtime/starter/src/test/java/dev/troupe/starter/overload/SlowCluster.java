@@ -23,7 +23,6 @@ final class SlowCluster implements AutoCloseable {
       """
       include required(classpath("troupe.conf"))
       troupe { voters = [n1, n2, n3], cluster-journal.nodes = [n1, n2, n3], store.nodes = [n1, n2, n3] }
-      troupe.replicated-log { min-election-timeout = 1500ms, max-election-timeout = 3s }
       """;
 
   final Simulation sim;

@@ -44,7 +44,9 @@ final class Lease {
    * has no lease in the meantime.
    */
   long quorumLostAt() {
-    long timeout = timing.leaderTimeout().toNanos();
+    // A round trip queues on two busy nodes. Waiting longer here delays no successor of a dead
+    // leader.
+    long timeout = 3 * timing.leaderTimeout().toNanos() - 2 * timing.shortest().toNanos();
     long own = Long.MAX_VALUE - timeout;
     long confirmed = replication.confirmed(own);
     if (canReadmit.getAsBoolean()) {
