@@ -3,6 +3,7 @@ package dev.troupe.core.codec;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -55,6 +56,8 @@ public final class Mappers {
   @SuppressWarnings("deprecation") // the builder would lose the settings of a copied factory
   static ObjectMapper forScala(ObjectMapper original) {
     var copy = original.copy();
+    // Each call of the user's code has a new thread, which would allocate its own buffers.
+    copy.getFactory().setRecyclerPool(JsonRecyclerPools.sharedBoundedPool());
     // Users' text is in map keys, and the table of field names rejects many collisions.
     copy.getFactory().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES);
     copy.getFactory()

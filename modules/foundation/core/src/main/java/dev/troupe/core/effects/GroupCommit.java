@@ -31,10 +31,13 @@ import org.apiguardian.api.API;
 public final class GroupCommit<E, S> {
 
   /** A batch ends with the command that reaches this number of events. */
-  public static final int MAX_EVENTS = 64;
+  public static final int MAX_EVENTS = 256;
 
   /** Or this size, so that with a last event of 64 KiB it still fits into one Raft command. */
   private static final int MAX_BYTES = 32 << 10;
+
+  /** What a journal stores beside each event, such as its manifest and its writer. */
+  private static final int ENVELOPE_BYTES = 128;
 
   /**
    * Turns the events of a batch into those that the journal stores. The event handler must replay
@@ -160,7 +163,7 @@ public final class GroupCommit<E, S> {
   /** An event that cannot be serialized ends the batch, which the journal then rejects. */
   public static int size(Serialization serialization, Object event) {
     var encoded = serialization.serialize(event);
-    return encoded.isSuccess() ? encoded.get().length : MAX_BYTES;
+    return encoded.isSuccess() ? encoded.get().length + ENVELOPE_BYTES : MAX_BYTES;
   }
 
   @SuppressWarnings("unchecked") // the write has only the actor's events

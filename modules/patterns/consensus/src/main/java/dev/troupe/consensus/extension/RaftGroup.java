@@ -61,7 +61,7 @@ public final class RaftGroup {
   /** A member's log must be on its own disk, whatever the system's default journal is. */
   static final Plugins PLUGINS = new Plugins("troupe.journal", "troupe.snapshot-store");
 
-  /** See {@link StateMachine#spareLag}. It equals the cluster journal's default. */
+  /** See {@link StateMachine#spareLag}. */
   static final Duration SPARE_LAG = Duration.ofMillis(10);
 
   private static final String VOTERS = "troupe.replicated-log.voters";

@@ -1,6 +1,5 @@
 package dev.troupe.transactions.typedsaga;
 
-import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.runner.Runner;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.typedsaga.ParticipantState.Action;
@@ -38,6 +37,8 @@ final class PendingChanges {
 
   /** For a batch that repeats a function. If overtaken each time, it would never be applied. */
   private static final Duration REPEAT_OVERTAKEN_AFTER = Duration.ofSeconds(1);
+
+  private static final int MAX_BATCH = 64;
 
   private final ActorRef<Message> self;
   private final ParticipantCalls calls;
@@ -107,7 +108,7 @@ final class PendingChanges {
     Runner runner = isRepeating ? repeatedCalls : firstCalls;
     isRepeating = false;
     var changed = new ConcurrentSkipListMap<String, String>();
-    for (int i = 0; i < GroupCommit.MAX_EVENTS && !waiting.isEmpty(); i++) {
+    for (int i = 0; i < MAX_BATCH && !waiting.isEmpty(); i++) {
       call(runner, waiting.remove(), states, changed);
     }
     runner.whenAvailable().thenRun(() -> self.tell(new NextBatch()));
