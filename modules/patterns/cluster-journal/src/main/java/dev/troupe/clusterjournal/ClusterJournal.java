@@ -14,11 +14,13 @@ import dev.troupe.clusterjournal.protocol.Journal.Page;
 import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
 import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.runtime.ChunkClient;
+import dev.troupe.clusterjournal.runtime.ClusterLeadership;
 import dev.troupe.clusterjournal.runtime.ClusterRows;
 import dev.troupe.clusterjournal.runtime.EncodedWrite;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.journal.pekko.JournalPlugin;
+import dev.troupe.journal.rows.Leadership;
 import dev.troupe.journal.rows.RowChanges;
 import dev.troupe.journal.rows.Rows;
 import dev.troupe.journal.rows.WithRows;
@@ -41,6 +43,7 @@ import scala.jdk.javaapi.CollectionConverters;
  * group of their persistence id.
  */
 @Rows.ProvidedBy(ClusterRows.class)
+@Leadership.ProvidedBy(ClusterLeadership.class)
 public final class ClusterJournal extends JournalPlugin {
 
   private static final int MAX_ID_LENGTH = 512;

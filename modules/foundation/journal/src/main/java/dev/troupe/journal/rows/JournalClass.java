@@ -29,4 +29,13 @@ public final class JournalClass {
       return Optional.empty();
     }
   }
+
+  /** Creates the class that an annotation of a plugin names. */
+  static <T> T create(Class<T> type, ActorSystem<?> system) {
+    try {
+      return type.getConstructor(ActorSystem.class).newInstance(system);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("Cannot create " + type.getName(), e);
+    }
+  }
 }

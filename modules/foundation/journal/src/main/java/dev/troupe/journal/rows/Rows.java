@@ -59,14 +59,6 @@ public interface Rows {
   static Optional<Rows> of(ActorSystem<?> system, String plugin) {
     return JournalClass.of(system, plugin)
         .map(it -> it.getAnnotation(ProvidedBy.class))
-        .map(it -> create(it.value(), system));
-  }
-
-  private static Rows create(Class<? extends Rows> type, ActorSystem<?> system) {
-    try {
-      return type.getConstructor(ActorSystem.class).newInstance(system);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("Cannot create " + type.getName(), e);
-    }
+        .map(it -> JournalClass.create(it.value(), system));
   }
 }

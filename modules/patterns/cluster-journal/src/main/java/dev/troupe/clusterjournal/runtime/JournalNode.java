@@ -328,6 +328,7 @@ final class JournalNode {
   private void observed(Status status) {
     usePeers(status.leader().stream(), status.members().all());
     registrar.observed(status);
+    LedGroups.of(context.getSystem()).update(splitter.group(), status, machine.splits());
     RecordedLevels.of(context.getSystem()).update(splitter.group(), status.members());
     status.leader().ifPresent(any -> shared.local().hasLeader(splitter.group()));
     Layout applied = machine.layout();

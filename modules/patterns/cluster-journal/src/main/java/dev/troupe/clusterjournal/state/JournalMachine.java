@@ -11,6 +11,7 @@ import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
 import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
 import dev.troupe.clusterjournal.protocol.RefusedException.Code;
 import dev.troupe.clusterjournal.protocol.RowRequests;
+import dev.troupe.clusterjournal.protocol.Split.Standing;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.StateMachine;
@@ -60,6 +61,11 @@ public final class JournalMachine implements StateMachine {
    */
   public Layout layout() {
     return state.layout.layout().with(state.ownership.receivers());
+  }
+
+  /** Returns the state of the group's splits. Any thread. */
+  public Standing splits() {
+    return state.ownership.standing();
   }
 
   /** Sets the one listener. Any thread. */

@@ -22,6 +22,13 @@ public record CallSettings(Duration timeout, CallLimit limit) {
             : CallLimit.strict(keys.integer(CONCURRENCY, 1, 1_000_000)));
   }
 
+  /** Returns the defaults of a node that makes the calls of this many. A strict limit stays. */
+  CallSettings forNodes(int nodes) {
+    var total =
+        new CallLimit(nodes * AUTO.permits(), nodes * AUTO.maxStragglers(), AUTO.stragglerAfter());
+    return limit.equals(AUTO) ? new CallSettings(timeout, total) : this;
+  }
+
   CallLimit limit(OptionalInt chosen) {
     return chosen.isPresent() ? CallLimit.strict(chosen.getAsInt()) : limit;
   }

@@ -47,7 +47,7 @@ public final class NodeCalls implements StepCalls {
       Placement placement, Function<LateSuccess, CompletionStage<Done>> storeLateSuccess) {
     var system = placement.system();
     this.placement = placement;
-    this.runners = new StepRunners(system);
+    this.runners = new StepRunners(placement);
     this.storeLateSuccess = storeLateSuccess;
     var behavior = CallTracker.create(placement::handOverTo, runners::services);
     this.tracker =

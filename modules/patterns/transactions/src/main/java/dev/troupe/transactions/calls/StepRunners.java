@@ -8,6 +8,7 @@ import dev.troupe.core.runner.Backlog;
 import dev.troupe.core.runner.Call;
 import dev.troupe.core.runner.CallLimit;
 import dev.troupe.core.runner.Runner;
+import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.CallOutcome;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
@@ -41,9 +42,14 @@ final class StepRunners {
   private final Map<String, Service> services = new ConcurrentSkipListMap<>();
   private final Map<StepKey, Runner> steps = new LinkedHashMap<>();
 
-  StepRunners(ActorSystem<?> system) {
-    this.system = system;
-    this.settings = CallSettings.from(system.settings().config());
+  StepRunners(Placement placement) {
+    this.system = placement.system();
+    var config = system.settings().config();
+    int nodes =
+        placement.followedLeadership().isPresent()
+            ? Math.max(1, config.getStringList("troupe.cluster-journal.nodes").size())
+            : 1;
+    this.settings = CallSettings.from(config).forNodes(nodes);
   }
 
   void register(String name, OptionalInt concurrency, NodeCalls.Service code) {

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /**
  * Which host runs which partition. A partition goes to a host only when no other can still run it.
@@ -21,6 +20,9 @@ final class Allocation<H> {
 
   /** Per host, the partitions that it may be running. */
   private final Map<H, Set<Integer>> held = new LinkedHashMap<>();
+
+  /** The host that has last preferred each partition. It outlasts the gap between two leaders. */
+  private final Map<Integer, H> pins = new TreeMap<>();
 
   /**
    * Takes a host's report. It keeps what a former coordinator has assigned to it.
@@ -46,6 +48,12 @@ final class Allocation<H> {
   void remove(H host) {
     revoke(host);
     held.remove(host);
+    pins.values().removeIf(host::equals);
+  }
+
+  /** Exempts a partition from balancing whenever this host can run it. */
+  void pin(int partition, H host) {
+    pins.put(partition, host);
   }
 
   /** Gives the free partitions to these hosts, and revokes those that unbalance them. */
@@ -53,25 +61,41 @@ final class Allocation<H> {
     if (hosts.isEmpty()) {
       return;
     }
-    int movable =
-        partitions - (int) owners.values().stream().filter(it -> !hosts.contains(it)).count();
-    var free = new TreeSet<>(IntStream.range(0, partitions).boxed().toList());
+    var movable = new TreeSet<Integer>();
+    for (int partition = 0; partition < partitions; partition++) {
+      H pinned = pins.get(partition);
+      if (pinned != null && hosts.contains(pinned)) {
+        moveTo(pinned, partition);
+      } else if (ownerOf(partition).map(hosts::contains).orElse(true)) {
+        movable.add(partition);
+      }
+    }
+    var free = new TreeSet<>(movable);
     held.values().forEach(free::removeAll);
     var busiestFirst =
-        hosts.stream().sorted(Comparator.comparing(it -> -ownedBy(it).size())).toList();
+        hosts.stream().sorted(Comparator.comparing(it -> -ownedBy(it, movable).size())).toList();
     for (int i = 0; i < hosts.size(); i++) {
       H host = busiestFirst.get(i);
-      int share = movable / hosts.size() + (i < movable % hosts.size() ? 1 : 0);
-      ownedBy(host).stream().skip(share).forEach(owners::remove);
-      for (int owned = ownedBy(host).size(); owned < share && !free.isEmpty(); owned++) {
+      int share = movable.size() / hosts.size() + (i < movable.size() % hosts.size() ? 1 : 0);
+      ownedBy(host, movable).stream().skip(share).forEach(owners::remove);
+      for (int owned = ownedBy(host, movable).size(); owned < share && !free.isEmpty(); owned++) {
         owners.put(free.first(), host);
         held.get(host).add(free.removeFirst());
       }
     }
   }
 
-  private List<Integer> ownedBy(H host) {
-    return owners.keySet().stream().filter(it -> owners.get(it).equals(host)).toList();
+  private void moveTo(H host, int partition) {
+    if (held.values().stream().noneMatch(it -> it.contains(partition))) {
+      owners.put(partition, host);
+      held.get(host).add(partition);
+    } else if (!host.equals(owners.get(partition))) {
+      owners.remove(partition);
+    }
+  }
+
+  private List<Integer> ownedBy(H host, Set<Integer> among) {
+    return among.stream().filter(it -> host.equals(owners.get(it))).toList();
   }
 
   Optional<H> ownerOf(int partition) {

@@ -187,17 +187,26 @@ final class CoordinatorState {
       eligible.removeAll(starting);
     }
     int count = Collections.max(layout);
+    boolean hasLevel5 = known.hadLevel5() || allHave(FeatureLevel.LEVEL_5, hosts);
+    if (hasLevel5) { // Below it, a shard that moves cannot store that a pivot was not called.
+      eligible.forEach(peer -> peer.report.preferred().forEach(it -> allocation.pin(it, peer)));
+    }
     allocation.balance(count, eligible);
     var owners =
-        IntStream.range(0, count).mapToObj(it -> allocation.ownerOf(it).map(peer -> peer.host));
+        IntStream.range(0, count)
+            .mapToObj(it -> allocation.ownerOf(it).map(peer -> peer.host))
+            .toList();
+    var standbys =
+        eligible.stream().map(it -> it.host).filter(it -> !owners.contains(Optional.of(it)));
     var next =
         new Table(
             layout,
-            owners.toList(),
+            owners,
             isUpgraded(known),
             known.hasAllowedRows() || allHave(FeatureLevel.LEVEL_4, hosts),
             /* hasOnlyThisRelease= */ true,
-            known.hadLevel5() || allHave(FeatureLevel.LEVEL_5, hosts));
+            hasLevel5,
+            standbys.toList());
     if (!next.equals(table)) {
       table = next;
       version++;

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
@@ -70,6 +71,7 @@ final class PartitionHost {
    * @param isStarting whether it should get partitions only if no other host can
    * @param readableLevel the highest that the host's build can read; 0 from version 0.5
    * @param node empty from version 0.5
+   * @param preferred see {@link Partitions.Work#preference}; empty from version 0.5
    */
   record Report(
       ActorRef<Message> host,
@@ -81,10 +83,12 @@ final class PartitionHost {
       int featureLevel,
       boolean isStarting,
       int readableLevel,
-      Optional<NodeId> node)
+      Optional<NodeId> node,
+      List<Integer> preferred)
       implements PartitionCoordinator.Message, Wire {
     Report {
       node = Objects.requireNonNullElse(node, Optional.empty());
+      preferred = Objects.requireNonNullElse(preferred, List.of());
     }
   }
 
@@ -105,11 +109,12 @@ final class PartitionHost {
   private enum Timer implements Control {
     CALENDAR,
     FLUSH,
+    PREFERENCE,
     REMOVAL_MARGIN,
     STARTED
   }
 
-  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration PREFERENCE_INTERVAL = Duration.ofSeconds(1);
   private static final Duration RESTART_BACKOFF = Duration.ofSeconds(2);
   private static final Duration FLUSH_INTERVAL = Duration.ofMillis(100);
   private static final Duration CALENDAR_POLL_INTERVAL = Duration.ofMillis(50);
@@ -132,6 +137,7 @@ final class PartitionHost {
   private CompletableFuture<Done> left;
   private long session;
   private long version;
+  private List<Integer> preferred = List.of();
 
   /**
    * @param toCoordinator sends to the actor that runs once under the name
@@ -171,6 +177,9 @@ final class PartitionHost {
       var self = context.getSelf();
       pause.afterStartup(() -> self.tell(Timer.STARTED));
     }
+    if (work.preference().isPresent()) {
+      timers.startTimerWithFixedDelay(Timer.PREFERENCE, PREFERENCE_INTERVAL);
+    }
     return Behaviors.receive(Message.class)
         .onAnyMessage(this::receive)
         .onSignal(Terminated.class, this::terminated)
@@ -199,6 +208,7 @@ final class PartitionHost {
         }
       }
       case Timer.FLUSH -> flush();
+      case Timer.PREFERENCE -> work.preference().ifPresent(this::updatePreferred);
       case Timer.REMOVAL_MARGIN -> flush();
       case Timer.STARTED -> report();
       case Inbound.MemberChanged(var it) -> downedOrRemoved(it);
@@ -315,7 +325,7 @@ final class PartitionHost {
   private void assign(Assign next) {
     if (coordinator != null && next.session() == session && next.version() > version) {
       if (!next.table().layout().equals(shared.layout())) {
-        stopAll(); // They read it when they start.
+        children.keySet().forEach(this::drain); // They read it when they start.
       }
       version = next.version();
       shared.view = shared.view.with(next.table());
@@ -323,26 +333,27 @@ final class PartitionHost {
     }
   }
 
-  private void stopAll() {
-    stopping.addAll(children.keySet());
-    children.values().forEach(context::stop);
+  private void drain(int partition) {
+    if (stopping.add(partition)) {
+      var self = context.getSelf();
+      var child = children.get(partition);
+      child.tell(work.drain(() -> self.tell(new Drained(child))));
+      timers.startSingleTimer(
+          partition,
+          new Drained(child),
+          left == null ? work.drainTimeout() : Partitions.DRAIN_TIMEOUT);
+    }
   }
 
   private void reset() {
     shared.view = shared.view.withoutTable();
     buffer.clear();
-    stopAll();
+    stopping.addAll(children.keySet());
+    children.values().forEach(context::stop);
   }
 
   private void reconcile() {
-    var self = context.getSelf();
-    children.forEach(
-        (partition, child) -> {
-          if (!isAssigned(partition) && stopping.add(partition)) {
-            child.tell(work.drain(() -> self.tell(new Drained(child))));
-            timers.startSingleTimer(partition, new Drained(child), DRAIN_TIMEOUT);
-          }
-        });
+    children.keySet().stream().filter(it -> !isAssigned(it)).forEach(this::drain);
     assigned().filter(it -> !work.isLazy() && mayRun(it)).forEach(this::child);
     flush();
     if (stopping.isEmpty()) { // One report for all, because each leads to a table for every host.
@@ -355,6 +366,15 @@ final class PartitionHost {
 
   private Stream<Integer> assigned() {
     return IntStream.range(0, shared.view.table().hosts().size()).boxed().filter(this::isAssigned);
+  }
+
+  private void updatePreferred(IntPredicate preference) {
+    var now =
+        IntStream.range(0, shared.view.table().hosts().size()).filter(preference).boxed().toList();
+    if (!now.equals(preferred)) {
+      preferred = now;
+      report();
+    }
   }
 
   private void report() {
@@ -378,7 +398,8 @@ final class PartitionHost {
                   FeatureLevel.NEWEST),
               isStarting(),
               FeatureLevel.NEWEST,
-              Optional.of(shared.node)));
+              Optional.of(shared.node),
+              preferred));
     }
   }
 

@@ -3,12 +3,16 @@ package dev.troupe.transactions.placement;
 import dev.troupe.core.Wire;
 import dev.troupe.core.calendar.ClusterCalendar;
 import dev.troupe.core.node.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -49,6 +53,16 @@ public final class Partitions {
     /** Returns the message on which a partition finishes its work in flight, and then says so. */
     Object drain(Runnable drained);
 
+    /** Returns how long a drain may take on a node that stays. The partition is then stopped. */
+    default Duration drainTimeout() {
+      return DRAIN_TIMEOUT;
+    }
+
+    /** Returns which partitions run best on this node at the moment; empty if nodes are equal. */
+    default Optional<IntPredicate> preference() {
+      return Optional.empty();
+    }
+
     /** Finds the partition of a message to the name, and passes it to {@link #tell}. */
     void route(ActorContext<?> host, Object message);
   }
@@ -69,6 +83,7 @@ public final class Partitions {
    * @param allowsRows whether every host has feature level 4
    * @param hasOnlyThisRelease always true. A host of version 0.5 answers no query otherwise
    * @param hasLevel5 whether every host has feature level 5; false from a coordinator of 0.5
+   * @param standbys the hosts that could run a partition, and have none; empty from version 0.5
    */
   record Table(
       List<Integer> layout,
@@ -76,8 +91,13 @@ public final class Partitions {
       boolean isUpgraded,
       boolean allowsRows,
       boolean hasOnlyThisRelease,
-      boolean hasLevel5) {
-    static final Table NONE = new Table(List.of(), List.of(), false, false, true, false);
+      boolean hasLevel5,
+      List<ActorRef<PartitionHost.Message>> standbys) {
+    static final Table NONE = new Table(List.of(), List.of(), false, false, true, false, List.of());
+
+    Table {
+      standbys = Objects.requireNonNullElse(standbys, List.of());
+    }
 
     Optional<ActorRef<PartitionHost.Message>> hostOf(int partition) {
       return partition < hosts.size() ? hosts.get(partition) : Optional.empty();
@@ -101,6 +121,9 @@ public final class Partitions {
       return new View(Table.NONE, wasUpgraded, hasAllowedRows, hadLevel5);
     }
   }
+
+  /** How long a partition waits for its work in flight before it moves. */
+  public static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
 
   static final String PREFIX = "troupe-partitions-";
 
@@ -171,8 +194,9 @@ public final class Partitions {
   }
 
   List<Address> otherHosts() {
-    return view.table().hosts().stream()
-        .flatMap(Optional::stream)
+    Table table = view.table();
+    return Stream.concat(
+            table.hosts().stream().flatMap(Optional::stream), table.standbys().stream())
         .filter(it -> !it.equals(host))
         .map(it -> it.path().address())
         .toList();

@@ -9,6 +9,7 @@ import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.runner.Pause;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.journal.rows.JournalClass;
+import dev.troupe.journal.rows.Leadership;
 import dev.troupe.pekko.PluginAccess;
 import java.time.Duration;
 import java.util.List;
@@ -62,6 +63,7 @@ public final class Placement {
 
   static final String PREFIX = "troupe-";
   private static final String NAME = "[A-Za-z0-9_-]{1,64}";
+  private static final String SAGA_PLACEMENT = "troupe.saga.placement";
   private static final String JOURNAL = "pekko.persistence.journal.plugin";
 
   /** The plugins whose events only their own node has. */
@@ -76,6 +78,7 @@ public final class Placement {
   private final String journal;
   private final boolean isCluster;
   private final boolean isShared;
+  private final Optional<Leadership> followed;
   private final Map<String, Placed> actors = new ConcurrentSkipListMap<>();
   private final Map<String, Placed> observed = new ConcurrentSkipListMap<>();
   private final Map<String, Boolean> runsOnEachNode = new ConcurrentSkipListMap<>();
@@ -92,6 +95,17 @@ public final class Placement {
         isCluster
             && !journal.isEmpty()
             && JournalClass.of(system, journal).filter(Placement::isLocal).isEmpty();
+    this.followed =
+        switch (config.getString(SAGA_PLACEMENT)) {
+          case "spread" -> Optional.empty();
+          case "leader" -> Leadership.of(system);
+          default -> throw SettingsException.of(config, SAGA_PLACEMENT, "use spread or leader");
+        };
+  }
+
+  /** Returns the leadership that the shards of sagas follow; empty if they are spread. */
+  public Optional<Leadership> followedLeadership() {
+    return followed;
   }
 
   private static boolean isLocal(Class<?> plugin) {

@@ -29,6 +29,9 @@ public interface SagaHost extends NodeContext {
   /** Returns {@code troupe.saga.max-resident-sagas}. */
   int maxResident();
 
+  /** Returns the context of a shard that takes the place of this many. */
+  SagaHost withLimitsOf(int shards);
+
   /** Returns whether the shards send no request and start no wait, as in a restored copy. */
   default boolean isPaused() {
     return Pause.of(placement().system()).isOn();

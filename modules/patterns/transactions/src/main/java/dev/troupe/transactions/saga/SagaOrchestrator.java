@@ -57,7 +57,8 @@ public final class SagaOrchestrator {
             context -> {
               var stored = Behaviors.<Shards.Use>setup(it -> new Shards(node.id(), it));
               var shards = Actors.spawnWatched(context, stored, "shards");
-              shards.tell(new Shards.Use(settings.shards(), homes, context.getSelf()::tell));
+              shards.tell(
+                  new Shards.Use(earlier -> settings.shards(), homes, context.getSelf()::tell));
               return Behaviors.receive(Object.class)
                   .onMessage(
                       Shards.Layout.class,

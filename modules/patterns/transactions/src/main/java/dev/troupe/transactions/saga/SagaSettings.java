@@ -59,6 +59,20 @@ public record SagaSettings(
         keys.integer(PATH + ".snapshot-every", 10, 1_000_000));
   }
 
+  /** Returns the settings of a shard that takes the place of this many. */
+  SagaSettings withLimitsOf(int count) {
+    int maxClients = Math.clamp((long) count * sessions.maxClients(), 1, Integer.MAX_VALUE);
+    return new SagaSettings(
+        homes,
+        shards,
+        count * mostRunning,
+        count * mostEnded,
+        count * mostWaiting,
+        count * mostRecovering,
+        new SessionSettings(sessions.window(), maxClients),
+        snapshotEvery);
+  }
+
   /**
    * Returns the node of a participant.
    *

@@ -38,6 +38,7 @@ import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 import org.apache.pekko.serialization.SerializationExtension;
@@ -122,6 +123,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   private final String client;
   private final RandomGenerator jitter;
   private final ActorRef<Message> self;
+  private final TimerScheduler<Message> scheduler;
   private final Waiters waiters;
   private final ActionRunner actions;
   private final Duration permitTimeout;
@@ -169,6 +171,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     this.client = newClient();
     this.jitter = spec.node().random("saga-" + spec.shard());
     this.self = context.getSelf();
+    this.scheduler = scheduler;
     var wake = new Continue(state -> Effect().none().thenRun(this::maintain));
     this.clock =
         new ShardClock(
@@ -320,16 +323,23 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
       case Routed(var command) -> handleCommand(state, command, Optional.empty());
       case ToShard it -> it.layouts() == layout.size() ? receive(state, it) : Effect().none();
       case Continue(var next) -> next.apply(state);
-      case Drain(var drained) -> {
-        actions.whenDrained(drained);
-        yield run(state, new Input.Drain());
-      }
+      case Drain(var drained) -> drain(state, drained);
       case Offered(var command, var otherwise) ->
           state.knows(command)
               ? handleCommand(state, command, Optional.empty())
               : Effect().none().thenRun(otherwise::run);
       case Handle(var input) -> run(state, input);
     };
+  }
+
+  /**
+   * The timeout queues behind the withdrawn calls, so the shard first stores that they did not run.
+   */
+  private Effect<Wire, SagaState> drain(SagaState state, Runnable drained) {
+    actions.whenDrained(drained);
+    var timeout = new Continue(later -> Effect().none().thenRun(drained::run));
+    return run(state, new Input.Drain())
+        .thenRun(() -> scheduler.startSingleTimer("drain", timeout, Partitions.DRAIN_TIMEOUT));
   }
 
   private Effect<Wire, SagaState> receive(SagaState state, ToShard message) {
@@ -438,7 +448,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   }
 
   /** Nothing is sent before its decision is persisted. */
-  private Effect<Wire, SagaState> run(SagaState state, Input input) {
+  private EffectBuilder<Wire, SagaState> run(SagaState state, Input input) {
     Output output = machineOf(state).handle(input, now());
     return Effect()
         .persist(List.<Wire>copyOf(output.events()))

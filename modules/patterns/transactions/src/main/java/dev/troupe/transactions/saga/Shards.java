@@ -7,6 +7,7 @@ import dev.troupe.core.settings.SettingsException;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -21,8 +22,12 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
  */
 final class Shards extends PersistentActor<Shards.Use, ShardsSet, Shards.Layout> {
 
-  /** Sets the layout for new sagas. Answered when that is persisted. */
-  record Use(int shards, SagaHomes owners, Consumer<Layout> report) {}
+  /**
+   * Sets the layout for new sagas. Answered when that is persisted.
+   *
+   * @param shards returns their number, given the numbers used so far
+   */
+  record Use(ToIntFunction<List<Integer>> shards, SagaHomes owners, Consumer<Layout> report) {}
 
   /**
    * @param all the numbers of shards; the last is the current one
@@ -79,7 +84,9 @@ final class Shards extends PersistentActor<Shards.Use, ShardsSet, Shards.Layout>
             "the lists of owner nodes are %s, with which some sagas would start twice: the lists must begin with %s"
                 .formatted(lists, before.owners()));
       }
-      var next = new ShardsSet(use.shards(), true, lists.size() == 1 ? List.of() : lists);
+      var next =
+          new ShardsSet(
+              use.shards().applyAsInt(before.all()), true, lists.size() == 1 ? List.of() : lists);
       return (before.isAt(next) ? Effect().none() : Effect().persist(next))
           .thenRun(now -> use.report().accept(now));
     };

@@ -3,10 +3,12 @@ package dev.troupe.transactions.saga;
 import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.placement.Partitions;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -48,14 +50,40 @@ public record SpreadOrchestrator(SagaHost host, SagaSettings settings, Definitio
           var owners = new SagaHomes(List.of(List.of(host.id())));
           context
               .getSelf()
-              .tell(new Shards.Use(settings.shards(), owners, it -> report.accept(it.all())));
+              .tell(new Shards.Use(this::shardsAfter, owners, it -> report.accept(it.all())));
           return new Shards(host.id(), context);
         });
   }
 
+  /** A definition keeps several shards, because each request would still have to visit them. */
+  private int shardsAfter(List<Integer> earlier) {
+    boolean mayBeSingle = earlier.isEmpty() || earlier.getLast() == 1;
+    return mayBeSingle && preference().isPresent() ? 1 : settings.shards();
+  }
+
   @Override
   public Behavior<?> partition(int index) {
-    return SagaShard.create(new SagaShard.Spec(host, settings, definitions, index));
+    return SagaShard.create(spec(index));
+  }
+
+  /** A shard that is or was the only one has the limits of all, whatever this node's placement. */
+  private SagaShard.Spec spec(int index) {
+    int shares = index == 0 && host.partitions().layout().contains(1) ? settings.shards() : 1;
+    return new SagaShard.Spec(
+        host.withLimitsOf(shares), settings.withLimitsOf(shares), definitions, index);
+  }
+
+  @Override
+  public Optional<IntPredicate> preference() {
+    return host.placement()
+        .followedLeadership()
+        .map(it -> index -> it.isStableLeaderOf(spec(index).id().id()));
+  }
+
+  /** A shard limits its own wait for calls. Its last writes may have to outlast an election. */
+  @Override
+  public Duration drainTimeout() {
+    return Duration.ofSeconds(20);
   }
 
   @Override

@@ -34,8 +34,8 @@ final class SagaEvents {
       Placement placement, String owner, RequestKey saga) {
     ActorSystem<?> system = placement.system();
     String readJournal = placement.readJournalOfSagas().orElseThrow();
-    int shard =
-        SagaOrchestrator.shard(saga, system.settings().config().getInt("troupe.saga.shards"));
+    int configured = system.settings().config().getInt("troupe.saga.shards");
+    int shard = SagaOrchestrator.shard(saga, placement.partitionCount(owner).orElse(configured));
     return PersistenceQuery.get(system)
         .getReadJournalFor(CurrentEventsByPersistenceIdQuery.class, readJournal)
         .currentEventsByPersistenceId(

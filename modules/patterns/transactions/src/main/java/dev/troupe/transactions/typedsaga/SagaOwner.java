@@ -18,9 +18,6 @@ import dev.troupe.transactions.saga.StepCalls;
 import dev.troupe.transactions.saga.Timers;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -38,10 +35,10 @@ record SagaOwner(
     int maxFailing,
     int maxResident,
     VersionCheck check,
-    Map<Integer, Long> deadLettersByShard,
-    Map<Integer, Long> storedStrandedByShard,
-    Map<Integer, List<ShardSurvey.Version>> versionsByShard)
+    SagaGauges gauges)
     implements Delegated, Discovery, SagaHost {
+
+  private static final int MAX_RESIDENT = 100_000_000;
 
   static SagaOwner of(
       Placement placement,
@@ -51,20 +48,35 @@ record SagaOwner(
       VersionCheck check) {
     var system = placement.system();
     var keys = new Keys(system.settings().config());
+    var failures = FailureReporter.of(system, FailureReporter.Kind.SAGA, definition);
     return new SagaOwner(
         Troupe.get(system).node(),
         new NodeId("saga-" + definition),
         placement,
         partitions,
         calls,
-        FailureReporter.of(system, FailureReporter.Kind.SAGA, definition),
+        failures,
         Timers.bounded(keys.idempotencyTtl("troupe.saga.finished-ttl", Duration.ZERO)),
         keys.integer("troupe.saga.max-failing", 0, 1_000_000),
-        keys.integer("troupe.saga.max-resident-sagas", 2, 100_000_000),
+        keys.integer("troupe.saga.max-resident-sagas", 2, MAX_RESIDENT),
         check,
-        new TreeMap<>(),
-        new TreeMap<>(),
-        new TreeMap<>());
+        new SagaGauges(failures));
+  }
+
+  @Override
+  public SagaHost withLimitsOf(int shards) {
+    return new SagaOwner(
+        node,
+        id,
+        placement,
+        partitions,
+        calls,
+        failures,
+        finishedTtl,
+        shards * maxFailing,
+        Math.clamp((long) shards * maxResident, 2, MAX_RESIDENT),
+        check,
+        gauges);
   }
 
   @Override
@@ -99,47 +111,12 @@ record SagaOwner(
   }
 
   @Override
-  public synchronized void versions(
-      int shard, List<ShardSurvey.Version> counts, long storedStranded) {
-    if (storedStrandedByShard.getOrDefault(shard, 0L) != storedStranded) {
-      storedStrandedByShard.put(shard, storedStranded);
-      measureDeadLetters();
-    }
-    var before = ShardSurvey.Version.sum(versionsByShard.values());
-    versionsByShard.put(shard, counts);
-    var after = ShardSurvey.Version.sum(versionsByShard.values());
-    for (var it : before) {
-      if (after.stream().noneMatch(kept -> kept.version() == it.version())) {
-        measure(new ShardSurvey.Version(it.version(), 0, 0, false));
-      }
-    }
-    after.stream().filter(it -> !before.contains(it)).forEach(this::measure);
-  }
-
-  private void measure(ShardSurvey.Version it) {
-    failures
-        .monitoring()
-        .measure(
-            "saga-version",
-            "definition",
-            failures.name(),
-            "version",
-            it.version(),
-            "unfinished",
-            it.unfinished(),
-            "stranded",
-            it.stranded());
+  public void versions(int shard, List<ShardSurvey.Version> counts, long storedStranded) {
+    gauges.versions(shard, counts, storedStranded);
   }
 
   @Override
-  public synchronized void deadLetters(int shard, long count) {
-    deadLettersByShard.put(shard, count);
-    measureDeadLetters();
-  }
-
-  private void measureDeadLetters() {
-    failures.deadLetters(
-        Stream.concat(deadLettersByShard.values().stream(), storedStrandedByShard.values().stream())
-            .reduce(0L, Long::sum));
+  public void deadLetters(int shard, long count) {
+    gauges.deadLetters(shard, count);
   }
 }

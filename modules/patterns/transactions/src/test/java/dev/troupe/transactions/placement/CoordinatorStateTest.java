@@ -41,7 +41,8 @@ class CoordinatorStateTest {
             featureLevel,
             false,
             readableLevel,
-            Optional.empty()));
+            Optional.empty(),
+            List.of()));
   }
 
   /** Returns the member of each partition; -1 while it moves. */

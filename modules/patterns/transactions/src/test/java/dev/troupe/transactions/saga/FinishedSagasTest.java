@@ -54,6 +54,11 @@ class FinishedSagasTest {
     }
 
     @Override
+    public SagaHost withLimitsOf(int shards) {
+      return this;
+    }
+
+    @Override
     public boolean isRefused() {
       return false;
     }
