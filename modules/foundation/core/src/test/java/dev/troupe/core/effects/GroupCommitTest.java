@@ -118,14 +118,14 @@ class GroupCommitTest {
 
   @Test
   void waitingCommandsShareWritesAndAreAppliedOnceInOrder() {
-    var counter = start("many", Collections.nCopies(150, "add"));
-    assertThat(replies.receiveSeveralMessages(150))
-        .isEqualTo(IntStream.range(0, 150).boxed().toList());
-    assertThat(writes).containsExactly(64, 64, 22);
+    var counter = start("many", Collections.nCopies(600, "add"));
+    assertThat(replies.receiveSeveralMessages(600))
+        .isEqualTo(IntStream.range(0, 600).boxed().toList());
+    assertThat(writes).as("32 KiB with their envelopes").containsExactly(251, 251, 98);
     KIT.stop(counter);
 
     start("many", List.of(GET));
-    replies.expectMessage(150);
+    replies.expectMessage(600);
   }
 
   @Test
