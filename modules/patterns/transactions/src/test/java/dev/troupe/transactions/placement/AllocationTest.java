@@ -59,24 +59,26 @@ class AllocationTest {
     }
   }
 
-  @Test void pinnedPartitionsNeverRunTwiceAndEndUpOnTheirHost() {
-for (int seed = 0; seed < 100; seed++) {
-var random = new Random(seed);
-partitions = IntStream.rangeClosed(0, random.nextInt(4)).boxed().toList();
-hosts.clear();
-hosts.add(new Host());
-replaceCoordinator();
-for (int step = 0; step < 300; step++) {
-allocation.pin(random.nextInt(partitions.size()), hosts.get(random.nextInt(hosts.size())));
-step(random);
-assertThat(running()).as("seed %d", seed).hasSameSizeAs(Set.copyOf(running()));
-}
-partitions.forEach(it -> allocation.pin(it, hosts.getLast()));
-IntStream.range(0, 4).forEach(round -> settle());
-assertThat(hosts.getLast().running).as("seed %d", seed).isEqualTo(Set.copyOf(partitions));
-}}
+  @Test
+  void pinnedPartitionsNeverRunTwiceAndEndUpOnTheirHost() {
+    for (int seed = 0; seed < 100; seed++) {
+      var random = new Random(seed);
+      partitions = IntStream.rangeClosed(0, random.nextInt(4)).boxed().toList();
+      hosts.clear();
+      hosts.add(new Host());
+      replaceCoordinator();
+      for (int step = 0; step < 300; step++) {
+        allocation.pin(random.nextInt(partitions.size()), hosts.get(random.nextInt(hosts.size())));
+        step(random);
+        assertThat(running()).as("seed %d", seed).hasSameSizeAs(Set.copyOf(running()));
+      }
+      partitions.forEach(it -> allocation.pin(it, hosts.getLast()));
+      IntStream.range(0, 4).forEach(round -> settle());
+      assertThat(hosts.getLast().running).as("seed %d", seed).isEqualTo(Set.copyOf(partitions));
+    }
+  }
 
-private void step(Random random) {
+  private void step(Random random) {
     Host host = hosts.get(random.nextInt(hosts.size()));
     switch (random.nextInt(25)) {
       case 0 -> {

@@ -1,88 +1,87 @@
 package dev.troupe.starter.sagas;
 
-import static java.time.Duration.ofSeconds;
-import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofMinutes;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static dev.troupe.transactions.saga.SagaStatus.COMPLETED;
-import static dev.troupe.transactions.saga.SagaStatus.COMPENSATED;
-import java.time.Duration;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.Random;
-import java.util.UUID;
-import java.util.stream.IntStream;
-import java.util.function.IntFunction;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.pattern.Patterns;
-import org.apache.pekko.stream.javadsl.Source;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import dev.troupe.core.extension.RejectedException;
-import dev.troupe.core.node.NodeId;
-import dev.troupe.simulation.Simulation;
-import dev.troupe.simulation.junit.SimulationTest;
-import dev.troupe.simulation.network.Latency;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.clusterjournal.JournalAdmin;
+import dev.troupe.clusterjournal.JournalStatus;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Sagas;
-import dev.troupe.transactions.saga.Saga;
-import dev.troupe.clusterjournal.JournalAdmin;
-import dev.troupe.clusterjournal.JournalStatus;
-import dev.troupe.clusterjournal.runtime.JournalRuntime;
-import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
-import dev.troupe.clusterjournal.protocol.Slices;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The budget of a saga of three steps on three nodes, as counts in the simulation. */
-@Tag("slow") @Tag("sweep")
+@Tag("slow")
+@Tag("sweep")
 class ClusterSagaCostTest {
-private static final int CLIENTS = 64;
-private static final double SAMPLE = 2_000;
+  private static final int CLIENTS = 64;
+  private static final double SAMPLE = 2_000;
 
-private int started;
-private int completed;
-private int messages;
-private int fsyncs;
+  private int started;
+  private int completed;
+  private int messages;
+  private int fsyncs;
 
-private static Sagas<Integer> sagas(ActorSystem<?> system) {
-var flow = new SagaFlow<>("order", 1, Integer.class);
-for (String step : List.of("reserve", "charge", "ship")) { flow.run(step, it -> CompletableFuture.completedStage(step)).leavingNothing(); }
-return Transactions.get(system).sagas(flow);
+  private static Sagas<Integer> sagas(ActorSystem<?> system) {
+    var flow = new SagaFlow<>("order", 1, Integer.class);
+    for (String step : List.of("reserve", "charge", "ship")) {
+      flow.run(step, it -> CompletableFuture.completedStage(step)).leavingNothing();
+    }
+    return Transactions.get(system).sagas(flow);
+  }
+
+  private void runClient(Sagas<Integer> sagas) {
+    if (started < SAMPLE) {
+      sagas
+          .run(new UUID(0, started++).toString(), 0, ofMinutes(1))
+          .thenAccept(
+              saga -> {
+                completed += saga.status() == COMPLETED ? 1 : 0;
+                runClient(sagas);
+              });
+    }
+  }
+
+  private static long entries(Shop shop) {
+    return shop.await(it -> JournalAdmin.get(it).status()).groups().stream()
+        .mapToLong(JournalStatus.Group::commit)
+        .sum();
+  }
+
+  @Test
+  void sagasOnTheLeaderShareTheirMessagesEntriesAndFsyncs() {
+    try (var shop = new Shop(1, 3, Payments.LEADER + "shop.closed = on")) {
+      shop.sim.nodes().forEach(it -> it.call("host", ClusterSagaCostTest::sagas));
+      shop.sim.runFor(ofSeconds(15));
+      long before = entries(shop);
+      shop.sim
+          .trace()
+          .listen(
+              it -> {
+                messages += it.kind().equals("arrived") ? 1 : 0;
+                fsyncs += it.kind().equals("disk") && it.what().startsWith("force") ? 1 : 0;
+              });
+      for (int client = 0; client < CLIENTS; client++) {
+        shop.sim.nodes().get(client % 3).call("client", it -> runClient(sagas(it)));
+      }
+      shop.sim
+          .eventually(ofMinutes(1), "all sagas", () -> completed == SAMPLE)
+          .trace()
+          .listen(null);
+
+      assertThat(messages / SAMPLE).as("remote messages").isPositive().isLessThanOrEqualTo(2);
+      assertThat(fsyncs / SAMPLE).as("fsyncs").isPositive().isLessThanOrEqualTo(0.6);
+      assertThat((entries(shop) - before) / SAMPLE)
+          .as("entries")
+          .isPositive()
+          .isLessThanOrEqualTo(0.25);
+    }
+  }
 }
-
-private void runClient(Sagas<Integer> sagas) {
-if (started < SAMPLE) {
-sagas.run(new UUID(0, started++).toString(), 0, ofMinutes(1)).thenAccept(saga -> {
-completed += saga.status() == COMPLETED ? 1 : 0;
-runClient(sagas);
-});
-}}
-
-private static long entries(Shop shop) {
-return shop.await(it -> JournalAdmin.get(it).status()).groups().stream().mapToLong(JournalStatus.Group::commit).sum();
-}
-
-@Test void sagasOnTheLeaderShareTheirMessagesEntriesAndFsyncs() {
-try (var shop = new Shop(1, 3, Payments.LEADER + "shop.closed = on")) {
-shop.sim.nodes().forEach(it -> it.call("host", ClusterSagaCostTest::sagas));
-shop.sim.runFor(ofSeconds(15));
-long before = entries(shop);
-shop.sim.trace().listen(it -> {
-messages += it.kind().equals("arrived") ? 1 : 0;
-fsyncs += it.kind().equals("disk") && it.what().startsWith("force") ? 1 : 0;
-});
-for (int client = 0; client < CLIENTS; client++) { shop.sim.nodes().get(client % 3).call("client", it -> runClient(sagas(it))); }
-shop.sim.eventually(ofMinutes(1), "all sagas", () -> completed == SAMPLE).trace().listen(null);
-
-assertThat(messages / SAMPLE).as("remote messages").isPositive().isLessThanOrEqualTo(2);
-assertThat(fsyncs / SAMPLE).as("fsyncs").isPositive().isLessThanOrEqualTo(0.6);
-assertThat((entries(shop) - before) / SAMPLE).as("entries").isPositive().isLessThanOrEqualTo(0.25);
-}}}
