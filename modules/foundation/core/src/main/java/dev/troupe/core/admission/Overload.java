@@ -84,7 +84,8 @@ final class Overload {
       // A quarter more, because clients that await their answers send about as much as they get.
       if (arrived > 1.25 * answered) {
         shedUpTo = Math.max(shedUpTo, endangered);
-      } else if (arrived > 0) { // Otherwise the callers may only be stalled.
+      } else if (arrived > 0
+          && arrived <= answered) { // Without arrivals, the callers may be stalled.
         shedUpTo = 0;
       }
       fullAt = shedUpTo == 0 ? Integer.MAX_VALUE : fullAt;

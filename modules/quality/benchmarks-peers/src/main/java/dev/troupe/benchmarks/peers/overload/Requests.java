@@ -7,6 +7,7 @@ import dev.troupe.consensus.extension.RecordMachine;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.core.Wire;
 import dev.troupe.replication.Replication;
+import dev.troupe.resilience.Resilience;
 import dev.troupe.transactions.Transactions;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
@@ -89,13 +90,17 @@ final class Requests {
         var store = Replication.get(system).store("values", String.class);
         yield () -> store.update(anyKey(STORE_KEYS), siblings -> VALUE);
       }
-      case "entities" -> {
+      case "entities", "guarded-entities" -> {
         var sharding = ClusterSharding.get(system);
         sharding.init(Entity.of(Ledger.KEY, it -> new Ledger(it.getEntityId())));
-        yield () ->
-            sharding
-                .entityRefFor(Ledger.KEY, anyKey(KEYS))
-                .<Count>ask(replyTo -> new Append(VALUE, replyTo), OpenLoop.TIMEOUT);
+        Supplier<CompletionStage<Count>> ask =
+            () ->
+                sharding
+                    .entityRefFor(Ledger.KEY, anyKey(KEYS))
+                    .<Count>ask(replyTo -> new Append(VALUE, replyTo), OpenLoop.TIMEOUT);
+        yield workload.equals("entities")
+            ? ask::get
+            : () -> Resilience.get(system).call("ledger", OpenLoop.TIMEOUT, any -> ask.get());
       }
       default -> throw new IllegalArgumentException("unknown workload: " + workload);
     };
