@@ -566,6 +566,12 @@ class DroppedStagesTest {
               .thenCompose(cents -> cents > 0 ? completedStage(Done.done()) : backup);
         });
     flow.step(
+        "holders",
+        it -> {
+          var fees = Stream.of(1, 2).map(any -> Optional.of(overdraw())).toList();
+          assertThatThrownBy(() -> joinAll(fees.stream().map(Optional::orElseThrow).toList()));
+        });
+    flow.step(
         "stream",
         it -> {
           var fees = Stream.of(1, 2).map(any -> overdraw()).toList();
@@ -594,11 +600,16 @@ class DroppedStagesTest {
     "OptionalMapUnusedValue"
   }) // That mistake is the subject.
   void eachWayOfDroppingFailsItsStep(int way) {
+    Supplier<CompletionStage<Done>> bridged =
+        new Supplier<>() {
+          @Override
+          public CompletionStage<Done> get() {
+            return overdraw();
+          }
+        };
     List<Runnable> ways =
         List.of(
-            () -> {
-              var unused = overdraw();
-            },
+            () -> bridged.get(),
             () -> {
               var debit = overdraw();
               debit.thenRun(() -> calls.add("paid"));

@@ -57,11 +57,16 @@ record Callers(List<StackFrame> stack) {
         if (method.returned().isEmpty()) {
           return scanner.isStage(callee.returned()); // a method reference for a void function
         }
-      } else if (method.returned().isEmpty()
-          || (scanner.isStage(callee.returned()) && !scanner.isStage(method.returned()))) {
-        return scanner.isStage(callee.returned()) && scanner.usesNoStage(method);
+      } else if (!mayReturnStage(scanner, method, callee)) {
+        return false;
       }
     }
     return false;
+  }
+
+  /** A proxy, or the bridge method of a generic interface, passes a stage on as an object. */
+  private static boolean mayReturnStage(StageScanner scanner, Method method, Method callee) {
+    boolean delegates = !scanner.isStage(callee.returned()) || method.name().equals(callee.name());
+    return scanner.isStage(method.returned()) || (delegates && !method.returned().isEmpty());
   }
 }

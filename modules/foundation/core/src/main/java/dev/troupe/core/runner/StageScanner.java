@@ -75,14 +75,6 @@ final class StageScanner {
                     && !callee.owner().endsWith("Map"));
   }
 
-  /** Returns whether a method and its lambdas neither call a stage nor pass one on. */
-  boolean usesNoStage(Method method) {
-    var unused = findIn(method);
-    return !method.returned().equals("java/lang/Object")
-        && !called.isEmpty()
-        && called.stream().noneMatch(it -> isStage(it.owner()) || endsChain(it));
-  }
-
   Optional<ClassFile> file(String name) {
     return files.computeIfAbsent(
         name, it -> Callbacks.call(() -> read(it), unreadable -> Optional.empty()));
