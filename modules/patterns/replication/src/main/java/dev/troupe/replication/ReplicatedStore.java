@@ -161,7 +161,7 @@ public final class ReplicatedStore<V> {
 
   /** Reads a key, and replaces its values with the function's result. It is not atomic. */
   public CompletionStage<Done> update(String key, Function<List<V>, V> merge) {
-    return node.calls.run(
+    return node.updates.run(
         level,
         () ->
             read(key)

@@ -44,6 +44,9 @@ public final class Replication implements Extension {
   private final Deadline startup;
   final StoreCalls calls;
 
+  /** Apart from the other calls, because their time includes that of the application's function. */
+  final StoreCalls updates;
+
   private Replication(ActorSystem<?> system) {
     var troupe = Troupe.get(system);
     var given = system.settings().config();
@@ -67,6 +70,7 @@ public final class Replication implements Extension {
     this.system = system;
     this.store = troupe.spawnEssential(behavior, PersistentActor.NODE_LOCAL + "store");
     this.ring = settings.ring();
+    this.updates = new StoreCalls(system, settings);
     this.calls = new StoreCalls(system, settings);
     this.timeout = settings.timeout().multipliedBy(2); // the coordinator's own comes first
     this.startup = Deadline.in(system, Duration.ofSeconds(10));

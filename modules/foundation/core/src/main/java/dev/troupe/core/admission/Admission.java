@@ -36,6 +36,7 @@ public final class Admission {
     }
   }
 
+  private static final int MIN_OPEN = 64;
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
 
   private final ActorSystem<?> system;
@@ -56,9 +57,23 @@ public final class Admission {
     this(system, Troupe.get(system).node().monotonic(), server, isQueueFull);
   }
 
+  /** For one of several queues, which always admits this many open requests instead of 64. */
+  public Admission(ActorSystem<?> system, String server, IntPredicate isQueueFull, int minOpen) {
+    this(system, Troupe.get(system).node().monotonic(), server, isQueueFull, minOpen);
+  }
+
   /** For a node that may not use the {@link Troupe} extension. */
   public Admission(
       ActorSystem<?> system, MonotonicClock clock, String server, IntPredicate isQueueFull) {
+    this(system, clock, server, isQueueFull, MIN_OPEN);
+  }
+
+  private Admission(
+      ActorSystem<?> system,
+      MonotonicClock clock,
+      String server,
+      IntPredicate isQueueFull,
+      int minOpen) {
     this.system = system;
     this.server = server;
     this.rejection =
@@ -66,7 +81,7 @@ public final class Admission {
             .formatted(server);
     this.isQueueFull = isQueueFull;
     this.clock = clock;
-    this.overload = new Overload(clock.nanos());
+    this.overload = new Overload(minOpen, clock.nanos());
   }
 
   /**

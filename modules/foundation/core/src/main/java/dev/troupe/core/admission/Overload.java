@@ -11,9 +11,9 @@ import java.time.Duration;
 final class Overload {
   private static final long PERIOD = Duration.ofSeconds(1).toNanos();
   private static final long MAX_WAIT = Duration.ofSeconds(2).toNanos();
-  private static final int MIN_OPEN = 8;
   private static final long QUIET = Duration.ofMillis(250).toNanos();
 
+  private final int minOpen;
   private long periodStart;
   private long lastActive;
   private int arrived;
@@ -30,7 +30,8 @@ final class Overload {
   /** The open requests with which the queue became full in this overload. */
   private int fullAt = Integer.MAX_VALUE;
 
-  Overload(long now) {
+  Overload(int minOpen, long now) {
+    this.minOpen = minOpen;
     this.periodStart = now;
   }
 
@@ -47,14 +48,14 @@ final class Overload {
     if (isQueueFull) {
       endangered = Long.MAX_VALUE;
       fullAt = Math.min(fullAt, open);
-      if (open - fullAt >= Math.max(MIN_OPEN, fullAt / 8)) {
+      if (open - fullAt >= Math.max(minOpen, fullAt / 8)) {
         return false; // The queue cannot even reject requests as fast as they arrive.
       }
     }
 
     // A full queue would also reject the requests of those who share it.
     double capacity = Math.min(fullAt / 2.0, answersPerNano * Math.min(MAX_WAIT, timeout / 3));
-    if (timeout <= shedUpTo && open >= Math.max(MIN_OPEN, capacity)) {
+    if (timeout <= shedUpTo && open >= Math.max(minOpen, capacity)) {
       return false;
     }
     open++;

@@ -50,12 +50,13 @@ public final class SendWindow {
   }
 
   /** Returns whether a request would be sent at once. */
-  public synchronized boolean hasRoom() {
+  private boolean hasRoom() {
     return waiting.isEmpty() && inFlight < size;
   }
 
-  public synchronized int inFlight() {
-    return inFlight;
+  /** Returns how many requests may be in flight now. */
+  public synchronized int size() {
+    return size;
   }
 
   /**

@@ -14,6 +14,10 @@ import org.apiguardian.api.API;
 public record Backlog(int waiting, int open, Duration callTime) {
   public static final Backlog NONE = new Backlog(0, 0, Duration.ZERO);
 
+  /** A caller that waits less wants a quick answer if there is one, and the item stored anyway. */
+  private static final Duration MIN_PATIENCE = Duration.ofSeconds(5);
+
+  private static final Duration MARGIN = Duration.ofMillis(500);
   private static final Duration TOLERATED_WAIT = Duration.ofSeconds(1);
 
   /**
@@ -21,7 +25,11 @@ public record Backlog(int waiting, int open, Duration callTime) {
    * time.
    */
   public static boolean makeLate(List<Backlog> steps, Duration time) {
-    Duration spare = time.dividedBy(10).multipliedBy(9);
+    if (time.compareTo(MIN_PATIENCE) <= 0) {
+      return false;
+    }
+
+    Duration spare = time.minus(MARGIN);
     Duration wait = Duration.ZERO;
     int ahead = 0;
     for (Backlog step : steps) {

@@ -12,7 +12,7 @@ class OverloadTest {
 
   private record Request(long timeout, long admittedAt) {}
 
-  private final Overload overload = new Overload(0);
+  private final Overload overload = new Overload(8, 0);
   private final Deque<Request> queue = new ArrayDeque<>();
   private long now;
   private int rejected;

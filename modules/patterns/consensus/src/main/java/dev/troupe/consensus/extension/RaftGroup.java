@@ -73,7 +73,7 @@ public final class RaftGroup {
 
   private static final int MIN_READS_IN_FLIGHT = 64;
   private static final String READ_NOT_SENT =
-      "the read timed out behind earlier ones, because the group is overloaded or has no leader";
+      "the read waited too long behind earlier ones, because the group is overloaded or has no leader";
 
   private final ActorSystem<?> system;
   private final NodeContext node;

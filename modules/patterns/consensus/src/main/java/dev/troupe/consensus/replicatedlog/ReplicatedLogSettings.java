@@ -118,6 +118,7 @@ public record ReplicatedLogSettings(
   private static final String PATH = "troupe.replicated-log";
   private static final Duration MILLISECOND = Duration.ofMillis(1);
   private static final int GIBIBYTE = 1 << 30;
+  private static final Duration USUAL_LEADER_TIMEOUT = Duration.ofMillis(1500);
   private static final List<Duration> DEFAULT_ELECTION_TIMEOUTS =
       List.of(Duration.ofMillis(400), Duration.ofMillis(800));
 
@@ -346,7 +347,7 @@ public record ReplicatedLogSettings(
         lease,
         drift,
         keys.flag(PATH + ".pre-vote"),
-        isTuned ? shortest : leaderTimeout);
+        isTuned && leaderTimeout.equals(USUAL_LEADER_TIMEOUT) ? shortest : leaderTimeout);
   }
 
   private static Pipeline pipeline(Keys keys, FrameLimit frame) {

@@ -58,6 +58,7 @@ public final class Sagas<T> {
   private final String name;
   private final Placement placement;
   private final SagaStarts<T> starts;
+  private final ShardQueues queues;
   private final SagaRepairs repairs;
 
   Sagas(
@@ -69,6 +70,7 @@ public final class Sagas<T> {
     this.name = name;
     this.placement = placement;
     this.starts = new SagaStarts<>(placement, name, json, version);
+    this.queues = ShardQueues.of(name, placement);
     this.repairs = repairs;
   }
 
@@ -197,9 +199,7 @@ public final class Sagas<T> {
    */
   public CompletionStage<Optional<Saga.Standing>> find(String key) {
     return StageTracker.droppable(
-        call(
-            actor ->
-                ShardQueues.of(name, placement).read(actor, id(key), it -> find(it, id(key)))));
+        call(actor -> queues.read(actor, id(key), it -> find(it, id(key)))));
   }
 
   static CompletionStage<Optional<Saga.Standing>> find(Resender actor, RequestKey id) {
@@ -254,7 +254,7 @@ public final class Sagas<T> {
         key,
         actor -> {
           var sender = sender(actor, key, signal, value, id);
-          return sender.inTurn(sender::send);
+          return sender.inTurn(() -> queues.afterStart(id(key)).thenCompose(done -> sender.send()));
         });
   }
 
@@ -284,20 +284,22 @@ public final class Sagas<T> {
    */
   public CompletionStage<Boolean> cancel(String key, String reason) {
     return call(
-        actor -> {
-          var id = id(key);
-          String text = Texts.cut("" + reason, Saga.LONGEST_REASON);
-          var firstAttempt = Deadline.in(placement.system(), Resender.INTERVAL);
-          return actor
-              .<Intervention.Reply>ask(
-                  it -> new Intervention.Cancel(id, text, it),
-                  Resender.TIMEOUT,
-                  () ->
-                      unknown(
-                          key,
-                          "may have received its cancellation: its orchestrator did not reply in time"))
-              .thenApply(it -> isCancelled(key, it.verdict(), firstAttempt.hasPassed()));
-        });
+        actor -> queues.afterStart(id(key)).thenCompose(done -> cancel(actor, key, reason)));
+  }
+
+  private CompletionStage<Boolean> cancel(Resender actor, String key, String reason) {
+    var id = id(key);
+    String text = Texts.cut("" + reason, Saga.LONGEST_REASON);
+    var firstAttempt = Deadline.in(placement.system(), Resender.INTERVAL);
+    return actor
+        .<Intervention.Reply>ask(
+            it -> new Intervention.Cancel(id, text, it),
+            Resender.TIMEOUT,
+            () ->
+                unknown(
+                    key,
+                    "may have received its cancellation: its orchestrator did not reply in time"))
+        .thenApply(it -> isCancelled(key, it.verdict(), firstAttempt.hasPassed()));
   }
 
   private boolean isCancelled(String key, Intervention.Verdict verdict, boolean wasResent) {

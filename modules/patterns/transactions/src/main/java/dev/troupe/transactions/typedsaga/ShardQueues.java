@@ -6,19 +6,19 @@ import dev.troupe.core.admission.SendWindow;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.settings.Keys;
-import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.SagaOrchestrator;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 import org.apache.pekko.Done;
 
 /**
@@ -42,6 +42,8 @@ final class ShardQueues {
   private final int limit;
   private final int configuredShards;
   private final AtomicInteger pendingStarts = new AtomicInteger();
+  private final AtomicInteger pendingRuns = new AtomicInteger();
+  private final Map<String, CompletableFuture<Done>> unsent = new ConcurrentSkipListMap<>();
   private final Map<String, Lane> lanes = new ConcurrentSkipListMap<>();
 
   /** For the starts that are answered with their saga's outcome. None waits for room here. */
@@ -67,8 +69,14 @@ final class ShardQueues {
   /** Returns whether a start may stay unanswered until its saga has finished. */
   boolean mayAwait() {
     return pendingStarts.get() < limit
-        && runs.window().hasRoom()
-        && runs.window().inFlight() < limit / 10;
+        && pendingRuns.get() < Math.min(runs.window().size(), limit / 10);
+  }
+
+  /**
+   * Completes once no start of this saga waits here, so that a later request does not overtake it.
+   */
+  CompletionStage<Done> afterStart(RequestKey id) {
+    return unsent.getOrDefault(id.client(), CompletableFuture.completedFuture(Done.done()));
   }
 
   /**
@@ -80,18 +88,15 @@ final class ShardQueues {
       Resender actor,
       RequestKey id,
       SagaStarts.Request<?> request,
-      Supplier<CompletionStage<Function<Resender, CompletionStage<R>>>> prepare) {
-    Lane lane = request.awaits() ? runs : laneOf("start", id, open -> pendingStarts.get() >= limit);
-    Deadline deadline = request.deadline();
-    Supplier<CompletionStage<R>> queued =
-        () ->
-            counted(
-                actor,
-                lane,
-                () ->
-                    prepare.get().thenCompose(send -> inTurn(actor, lane, deadline.left(), send)));
-    // How long a whole saga takes says nothing about the load.
-    return request.awaits() ? queued.get() : lane.admission().run(request.timeout(), queued::get);
+      Callable<CompletionStage<Function<Resender, CompletionStage<R>>>> prepare) {
+    if (request
+        .awaits()) { // It needs no admission: how long a whole saga takes says nothing about the
+                     // load.
+      return enqueue(actor, id, request, runs, prepare);
+    }
+    Lane lane = laneOf("start", id, this::isFull);
+    return lane.admission()
+        .run(request.timeout(), () -> enqueue(actor, id, request, lane, prepare));
   }
 
   /** Sends a read in its turn, or fails with {@link UnavailableException}. */
@@ -99,7 +104,9 @@ final class ShardQueues {
       Resender actor, RequestKey id, Function<Resender, CompletionStage<R>> send) {
     Lane lane = laneOf("read", id, open -> open >= MAX_READS);
     return lane.admission()
-        .run(Resender.TIMEOUT, () -> inTurn(actor, lane, Resender.TIMEOUT, send));
+        .run(
+            Resender.TIMEOUT,
+            () -> afterStart(id).thenCompose(done -> inTurn(actor, lane, Resender.TIMEOUT, send)));
   }
 
   private static <R> CompletionStage<R> inTurn(
@@ -107,19 +114,58 @@ final class ShardQueues {
     return lane.window().send(timeout, actor.call(), () -> send.apply(actor.among(lane.resends())));
   }
 
-  /** If other shards have used up the limit, one that has few starts still gets them. */
-  private <R> CompletionStage<R> counted(
-      Resender actor, Lane lane, Callable<CompletionStage<R>> start) {
-    if (pendingStarts.get() >= limit && lane.admission().open() > limit / 100) {
+  private <R> CompletionStage<R> enqueue(
+      Resender actor,
+      RequestKey id,
+      SagaStarts.Request<?> request,
+      Lane lane,
+      Callable<CompletionStage<Function<Resender, CompletionStage<R>>>> prepare) {
+    if (isFull(lane.admission().open())) {
       return CompletableFuture.failedStage(
           lane.admission().reject("this node has reached " + LIMIT + " = " + limit));
     }
 
-    pendingStarts.incrementAndGet();
-    var ended = new CompletableFuture<Done>();
-    var unused = ended.thenRun(pendingStarts::decrementAndGet);
-    var unusedCancellation = actor.call().handle((reply, failure) -> ended.complete(Done.done()));
-    return Callbacks.stage(start).whenComplete((reply, failure) -> ended.complete(Done.done()));
+    var sent = new CompletableFuture<Done>();
+    unsent.putIfAbsent(id.client(), sent);
+    Runnable release =
+        count(
+            request.awaits(),
+            () -> {
+              unsent.remove(id.client(), sent);
+              sent.complete(Done.done());
+            });
+    var unused = actor.call().whenComplete((reply, failure) -> release.run());
+    return Callbacks.stage(prepare)
+        .thenCompose(
+            send ->
+                inTurn(
+                    actor,
+                    lane,
+                    request.deadline().left(),
+                    send.andThen(
+                        reply -> {
+                          sent.complete(Done.done());
+                          return reply;
+                        })))
+        .whenComplete((reply, failure) -> release.run());
+  }
+
+  /** If other shards have used up the limit, one that has few starts still gets them. */
+  private boolean isFull(int openInLane) {
+    return pendingStarts.get() >= limit && openInLane > limit / 100;
+  }
+
+  /** Counts a pending start, and returns the action that ends it. Only its first call counts. */
+  private Runnable count(boolean isRun, Runnable onEnd) {
+    var counters = isRun ? List.of(pendingStarts, pendingRuns) : List.of(pendingStarts);
+    counters.forEach(AtomicInteger::incrementAndGet);
+    var hasEnded = new AtomicBoolean();
+    return () -> {
+      if (!hasEnded.getAndSet(true)) {
+        counters.forEach(AtomicInteger::decrementAndGet);
+        onEnd.run();
+      }
+    };
   }
 
   private Lane laneOf(String kind, RequestKey id, IntPredicate isFull) {
@@ -132,7 +178,8 @@ final class ShardQueues {
   }
 
   private Lane newLane(int minInFlight, IntPredicate isFull, Resends resends) {
-    var admission = new Admission(placement.system(), "saga " + definition, isFull);
+    var admission =
+        new Admission(placement.system(), "saga " + definition, isFull, 2 * minInFlight);
     var window =
         new SendWindow(
             placement.system(),

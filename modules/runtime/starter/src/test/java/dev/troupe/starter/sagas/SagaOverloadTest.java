@@ -11,6 +11,8 @@ import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Sagas;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -172,12 +174,52 @@ class SagaOverloadTest {
   void silentShardsBlockNoOther() {
     start(3);
     shop.sim.node("n3").crash();
-    shop.sim.runFor(ofMillis(100));
+    shop.sim.runFor(ofSeconds(3)); // It may have led the journal.
 
     burst(1_500, ofMinutes(1));
     shop.sim.runFor(ofSeconds(1));
 
     assertThat(answered).isBetween(800, 1_200);
     shop.sim.eventually(ofMinutes(1), "all answers", () -> answered == 1_500);
+  }
+
+  @Test
+  void laterCallsDoNotOvertakeTheirQueuedStart() {
+    flow.await(Shop.APPROVAL, ofMinutes(5)).onlyIf(it -> it.data() >= 0);
+    start(1);
+
+    var calls = new ArrayList<CompletableFuture<?>>();
+    shop.await(
+        any -> {
+          for (int number = 0; number < 300; number++) {
+            String key = "o" + number;
+            calls.add(orders.start(key, number).toCompletableFuture());
+            CompletionStage<?> next =
+                switch (number % 3) {
+                  case 0 -> orders.signal(key, Shop.APPROVAL, true);
+                  case 1 -> orders.cancel(key, "test");
+                  default -> orders.find(key).thenApply(Optional::orElseThrow);
+                };
+            calls.add(next.toCompletableFuture());
+          }
+          return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
+              .thenApply(done -> true);
+        });
+
+    shop.sim.runFor(ofSeconds(1));
+    assertThat(charged).hasSize(101);
+  }
+
+  @Test
+  void peakOfRunsThatWaitOnlyBrieflyIsStored() {
+    startWithSlowProvider();
+
+    for (int second = 0; second < 5; second++) {
+      burst(60, ofSeconds(2));
+      shop.sim.runFor(ofSeconds(1));
+    }
+
+    assertThat(rejected).isEmpty();
+    shop.sim.eventually(ofSeconds(20), "all charges", () -> charged.size() == 301);
   }
 }
