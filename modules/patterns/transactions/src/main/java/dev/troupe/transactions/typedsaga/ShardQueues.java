@@ -91,7 +91,7 @@ final class ShardQueues {
       Callable<CompletionStage<Function<Resender, CompletionStage<R>>>> prepare) {
     if (request
         .awaits()) { // It needs no admission: how long a whole saga takes says nothing about the
-                     // load.
+      // load.
       return enqueue(actor, id, request, runs, prepare);
     }
     Lane lane = laneOf("start", id, this::isFull);

@@ -66,7 +66,7 @@ class OverloadedExtensionsTest {
       majority.forEach(SimulatedNode::resume);
       int before = cluster.answered;
       cluster.sim.eventually(ofSeconds(4), "an answer", () -> cluster.answered > before);
-      cluster.failures.clear();
+      cluster.forgetEarlierCalls();
       cluster.offer(100, 6);
 
       cluster.drain();

@@ -34,6 +34,7 @@ final class SlowCluster implements AutoCloseable {
   int open;
   private final IntFunction<CompletionStage<?>> request;
   private int calls;
+  private int firstCounted;
 
   SlowCluster(Workload workload) {
     sim = Simulation.seeded(1).config(SETTINGS).nodes(3, node -> Behaviors.empty()).start();
@@ -72,6 +73,12 @@ final class SlowCluster implements AutoCloseable {
     return (answered - before) / seconds;
   }
 
+  /** Counts only the failures of later calls. */
+  void forgetEarlierCalls() {
+    failures.clear();
+    firstCounted = calls;
+  }
+
   void burst(int count) {
     open += count;
     sim.node("n1").call("calls", it -> IntStream.range(0, count).forEach(any -> call(() -> {})));
@@ -91,15 +98,16 @@ final class SlowCluster implements AutoCloseable {
   }
 
   private void call(Runnable onAnswer) {
+    int number = calls++;
     var unused =
         request
-            .apply(calls++)
+            .apply(number)
             .handle(
                 (reply, failure) -> {
                   if (failure == null) {
                     answered++;
                     onAnswer.run();
-                  } else {
+                  } else if (number >= firstCounted) {
                     Class<?> type = Callbacks.cause(failure).getClass();
                     Class<?> visible = type.isMemberClass() ? type.getSuperclass() : type;
                     failures.merge(visible.getSimpleName(), 1, Integer::sum);
