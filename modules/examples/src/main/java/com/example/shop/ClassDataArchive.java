@@ -34,7 +34,10 @@ final class ClassDataArchive {
     file = folder.resolve(UUID.nameUUIDFromBytes(identity.toString().getBytes(UTF_8)) + ".jsa");
   }
 
-  /** Returns the nodes' class path, which must begin with the archived jars. */
+  /**
+   * Returns the nodes' class path, which must begin with the archived jars. So a resource in a jar
+   * hides one of the same name in the shop.
+   */
   String classPath() {
     return String.join(
         File.pathSeparator, Stream.concat(jars.stream(), entries.stream()).distinct().toList());

@@ -17,7 +17,7 @@ public record Backlog(int waiting, int open, Duration callTime) {
   /** A caller that waits less wants a quick answer if there is one, and the item stored anyway. */
   private static final Duration MIN_PATIENCE = Duration.ofSeconds(5);
 
-  private static final Duration MARGIN = Duration.ofMillis(500);
+  private static final Duration MARGIN = Duration.ofSeconds(1);
   private static final Duration TOLERATED_WAIT = Duration.ofSeconds(1);
 
   /**

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -23,8 +24,14 @@ import org.apache.pekko.actor.typed.ActorRef;
  * Sends the requests of one call to an actor that may be starting, or moving to another node.
  *
  * @param call once it is complete or cancelled, nothing more is sent
+ * @param resendNow causes one resend without a sign of loss
  */
-record Resender(Placement placement, String target, CompletableFuture<?> call, Resends resends) {
+record Resender(
+    Placement placement,
+    String target,
+    CompletableFuture<?> call,
+    Resends resends,
+    CompletionStage<?> resendNow) {
 
   static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -42,7 +49,11 @@ record Resender(Placement placement, String target, CompletableFuture<?> call, R
             () ->
                 requests.apply(
                     new Resender(
-                        placement, target, call, Resends.ofHeld(target, placement.system()))))
+                        placement,
+                        target,
+                        call,
+                        Resends.ofHeld(target, placement.system()),
+                        new CompletableFuture<>())))
         .handle(
             (result, failure) ->
                 failure == null
@@ -53,7 +64,11 @@ record Resender(Placement placement, String target, CompletableFuture<?> call, R
 
   /** Returns a copy whose requests are judged lost by the replies to these others. */
   Resender among(Resends others) {
-    return new Resender(placement, target, call, others);
+    return new Resender(placement, target, call, others, resendNow);
+  }
+
+  Resender resendingOn(CompletionStage<?> trigger) {
+    return new Resender(placement, target, call, resends, trigger);
   }
 
   private static Throwable classify(Throwable failure) {
@@ -92,21 +107,31 @@ record Resender(Placement placement, String target, CompletableFuture<?> call, R
       Duration timeout,
       Supplier<RuntimeException> onTimeout) {
     var system = placement.system();
+    var hasReply = new AtomicBoolean();
     var resending = new CompletableFuture<Runnable>();
     Consumer<ActorRef<R>> first =
         replyTo -> {
           Object message = request.apply(replyTo);
           placement.request(target, message, call);
           if (resent.isPresent()) {
-            Runnable send = () -> placement.request(target, resent.get().apply(message), call);
+            Runnable send =
+                () -> {
+                  // In this order, a caller that has its reply has seen every resend that is made.
+                  Object again = resent.get().apply(message);
+                  if (!hasReply.get()) {
+                    placement.request(target, again, call);
+                  }
+                };
             resends.add(send);
             resending.complete(send);
+            resendNow.thenRun(send);
           }
         };
     call.whenComplete((reply, failure) -> resending.thenAccept(it -> resends.remove(it, false)));
     return Replies.INSTANCE
         .in(system)
         .await(bounded(timeout), first)
+        .whenComplete((reply, failure) -> hasReply.set(true))
         .whenComplete(
             (reply, failure) -> resending.thenAccept(it -> resends.remove(it, failure == null)))
         .exceptionallyCompose(failure -> CompletableFuture.failedStage(onTimeout.get()));

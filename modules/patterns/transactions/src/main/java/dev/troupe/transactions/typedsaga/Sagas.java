@@ -254,7 +254,7 @@ public final class Sagas<T> {
         key,
         actor -> {
           var sender = sender(actor, key, signal, value, id);
-          return sender.inTurn(() -> queues.afterStart(id(key)).thenCompose(done -> sender.send()));
+          return sender.inTurn(() -> queues.afterStart(id(key), sender::send));
         });
   }
 
@@ -283,8 +283,7 @@ public final class Sagas<T> {
    *     for a deploy
    */
   public CompletionStage<Boolean> cancel(String key, String reason) {
-    return call(
-        actor -> queues.afterStart(id(key)).thenCompose(done -> cancel(actor, key, reason)));
+    return call(actor -> queues.afterStart(id(key), () -> cancel(actor, key, reason)));
   }
 
   private CompletionStage<Boolean> cancel(Resender actor, String key, String reason) {

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 
 /**
@@ -43,7 +44,7 @@ final class ShardQueues {
   private final int configuredShards;
   private final AtomicInteger pendingStarts = new AtomicInteger();
   private final AtomicInteger pendingRuns = new AtomicInteger();
-  private final Map<String, CompletableFuture<Done>> unsent = new ConcurrentSkipListMap<>();
+  private final OpenStarts openStarts;
   private final Map<String, Lane> lanes = new ConcurrentSkipListMap<>();
 
   /** For the starts that are answered with their saga's outcome. None waits for room here. */
@@ -53,6 +54,7 @@ final class ShardQueues {
     var system = placement.system();
     this.placement = placement;
     this.definition = definition;
+    this.openStarts = new OpenStarts(system);
     this.limit = new Keys(system.settings().config()).integer(LIMIT, 1, Integer.MAX_VALUE);
     this.configuredShards = Math.max(1, system.settings().config().getInt("troupe.saga.shards"));
     this.runs =
@@ -72,11 +74,9 @@ final class ShardQueues {
         && pendingRuns.get() < Math.min(runs.window().size(), limit / 10);
   }
 
-  /**
-   * Completes once no start of this saga waits here, so that a later request does not overtake it.
-   */
-  CompletionStage<Done> afterStart(RequestKey id) {
-    return unsent.getOrDefault(id.client(), CompletableFuture.completedFuture(Done.done()));
+  /** See {@link OpenStarts#after}. */
+  <R> CompletionStage<R> afterStart(RequestKey id, Supplier<CompletionStage<R>> send) {
+    return openStarts.after(id, send);
   }
 
   /**
@@ -89,9 +89,8 @@ final class ShardQueues {
       RequestKey id,
       SagaStarts.Request<?> request,
       Callable<CompletionStage<Function<Resender, CompletionStage<R>>>> prepare) {
-    if (request
-        .awaits()) { // It needs no admission: how long a whole saga takes says nothing about the
-      // load.
+    // How long a whole saga takes says nothing about the load, so it needs no admission.
+    if (request.awaits()) {
       return enqueue(actor, id, request, runs, prepare);
     }
     Lane lane = laneOf("start", id, this::isFull);
@@ -106,7 +105,7 @@ final class ShardQueues {
     return lane.admission()
         .run(
             Resender.TIMEOUT,
-            () -> afterStart(id).thenCompose(done -> inTurn(actor, lane, Resender.TIMEOUT, send)));
+            () -> afterStart(id, () -> inTurn(actor, lane, Resender.TIMEOUT, send)));
   }
 
   private static <R> CompletionStage<R> inTurn(
@@ -125,28 +124,14 @@ final class ShardQueues {
           lane.admission().reject("this node has reached " + LIMIT + " = " + limit));
     }
 
-    var sent = new CompletableFuture<Done>();
-    unsent.putIfAbsent(id.client(), sent);
-    Runnable release =
-        count(
-            request.awaits(),
-            () -> {
-              unsent.remove(id.client(), sent);
-              sent.complete(Done.done());
-            });
+    // A run is resent as a plain start, whose reply does not await the outcome.
+    var resendNow = new CompletableFuture<Done>();
+    Runnable hurry = request.awaits() ? () -> resendNow.complete(Done.done()) : () -> {};
+    Runnable release = count(request.awaits(), openStarts.add(id, hurry));
     var unused = actor.call().whenComplete((reply, failure) -> release.run());
     return Callbacks.stage(prepare)
         .thenCompose(
-            send ->
-                inTurn(
-                    actor,
-                    lane,
-                    request.deadline().left(),
-                    send.andThen(
-                        reply -> {
-                          sent.complete(Done.done());
-                          return reply;
-                        })))
+            send -> inTurn(actor.resendingOn(resendNow), lane, request.deadline().left(), send))
         .whenComplete((reply, failure) -> release.run());
   }
 

@@ -22,6 +22,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sagas under more load than a node or a provider can serve, in simulated time. */
 @Tag("slow")
@@ -183,10 +185,15 @@ class SagaOverloadTest {
     shop.sim.eventually(ofMinutes(1), "all answers", () -> answered == 1_500);
   }
 
-  @Test
-  void laterCallsDoNotOvertakeTheirQueuedStart() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void laterCallsDoNotOvertakeAStartThatIsQueuedOrLost(boolean isLost) {
     flow.await(Shop.APPROVAL, ofMinutes(5)).onlyIf(it -> it.data() >= 0);
-    start(1);
+    start(3);
+    if (isLost) {
+      shop.sim.node("n2").crash();
+      shop.sim.after(ofSeconds(5), shop.sim.node("n2")::restart);
+    }
 
     var calls = new ArrayList<CompletableFuture<?>>();
     shop.await(
@@ -221,5 +228,26 @@ class SagaOverloadTest {
 
     assertThat(rejected).isEmpty();
     shop.sim.eventually(ofSeconds(20), "all charges", () -> charged.size() == 301);
+  }
+
+  @Test
+  void callsBehindARunAreSentAtOnceAndInOrder() {
+    flow.await(Shop.APPROVAL, ofMinutes(5)).onlyIf(it -> it.data() >= 0);
+    start(1);
+
+    shop.sim
+        .node("n1")
+        .call(
+            "calls",
+            any -> {
+              for (int number = 0; number < 200; number++) {
+                var unusedRun = order(TIMEOUT);
+                var unusedCancellation = orders.cancel("o" + number, "test");
+                var unusedSignal = orders.signal("o" + number, Shop.APPROVAL, true);
+              }
+            });
+
+    shop.sim.eventually(ofMillis(900), "all outcomes", () -> answered == 200);
+    assertThat(charged).containsOnly(-1);
   }
 }
