@@ -62,7 +62,7 @@ record Resender(
     return call;
   }
 
-  /** Returns a copy whose requests are judged lost by the replies to these others. */
+  /** Returns a copy that detects a lost request by the replies to these others. */
   Resender among(Resends others) {
     return new Resender(placement, target, call, others, resendNow);
   }
