@@ -91,7 +91,7 @@ class CoordinationEndpointsTest {
     var responses = new ArrayDeque<CompletableFuture<Response>>();
 
     while (seconds.incrementAndGet() < 8) {
-      for (int i = 0; i < 10; i++) {
+      for (int i = 0; i < 100; i++) {
         responses.add(routes.ask("POST", "/jobs/mails", job).toCompletableFuture());
       }
       answer(
