@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.stage;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.clock.ClockOffsetException;
 import dev.troupe.core.clock.ClockSettings;
 import dev.troupe.harness.cluster.NodeSpec;
@@ -55,6 +56,10 @@ public final class SimulatedStage implements Stage {
           "heartbeat",
           "resilience");
 
+  /** Troupe's timeouts are the same as on the launcher's real nodes. */
+  private static final Config LOOPBACK =
+      ConfigFactory.parseResources("troupe-loopback.conf").withOnlyPath("troupe.replicated-log");
+
   private final Messages messages;
 
   /** The parsed settings. */
@@ -101,7 +106,8 @@ public final class SimulatedStage implements Stage {
     var given = side.settings();
     var settings =
         read.computeIfAbsent(
-            new Shape(nodes, given), any -> Settings.of(NodeConfig.over(given), nodes));
+            new Shape(nodes, given),
+            any -> Settings.of(NodeConfig.over(given.withFallback(LOOPBACK)), nodes));
     var database = database(side);
     var config = database.map(it -> it.addUrl(settings.config())).orElse(settings.config());
     var prepared = new SimulatedNodes(side, config, settings.endpoints());
