@@ -33,7 +33,9 @@ class EntityHandoffTest {
     check(seed, new Shop(item -> "c" + item % 15));
   }
 
-  @SimulationTest(seeds = 1, also = 4)
+  @SimulationTest(
+      seeds = 1,
+      also = {4, 10})
   void shardThatIsPlacedDuringAPlannedStopLosesNoMessage(long seed) {
     check(seed, new Shop(item -> "c" + Math.min(Math.max(item, 500), 600)));
   }
