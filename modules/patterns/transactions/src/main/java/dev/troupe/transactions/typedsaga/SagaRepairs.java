@@ -89,12 +89,16 @@ record SagaRepairs(Placement placement, String name, List<SagaDefinition> versio
   private CompletionStage<Done> repair(String key, Function<Repair, CompletionStage<Done>> change) {
     return call(
         actor ->
-            Sagas.find(actor, Sagas.checkedId(name + ":", key))
+            find(actor, Sagas.checkedId(name + ":", key))
                 .thenApply(it -> it.orElseThrow(() -> rejected(key, Sagas.NOT_FOUND)))
                 .thenCompose(
                     saga ->
                         remedies(actor, saga.id())
                             .thenCompose(it -> change.apply(new Repair(actor, key, saga, it)))));
+  }
+
+  private CompletionStage<Optional<Saga.Standing>> find(Resender actor, RequestKey id) {
+    return ShardQueues.of(name, placement).afterStart(id, () -> Sagas.find(actor, id));
   }
 
   private <R> CompletionStage<R> call(Function<Resender, CompletionStage<R>> requests) {

@@ -217,6 +217,32 @@ class SagaOverloadTest {
     assertThat(charged).hasSize(101);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void callDoesNotOvertakeTheDuplicateOfAWithdrawnStart(boolean stops) {
+    flow.await(Shop.APPROVAL, ofMinutes(5)).onlyIf(it -> it.data() >= 0);
+    start(1);
+
+    var calls = new ArrayList<CompletableFuture<?>>();
+    shop.await(
+        any -> {
+          for (int number = 0; number < 300; number++) {
+            String key = "o" + number;
+            var first = orders.start(key, number).toCompletableFuture();
+            calls.add(orders.start(key, number).toCompletableFuture());
+            first.cancel(false);
+            CompletionStage<?> next =
+                stops ? orders.stop(key, "test") : orders.signal(key, Shop.APPROVAL, true);
+            calls.add(next.toCompletableFuture());
+          }
+          return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
+              .thenApply(done -> true);
+        });
+
+    shop.sim.runFor(ofSeconds(1));
+    assertThat(charged).hasSize(stops ? 1 : 301);
+  }
+
   @Test
   void peakOfRunsThatWaitOnlyBrieflyIsStored() {
     startWithSlowProvider();
