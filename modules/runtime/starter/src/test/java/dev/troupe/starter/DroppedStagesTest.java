@@ -2,7 +2,6 @@ package dev.troupe.starter;
 
 import static dev.troupe.transactions.saga.SagaStatus.COMPENSATED;
 import static dev.troupe.transactions.saga.SagaStatus.COMPENSATING;
-import static dev.troupe.transactions.saga.SagaStatus.COMPLETED;
 import static dev.troupe.transactions.saga.SagaStatus.RUNNING;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofMinutes;
@@ -13,126 +12,34 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.coordination.extension.HeldLock;
-import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.replication.Replication;
 import dev.troupe.resilience.Resilience;
 import dev.troupe.resilience.deadline.Deadline;
-import dev.troupe.simulation.Simulation;
 import dev.troupe.transactions.Transactions;
-import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.typedsaga.SagaContext;
-import dev.troupe.transactions.typedsaga.SagaFlow;
-import dev.troupe.transactions.typedsaga.SagaParticipant;
 import dev.troupe.transactions.typedsaga.SagaService;
-import dev.troupe.transactions.typedsaga.Sagas;
-import dev.troupe.transactions.typedsaga.Signal;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Functions that drop a stage, with default settings. */
+/** Functions that discard a failing stage. */
 @Tag("slow")
-class DroppedStagesTest {
-  private static final String SETTINGS =
-      """
-      include required(classpath("troupe.conf"))
-      troupe.voters = [n1]
-      troupe.cluster-journal.nodes = [n1]
-      troupe.store { nodes = [n1], replication-factor = 1 }
-      """;
-
-  private final Simulation sim =
-      Simulation.seeded(1).config(SETTINGS).nodes(1, node -> Behaviors.empty()).start();
-  private final SagaFlow<Long> flow = new SagaFlow<>("order", 1, Long.class);
-  private final List<String> calls = new ArrayList<>();
-  private ActorSystem<?> system;
-  private SagaParticipant<Long, Long> wallet;
-
-  @BeforeEach
-  void startWallet() {
-    sim.node("n1").call("test", it -> system = it);
-    sim.eventually(ofMinutes(1), "a cluster", sim.cluster()::isWhole).runFor(ofSeconds(10));
-    wallet =
-        onNode(
-            () ->
-                Transactions.get(system)
-                    .participant("wallet", Long.class, Long.class)
-                    .statePer(cents -> "ada", 100L)
-                    .action("debit", DroppedStagesTest::debited)
-                    .start());
-  }
-
-  @AfterEach
-  void close() {
-    sim.close();
-  }
-
-  private static long debited(long balance, long cents) {
-    if (cents > balance) {
-      throw new RejectedException("insufficient funds");
-    }
-    return balance - cents;
-  }
-
-  private CompletionStage<Done> overdraw() {
-    calls.add("debit");
-    return wallet.perform("key", "debit", 900L);
-  }
-
-  private static CompletionStage<String> post(Object request) {
-    return CompletableFuture.failedStage(new IOException("status 503 for " + request));
-  }
-
-  private <T> T await(Supplier<CompletionStage<T>> request) {
-    var sent = new CompletableFuture<ActorSystem<?>>();
-    var reply = sent.thenCompose(any -> request.get());
-    sim.node("n1").call("test", sent::complete);
-    sim.eventually(ofMinutes(1), "a reply", reply::isDone);
-    return reply.join();
-  }
-
-  private <T> T onNode(Supplier<T> code) {
-    return await(() -> completedStage(code.get()));
-  }
-
-  private SagaStatus statusAfter(Duration time) {
-    var orders = onNode(() -> Transactions.get(system).sagas(flow));
-    await(() -> orders.start("o1", 1L));
-    sim.runFor(time);
-    return await(() -> orders.find("o1")).orElseThrow().status();
-  }
-
-  private Sagas<Long> sleepers() {
-    var child = new SagaFlow<>("child", 1, Long.class);
-    child.sleep("wait", ofDays(1));
-    return onNode(() -> Transactions.get(system).sagas(child));
-  }
-
+class DroppedStagesTest extends WalletFixture {
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -176,22 +83,6 @@ class DroppedStagesTest {
   }
 
   @Test
-  void nextStepWaitsForADroppedStageThatSucceeds() {
-    var coordination = onNode(() -> CoordinationService.get(system));
-    flow.step("pay", it -> coordination.callWithLock("lock", ofSeconds(5), lock -> paySlowly()))
-        .asPivot();
-    flow.step("ship", it -> calls.add("shipped"));
-
-    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
-    assertThat(calls).containsExactly("paid", "shipped");
-  }
-
-  private boolean paySlowly() throws InterruptedException {
-    Thread.sleep(ofSeconds(2));
-    return calls.add("paid");
-  }
-
-  @Test
   void droppedRefusalDoesNotHideTheOtherEffectsOfItsStep() {
     flow.step(
             "pay",
@@ -204,13 +95,6 @@ class DroppedStagesTest {
 
     assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPENSATED);
     assertThat(calls).containsExactly("debit", "reserve", "release");
-  }
-
-  @Test
-  void awaitedRefusalRefusesTheStep() {
-    flow.step("pay", it -> overdraw().toCompletableFuture().get()).asPivot();
-
-    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPENSATED);
   }
 
   @Test
@@ -249,45 +133,6 @@ class DroppedStagesTest {
     sim.node("n1").call("test", it -> it.systemActorOf(new Entity(), "e", Props.empty()).tell("a"));
 
     sim.eventually(ofSeconds(20), "a retry", () -> calls.size() > 1);
-  }
-
-  @Test
-  void failureThatTheCodeHandlesDoesNotFailItsStep() {
-    flow.step("caught", it -> assertThatThrownBy(overdraw().toCompletableFuture()::get)).asPivot();
-    flow.step("cast", it -> assertThatThrownBy(((CompletableFuture<?>) overdraw())::join));
-    flow.step("recovered", it -> overdraw().thenApply(done -> 1).exceptionally(failure -> 0));
-    flow.step("logged", it -> overdraw().whenComplete((done, failure) -> {}));
-    flow.step("cancelled", it -> overdraw().toCompletableFuture().cancel(false));
-    flow.run("combined", it -> overdraw().thenCombine(overdraw(), List::of).handle((a, b) -> 0));
-    flow.step(
-        "branched",
-        it -> {
-          var debit = overdraw();
-          debit.exceptionally(failure -> Done.done());
-          debit.thenRun(() -> calls.add("paid"));
-        });
-
-    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
-    assertThat(sim.log()).noneMatch(it -> it.contains("drops the"));
-  }
-
-  @Test
-  void fallbackAfterTwoFailuresThatAreAwaitedTogetherRunsOnce() {
-    flow.step(
-            "pay",
-            it -> {
-              try {
-                CompletableFuture.allOf(
-                        overdraw().toCompletableFuture(), overdraw().toCompletableFuture())
-                    .get();
-              } catch (ExecutionException refused) {
-                calls.add("invoice");
-              }
-            })
-        .asPivot();
-
-    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
-    assertThat(calls).containsOnlyOnce("invoice");
   }
 
   @Test
@@ -333,8 +178,8 @@ class DroppedStagesTest {
   @Test
   void stageInsideAReturnedStageIsAwaited() {
     flow.step("charge", it -> {})
-        .undoneBy((it, none) -> completedStage("refund").thenApply(DroppedStagesTest::post));
-    flow.run("pay", it -> completedStage("debit").thenApply(DroppedStagesTest::post))
+        .undoneBy((it, none) -> completedStage("refund").thenApply(WalletFixture::post));
+    flow.run("pay", it -> completedStage("debit").thenApply(WalletFixture::post))
         .retried(RetryPolicy.DEFAULT.withMaxAttempts(1), ofMinutes(1))
         .leavingNothing();
 
@@ -345,9 +190,7 @@ class DroppedStagesTest {
   void jobWhoseStageHoldsAFailedStageIsRetried() {
     var jobs = onNode(() -> CoordinationService.get(system).jobQueue("jobs", String.class));
     onNode(
-        () ->
-            jobs.process(
-                job -> completedStage(calls.add("run")).thenApply(DroppedStagesTest::post)));
+        () -> jobs.process(job -> completedStage(calls.add("run")).thenApply(WalletFixture::post)));
 
     await(() -> jobs.enqueue("payout"));
 
@@ -392,15 +235,6 @@ class DroppedStagesTest {
         .asPivot();
 
     assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
-  }
-
-  @Test
-  void unusedReadThatFailsDoesNotFailItsStep() {
-    var coordination = onNode(() -> CoordinationService.get(system));
-    await(() -> coordination.keys(String.class).put("limit", "no number"));
-    flow.step("prefetch", it -> coordination.keys(Long.class).get("limit")).asPivot();
-
-    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
   }
 
   @ParameterizedTest
@@ -455,74 +289,6 @@ class DroppedStagesTest {
   }
 
   @Test
-  void droppedRunAwaitsOnlyTheStartOfItsSaga() {
-    var children = sleepers();
-    flow.step("spawn", it -> children.run("c1", 1L, ofDays(2)).thenRun(() -> {})).asPivot();
-
-    assertThat(statusAfter(ofSeconds(5))).isEqualTo(COMPLETED);
-    assertThat(await(() -> children.find("c1"))).isPresent();
-  }
-
-  @Test
-  void droppedSignalForTheNextRoundOfItsOwnSagaDoesNotDeadlock() {
-    var next = new Signal<>("next", Integer.class);
-    var wait = flow.await(next, ofDays(1));
-    flow.step(
-            "work",
-            it -> {
-              if (it.round() == 1) {
-                Transactions.get(system).sagas(flow).signal("o1", next, 2);
-              }
-            })
-        .leavingNothing();
-    flow.repeatFrom(wait, it -> it.round() == 1);
-    await(() -> Transactions.get(system).sagas(flow).startWithSignal("o1", 1L, next, 1));
-
-    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
-  }
-
-  @Test
-  void droppedCancellationOfItsOwnSagaDoesNotDeadlock() {
-    flow.step("quit", it -> Transactions.get(system).sagas(flow).cancel("o1", "test"))
-        .leavingNothing();
-    flow.sleep("wait", ofDays(1));
-
-    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPENSATED);
-  }
-
-  @Test
-  void droppedStageThatFailsAfterMinutesIsNoSuccess() {
-    var locks = onNode(() -> CoordinationService.get(system));
-    var payment = new CompletableFuture<Done>();
-    flow.step("pay", it -> locks.withLock("lock", ofSeconds(5), lock -> payment)).asPivot();
-    assertThat(statusAfter(ofMinutes(3))).isEqualTo(RUNNING);
-
-    onNode(() -> payment.completeExceptionally(new IOException("status 503")));
-
-    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
-  }
-
-  @Test
-  void fallbackAfterTheFirstOfTwoFailuresRunsOnce() {
-    flow.step(
-            "pay",
-            it -> {
-              var price = overdraw();
-              var fee = overdraw();
-              try {
-                price.toCompletableFuture().get();
-                fee.toCompletableFuture().get();
-              } catch (ExecutionException refused) {
-                calls.add("invoice");
-              }
-            })
-        .asPivot();
-
-    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
-    assertThat(calls).containsOnlyOnce("invoice");
-  }
-
-  @Test
   void stageOfAnotherLibraryIsReportedAtRegistration() {
     flow.step("charge", it -> {}).compensatedBy((it, none) -> post("refund"));
 
@@ -530,67 +296,6 @@ class DroppedStagesTest {
 
     assertThat(sim.log())
         .anyMatch(it -> it.matches(".*'undo charge'.*DroppedStagesTest.post.*whenComplete"));
-  }
-
-  @Test
-  void stageThatAnotherFailureSkipsIsOnlyLogged() {
-    flow.step(
-            "helper",
-            it -> {
-              var price = overdraw();
-              var fee = overdraw();
-              assertThatThrownBy(() -> joinAll(List.of(price, fee)));
-            })
-        .asPivot();
-    flow.step(
-        "backup",
-        it -> {
-          var backup = overdraw();
-          if (wallet.state("ada").toCompletableFuture().get() == 0) {
-            backup.toCompletableFuture().get();
-          }
-        });
-    flow.step(
-        "foreign",
-        it -> {
-          var fee = overdraw();
-          assertThatThrownBy(() -> joinAll(List.of(post("price"), fee)));
-        });
-    flow.run(
-        "unneeded",
-        it -> {
-          var backup = overdraw();
-          post("audit");
-          return wallet
-              .state("ada")
-              .thenCompose(cents -> cents > 0 ? completedStage(Done.done()) : backup);
-        });
-    flow.step(
-        "holders",
-        it -> {
-          var fees = Stream.of(1, 2).map(any -> Optional.of(overdraw())).toList();
-          assertThatThrownBy(() -> joinAll(fees.stream().map(Optional::orElseThrow).toList()));
-        });
-    flow.step(
-        "stream",
-        it -> {
-          var fees = Stream.of(1, 2).map(any -> overdraw()).toList();
-          assertThatThrownBy(() -> joinAll(fees));
-        });
-    flow.run(
-        "chain",
-        it -> {
-          var price = overdraw();
-          var fee = overdraw().thenApply(done -> 1);
-          return price.thenCompose(done -> fee).exceptionally(failure -> 0);
-        });
-
-    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
-    assertThat(sim.log()).anyMatch(it -> it.contains("kept a stage without awaiting it"));
-  }
-
-  private static void joinAll(List<? extends CompletionStage<?>> stages) {
-    stages.forEach(it -> it.toCompletableFuture().join());
   }
 
   @ParameterizedTest
@@ -634,46 +339,10 @@ class DroppedStagesTest {
     return overdraw();
   }
 
-  @Test
-  void underRejectASkippedStageFailsItsStep() {
-    sim.node("n1").crash();
-    sim.node("n1").configure("troupe.calls.dropped-stages = reject");
-    sim.node("n1").restart();
-    startWallet();
-    flow.step(
-            "pay",
-            it -> {
-              var unused = overdraw();
-              assertThatThrownBy(overdraw().toCompletableFuture()::get);
-            })
-        .asPivot();
-
-    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
-  }
-
   private CompletionStage<?> overdrawAndNote(boolean usesWallet) {
     CompletionStage<?> debit = usesWallet ? overdraw() : post("debit");
     calls.add("noted");
     return debit;
-  }
-
-  @Test
-  void droppedWorkThatTakesLongIsNotRepeated() {
-    var locks = onNode(() -> CoordinationService.get(system));
-    var export = new CompletableFuture<Done>();
-    flow.step(
-            "export",
-            it -> {
-              calls.add("export");
-              locks.withLock("lock", ofSeconds(5), lock -> export);
-            })
-        .asPivot();
-    statusAfter(ofMinutes(15));
-
-    onNode(() -> export.complete(Done.done()));
-
-    assertThat(statusAfter(ofSeconds(10))).isEqualTo(COMPLETED);
-    assertThat(calls).containsExactly("export");
   }
 
   private static final class Entity extends EventSourcedBehavior<String, String, Integer> {

@@ -38,12 +38,13 @@ record Callers(List<StackFrame> stack) {
    * Follows the stage outwards for as long as it may be returned, and looks for proof of a drop.
    */
   boolean dropStage() {
+    boolean isBare = true;
     for (int i = 1; i < stack.size(); i++) {
       StackFrame frame = stack.get(i);
       Class<?> type = frame.getDeclaringClass();
       if (type.getNestHost() == CompletableFuture.class) {
         // Unlike thenCompose, thenApply does not await what its function returns.
-        return (type.getName() + frame.getMethodName()).contains("Apply");
+        return isBare && (type.getName() + frame.getMethodName()).contains("Apply");
       } else if (type.getClassLoader() == null) {
         continue;
       }
@@ -51,7 +52,7 @@ record Callers(List<StackFrame> stack) {
       var scanner = new StageScanner(type);
       var method = Method.of(frame);
       var callee = Method.of(stack.get(i - 1));
-      if (scanner.popsResult(frame, callee)) {
+      if (scanner.discardsResult(frame, callee)) {
         return true;
       } else if (type.isHidden()) {
         if (method.returned().isEmpty()) {
@@ -59,6 +60,8 @@ record Callers(List<StackFrame> stack) {
         }
       } else if (!mayReturnStage(scanner, method, callee)) {
         return false;
+      } else {
+        isBare = scanner.isStage(method.returned());
       }
     }
     return false;

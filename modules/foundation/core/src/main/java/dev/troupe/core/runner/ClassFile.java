@@ -43,7 +43,8 @@ final class ClassFile {
     }
   }
 
-  record Invocation(Method method, boolean dropsResult, boolean storesResult) {}
+  record Invocation(
+      Method method, boolean dropsResult, boolean storesResult, boolean storesUnread) {}
 
   /**
    * A lambda or a method reference.
@@ -181,7 +182,11 @@ final class ClassFile {
         && operand(code, at) instanceof MethodRef target) {
       int following = Byte.toUnsignedInt(code[next]);
       return Optional.of(
-          new Invocation(method(target), following == POP, STORES.contains(following)));
+          new Invocation(
+              method(target),
+              following == POP,
+              STORES.contains(following),
+              Variables.storesUnread(code, next)));
     }
     return Optional.empty();
   }

@@ -65,12 +65,12 @@ final class StageScanner {
   /**
    * Returns whether a frame discards the result of its current call. A map keeps what it computes.
    */
-  boolean popsResult(StackFrame frame, Method callee) {
+  boolean discardsResult(StackFrame frame, Method callee) {
     return file(Method.of(frame).owner()).stream()
         .flatMap(it -> it.invocationsAt(frame))
         .anyMatch(
             it ->
-                it.dropsResult()
+                (it.dropsResult() || it.storesUnread())
                     && it.method().name().equals(callee.name())
                     && !callee.owner().endsWith("Map"));
   }
