@@ -99,7 +99,7 @@ public final class Dependency implements Guard {
    */
   @Override
   public <T> CompletionStage<T> call(Deadline deadline, Call<T> call) {
-    return StageTracker.skippable(StageTracker.track(() -> callGuarded(deadline, call)));
+    return StageTracker.track(() -> callGuarded(deadline, call));
   }
 
   private <T> CompletionStage<T> callGuarded(Deadline deadline, Call<T> call) {

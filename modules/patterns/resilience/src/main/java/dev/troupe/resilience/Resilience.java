@@ -51,8 +51,7 @@ public final class Resilience implements Extension {
    */
   public <T> CompletionStage<T> call(String dependency, Duration timeout, Guard.Call<T> call) {
     Function<Deadline, CompletionStage<T>> tracked = StageTracker.inCurrentAttempt(call::begin);
-    return StageTracker.skippable(
-        StageTracker.track(() -> callGuarded(dependency, timeout, tracked::apply)));
+    return StageTracker.track(() -> callGuarded(dependency, timeout, tracked::apply));
   }
 
   private <T> CompletionStage<T> callGuarded(

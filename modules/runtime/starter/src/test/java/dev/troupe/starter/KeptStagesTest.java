@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.resilience.Resilience;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -115,7 +114,7 @@ class KeptStagesTest extends WalletFixture {
     flow.step(
         "backup",
         it -> {
-          var backup = guarded();
+          var backup = overdraw();
           if (wallet.state("ada").toCompletableFuture().get() == 0) {
             backup.toCompletableFuture().get();
           }
@@ -123,13 +122,13 @@ class KeptStagesTest extends WalletFixture {
     flow.step(
         "foreign",
         it -> {
-          var fee = guarded();
+          var fee = overdraw();
           assertThatThrownBy(() -> joinAll(List.of(post("price"), fee)));
         });
     flow.run(
         "unneeded",
         it -> {
-          var backup = guarded();
+          var backup = overdraw();
           post("audit");
           return wallet
               .state("ada")
@@ -186,9 +185,8 @@ class KeptStagesTest extends WalletFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 1, 2, 3, 4, 5})
-  void stageThatIsKeptButNeverAwaitedFailsItsStep(int way) {
-    var stages = new ArrayList<CompletionStage<?>>();
+  @ValueSource(ints = {0, 1, 2})
+  void stageInAVariableThatIsNeverReadFailsItsStep(int way) {
     List<Runnable> ways =
         List.of(
             () -> {
@@ -198,16 +196,8 @@ class KeptStagesTest extends WalletFixture {
               var unused = guarded();
             },
             () -> {
-              var unused = Stream.of(1, 2).map(any -> guarded()).toList();
-            },
-            () -> {
-              var receipt = overdraw();
-              calls.add("paid " + receipt);
-            },
-            () -> stages.add(overdraw()),
-            () ->
-                List.of("ada", "bob")
-                    .forEach(it -> stages.add(wallet.state(it).thenCompose(any -> overdraw()))));
+              var unused = Stream.of(1, 2).map(any -> overdraw()).toList();
+            });
     flow.step("pay", it -> ways.get(way).run()).asPivot();
 
     assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);

@@ -19,7 +19,6 @@ final class StageFamily {
   private final Map<CompletableFuture<?>, Callers> members = new LinkedHashMap<>();
   private final CompletableFuture<Done> released = new CompletableFuture<>();
   private boolean hasStarted;
-  private volatile boolean mayBeRead;
 
   synchronized void start(CompletableFuture<?> request) {
     add(request);
@@ -36,14 +35,6 @@ final class StageFamily {
 
   synchronized boolean isTracked() {
     return hasStarted && !released.isDone();
-  }
-
-  void markAsPossibleRead() {
-    mayBeRead = true;
-  }
-
-  boolean isWrite() {
-    return !mayBeRead;
   }
 
   void release() {

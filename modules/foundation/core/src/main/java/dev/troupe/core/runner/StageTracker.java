@@ -2,7 +2,6 @@ package dev.troupe.core.runner;
 
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.OutcomeUnknownException;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -36,8 +35,6 @@ public final class StageTracker {
 
   private final Set<StageFamily> unreleased = new LinkedHashSet<>();
 
-  private final List<StageFamily> failedRequests = new ArrayList<>();
-
   private long requests;
   private volatile boolean hasReturned;
   private volatile boolean hasEnded;
@@ -69,15 +66,7 @@ public final class StageTracker {
     if (read instanceof TrackedStage<T> tracked) {
       tracked.leaveFamily();
     }
-    return skippable(read);
-  }
-
-  /** Marks a call that may be a read, so that correct code may keep its stage and not need it. */
-  public static <T> CompletionStage<T> skippable(CompletionStage<T> call) {
-    if (call instanceof TrackedStage<T> tracked) {
-      tracked.family().markAsPossibleRead();
-    }
-    return call;
+    return read;
   }
 
   /** Makes a request of an extension, and returns the stage to give to the application. */
@@ -96,16 +85,7 @@ public final class StageTracker {
     var family = new StageFamily();
     // What the request itself does with stages is not the application's doing.
     var reply = within(null, () -> request.apply(family::release).toCompletableFuture());
-    var stage =
-        TrackedStage.of(
-            reply,
-            family,
-            callbacks -> {
-              if (reply.isCompletedExceptionally()) {
-                tracker.addFailed(family);
-              }
-              tracker.runCallbacks(callbacks);
-            });
+    var stage = TrackedStage.of(reply, family, tracker::runCallbacks);
     tracker.add(family);
     return stage;
   }
@@ -149,27 +129,13 @@ public final class StageTracker {
     return droppedStagesEnded()
         .thenApply(
             ended -> {
-              checkUnseenFailures();
+              var failures = unreleased().stream().flatMap(it -> it.failures().stream()).toList();
+              failures.stream()
+                  .filter(it -> isStrict || it.callers().dropStage())
+                  .forEach(it -> failAttempt(it.cause()));
+              failures.stream().findFirst().ifPresent(it -> onSkippedFailure.accept(it.cause()));
               return value;
             });
-  }
-
-  /**
-   * Code that has caught one failure may rightly skip its other stages. Otherwise it has no reason
-   * to skip a write.
-   */
-  private void checkUnseenFailures() {
-    var byFamily =
-        unreleased().stream().map(StageFamily::failures).filter(it -> !it.isEmpty()).toList();
-    List<StageFamily> failed = failedRequests();
-    boolean hasCaughtOne = failed.size() > byFamily.size();
-    boolean forgotWrite = !hasCaughtOne && failed.stream().anyMatch(StageFamily::isWrite);
-
-    var unseen = byFamily.stream().flatMap(List::stream).toList();
-    unseen.stream()
-        .filter(it -> isStrict || forgotWrite || it.callers().dropStage())
-        .forEach(it -> failAttempt(it.cause()));
-    unseen.stream().findFirst().ifPresent(it -> onSkippedFailure.accept(it.cause()));
   }
 
   /** Returns whether the code has succeeded, so that the attempt only awaits dropped stages. */
@@ -191,7 +157,7 @@ public final class StageTracker {
   private static void failAttempt(Throwable cause) {
     var failure =
         new OutcomeUnknownException(
-            "The function dropped a stage, which failed. Await it with toCompletableFuture().get(), or make it optional with whenComplete. Await several stages with CompletableFuture.allOf");
+            "The function dropped a stage, which failed. Await it with toCompletableFuture().get(), or make it optional with whenComplete. Await several stages with CompletableFuture.allOf(a.toCompletableFuture(), b.toCompletableFuture())");
     failure.initCause(cause);
     throw failure;
   }
@@ -200,14 +166,6 @@ public final class StageTracker {
     requests++;
     unreleased.add(family);
     var unused = family.released().thenRun(() -> remove(family));
-  }
-
-  private synchronized void addFailed(StageFamily family) {
-    failedRequests.add(family);
-  }
-
-  private synchronized List<StageFamily> failedRequests() {
-    return List.copyOf(failedRequests);
   }
 
   private synchronized void remove(StageFamily family) {

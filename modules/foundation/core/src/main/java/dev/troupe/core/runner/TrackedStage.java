@@ -48,10 +48,6 @@ final class TrackedStage<T> extends CompletableFuture<T> {
     return stage;
   }
 
-  StageFamily family() {
-    return family;
-  }
-
   /** Leaves only the stages derived from this one in the family. */
   void leaveFamily() {
     family.remove(request == null ? this : request);
