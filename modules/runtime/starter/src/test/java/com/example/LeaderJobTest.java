@@ -88,7 +88,7 @@ class LeaderJobTest {
 
       sim.node(elected.toList().getLast().node()).crash();
 
-      sim.eventually(Duration.ofSeconds(3), "the job moves", () -> jobs().size() == 2);
+      sim.eventually(Duration.ofSeconds(2), "the job moves", () -> jobs().size() == 2);
       assertThat(jobs().getLast()).isGreaterThan(jobs().getFirst());
     }
   }

@@ -48,6 +48,7 @@ final class CoordinationMachine extends PublishingMachine<CoordinationState> {
   private final AppliedState latest;
   private final JobPages pages;
   private final ActorRef<Preparer.Message> preparer;
+  private final ShortLeases shortLeases;
 
   private final boolean mayUseRows;
 
@@ -67,6 +68,13 @@ final class CoordinationMachine extends PublishingMachine<CoordinationState> {
     this.pages = new JobPages(rows, () -> latest.get().state().jobStore());
     this.preparer = Preparer.start(host, latest, rows, calendar);
     this.mayUseRows = MovableGroups.get(system).mayUseRows(host);
+    this.shortLeases =
+        new ShortLeases(CoordinationSettings.from(system.settings().config()).lease());
+  }
+
+  @Override
+  public boolean needsFastFailover() {
+    return shortLeases.mayBeAmong(appliedState().leases());
   }
 
   @Override
@@ -103,6 +111,7 @@ final class CoordinationMachine extends PublishingMachine<CoordinationState> {
   @Override
   public void restore(InputStream snapshot) throws IOException {
     super.restore(snapshot);
+    shortLeases.reset();
     publish();
   }
 

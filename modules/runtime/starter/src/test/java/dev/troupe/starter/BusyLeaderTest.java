@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.extension.Consensus;
 import dev.troupe.consensus.extension.LeaderLease;
+import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.coordination.lease.HeldLease;
+import dev.troupe.coordination.lease.Lease;
+import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
@@ -18,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 
@@ -34,7 +39,8 @@ class BusyLeaderTest {
       """;
   private static final String JOB = "job";
   private static final String JOURNAL = "cluster-journal-0";
-  private static final List<String> GROUPS = List.of(JOB, JOURNAL, "coordination");
+  private static final String COORDINATION = "coordination";
+  private static final List<String> GROUPS = List.of(JOB, JOURNAL, COORDINATION);
 
   private final Map<String, TraceEvent> latestElections = new TreeMap<>();
   private final List<LeaderLease> leases = new ArrayList<>();
@@ -114,10 +120,27 @@ class BusyLeaderTest {
       assertNoElection(
           sim,
           () -> {
-            sim.nodes().forEach(it -> it.slowCpu(ofMillis(5)));
+            sim.nodes().forEach(it -> it.slowCpu(ofMillis(6)));
             sim.runFor(ofSeconds(8));
             sim.nodes().forEach(it -> it.slowCpu(Duration.ZERO));
           });
+    }
+  }
+
+  @SimulationTest(seeds = 6)
+  void newGroupElectsOneLeaderIfVotesTakeLongerThanTheElectionTimeout(long seed) {
+    try (var sim = nodes(seed).start()) {
+      for (var from : sim.nodes()) {
+        for (var to : others(sim, from)) {
+          var link = sim.network().settings(from.id(), to.id());
+          sim.network().link(from.id(), to.id(), link.withLatency(Latency.fixed(ofMillis(450))));
+        }
+      }
+      sim.eventually(ofSeconds(60), "a leader", () -> latestElections.containsKey(JOURNAL));
+      var first = latestElections.get(JOURNAL);
+      sim.runFor(ofSeconds(8));
+      assertThat(latestElections.get(JOURNAL)).isEqualTo(first);
+      assertThat(sim.events()).noneMatch(it -> it.what().equals("quorum-lost"));
     }
   }
 
@@ -142,6 +165,65 @@ class BusyLeaderTest {
         killed.restart();
         sim.eventually(ofSeconds(60), "it rejoins", sim.cluster()::isWhole).runFor(ofSeconds(5));
       }
+    }
+  }
+
+  private static HeldLease lease(Simulation sim, SimulatedNode node, Duration ttl) {
+    var granted = new ArrayList<HeldLease>();
+    node.call(
+        "hold a lease",
+        system ->
+            system.systemActorOf(
+                Behaviors.<LeaseHolder.News>setup(
+                    context -> {
+                      var service = CoordinationService.get(context.getSystem()).protocol();
+                      context
+                          .spawnAnonymous(
+                              LeaseHolder.create(service.node(), service.group(), ttl, 0.1))
+                          .tell(new LeaseHolder.Subscribe(context.getSelf()));
+                      return Behaviors.receiveMessage(
+                          event -> {
+                            if (event instanceof LeaseHolder.Held(var lease)) {
+                              granted.add(lease);
+                            }
+                            return Behaviors.same();
+                          });
+                    }),
+                "holder-" + ttl.toMillis(),
+                Props.empty()));
+    sim.eventually(ofSeconds(5), "a lease", () -> !granted.isEmpty());
+    return granted.getFirst();
+  }
+
+  @SimulationTest(seeds = 3)
+  void shortLeaseSurvivesAKilledLeader(long seed) {
+    try (var sim = start(nodes(seed))) {
+      var killed = leader(sim, COORDINATION);
+      var holder = others(sim, killed).getFirst();
+      lease(sim, holder, ofSeconds(10));
+      var lease = lease(sim, holder, ofSeconds(3));
+      sim.runFor(ofMillis(950)); // just before a renewal
+      killed.kill();
+      sim.runFor(ofSeconds(5));
+      assertThat(lease.isValid()).isTrue();
+    }
+  }
+
+  @SimulationTest(seeds = 3)
+  void leaderTimeoutAppliesAgainAfterTheLastShortLease(long seed) {
+    try (var sim = start(nodes(seed))) {
+      var leader = leader(sim, COORDINATION);
+      lease(sim, leader, ofSeconds(10));
+      var granted = new ArrayList<Lease.Granted>();
+      leader.call(
+          "grant",
+          it ->
+              CoordinationService.get(it)
+                  .ask(new Lease.Grant("test", 1000))
+                  .thenAccept(granted::add));
+      sim.runFor(ofSeconds(2));
+      assertThat(granted).hasSize(1);
+      assertNoElection(sim, () -> pause(sim, List.of(leader)));
     }
   }
 

@@ -118,9 +118,6 @@ public record ReplicatedLogSettings(
   private static final String PATH = "troupe.replicated-log";
   private static final Duration MILLISECOND = Duration.ofMillis(1);
   private static final int GIBIBYTE = 1 << 30;
-  private static final Duration USUAL_LEADER_TIMEOUT = Duration.ofMillis(1500);
-  private static final List<Duration> DEFAULT_ELECTION_TIMEOUTS =
-      List.of(Duration.ofMillis(400), Duration.ofMillis(800));
 
   /**
    * The timing of elections and leases.
@@ -134,8 +131,6 @@ public record ReplicatedLogSettings(
    *     acknowledged
    * @param drift the fraction by which one member's clock may be slower than another's
    * @param preVote whether an election starts with a pre-vote
-   * @param leaderTimeout how long the followers wait for an elected leader. It is raised to {@code
-   *     shortest}. No lease relies on it, so members may differ in it
    */
   public record Timing(
       Duration heartbeat,
@@ -144,25 +139,7 @@ public record ReplicatedLogSettings(
       Duration longest,
       Duration lease,
       double drift,
-      boolean preVote,
-      Duration leaderTimeout) {
-
-    public Timing {
-      leaderTimeout = leaderTimeout.compareTo(shortest) < 0 ? shortest : leaderTimeout;
-    }
-
-    /** Creates a timing whose leader timeout is the minimum election timeout. */
-    public Timing(
-        Duration heartbeat,
-        double jitter,
-        Duration shortest,
-        Duration longest,
-        Duration lease,
-        double drift,
-        boolean preVote) {
-      this(heartbeat, jitter, shortest, longest, lease, drift, preVote, shortest);
-    }
-  }
+      boolean preVote) {}
 
   /**
    * The limits on replication to each follower.
@@ -336,18 +313,9 @@ public record ReplicatedLogSettings(
           PATH + ".lease",
           "make it longer than heartbeat-interval with its jitter, or it expires between two heartbeats");
     }
-    Duration leaderTimeout = keys.duration(PATH + ".leader-timeout", Duration.ZERO);
-    // An application that has chosen its election timeouts has chosen its failover time.
-    boolean isTuned = !List.of(shortest, longest).equals(DEFAULT_ELECTION_TIMEOUTS);
+    keys.duration(PATH + ".leader-timeout", Duration.ZERO); // fails here, not in the member
     return new Timing(
-        heartbeat,
-        jitter,
-        shortest,
-        longest,
-        lease,
-        drift,
-        keys.flag(PATH + ".pre-vote"),
-        isTuned && leaderTimeout.equals(USUAL_LEADER_TIMEOUT) ? shortest : leaderTimeout);
+        heartbeat, jitter, shortest, longest, lease, drift, keys.flag(PATH + ".pre-vote"));
   }
 
   private static Pipeline pipeline(Keys keys, FrameLimit frame) {

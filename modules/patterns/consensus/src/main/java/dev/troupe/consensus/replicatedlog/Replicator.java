@@ -14,6 +14,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leadership;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Subscribe;
 import dev.troupe.consensus.replicatedlog.raft.GroupMonitor;
+import dev.troupe.consensus.replicatedlog.raft.LeaderTimeout;
 import dev.troupe.consensus.replicatedlog.raft.LogAccess;
 import dev.troupe.consensus.replicatedlog.raft.Observer;
 import dev.troupe.consensus.replicatedlog.raft.ProtocolTrace;
@@ -216,6 +217,9 @@ public final class Replicator {
       protocol.server().provenance.started(run, recovered.sequenceNr());
       protocol.server().journal.recovered(recovered.loss());
       protocol.server().belongTo(incarnation.resultNow());
+      protocol
+          .server()
+          .allowLeader(LeaderTimeout.grace(system.settings().config(), group, settings.timing()));
       if (system.settings().config().getBoolean(TokenFloor.SETTING)) {
         protocol.server().tokenFloor.follow(() -> ClusterCalendar.correctedWallTime(system, node));
       }

@@ -207,6 +207,15 @@ public interface StateMachine {
     return false;
   }
 
+  /**
+   * Returns whether something might expire during {@code leader-timeout}, which then does not
+   * apply. It is asked for each message, and may differ between members.
+   */
+  @API(status = API.Status.INTERNAL)
+  default boolean needsFastFailover() {
+    return false;
+  }
+
   /** Returns the topics that were touched since the last call. It is called after each commit. */
   @API(status = API.Status.INTERNAL)
   default List<String> takeTouchedTopics() {

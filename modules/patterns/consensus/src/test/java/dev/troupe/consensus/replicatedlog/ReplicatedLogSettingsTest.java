@@ -3,10 +3,12 @@ package dev.troupe.consensus.replicatedlog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.consensus.quorum.Majority;
 import dev.troupe.consensus.quorum.QuorumRule;
 import dev.troupe.consensus.quorum.Weighted;
 import dev.troupe.consensus.quorum.Zoned;
+import dev.troupe.consensus.replicatedlog.raft.LeaderTimeout;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.SettingsException;
 import java.time.Duration;
@@ -31,13 +33,17 @@ class ReplicatedLogSettingsTest {
     "pre-vote = on, 1500",
     "lease = 200ms, 1500",
     "leader-timeout = 0s, 400",
+    "groups.test.leader-timeout = 2s, 2000",
     "max-election-timeout = 500ms, 400",
     "min-election-timeout = 600ms, 600",
     "longest-timeout = 3s, 400"
   })
   void leaderTimeoutYieldsToChosenElectionTimeouts(String setting, long millis) {
-    var timing = Settings.of("voters = [n1], leader-timeout = 1500ms, " + setting).timing();
-    assertThat(timing.leaderTimeout()).hasMillis(millis);
+    String all = "voters = [n1], leader-timeout = 1500ms, " + setting;
+    var timing = Settings.of(all).timing();
+    var config = ConfigFactory.parseString(all).atPath("troupe.replicated-log");
+    assertThat(LeaderTimeout.grace(config, "test", timing).plus(timing.shortest()))
+        .hasMillis(millis);
   }
 
   @Test

@@ -35,7 +35,7 @@ final class Candidacy implements Role {
     this.server = server;
     this.isPreVote = isPreVote;
     this.ownVote = ownVote;
-    this.retryAt = now + server.timeout();
+    this.retryAt = now + server.timeout() + (isPreVote ? 0 : server.awaitFirstLeader(now));
   }
 
   /** Starts a pre-vote, so that a member that cannot win does not raise the term (thesis §9.6). */

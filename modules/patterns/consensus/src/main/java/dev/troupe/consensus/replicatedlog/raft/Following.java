@@ -54,17 +54,22 @@ final class Following implements Role {
 
   @Override
   public long wakeAt() {
-    return Math.min(electionAt, reads.deadline());
+    return Math.min(electionAt(), reads.deadline());
   }
 
   long electionAt() {
-    return electionAt;
+    return electionAt + grace();
+  }
+
+  /** Returns by how much the known leader may exceed the election timeout. */
+  long grace() {
+    return leader.isPresent() ? server.leaderGrace() : 0;
   }
 
   @Override
   public Role wakeup(long now) {
     reads.giveUp(now);
-    if (now < electionAt) {
+    if (now < electionAt()) {
       return this;
     }
     lose();
@@ -150,8 +155,8 @@ final class Following implements Role {
       Role.reportRival(server, leader.get(), from);
       return false;
     }
-    server.bindUntil(now + server.settings.timing().leaderTimeout().toNanos());
-    electionAt = now + server.leaderGrace() + server.timeout();
+    server.bindUntil(now + server.settings.timing().shortest().toNanos());
+    electionAt = now + server.timeout();
     return true;
   }
 

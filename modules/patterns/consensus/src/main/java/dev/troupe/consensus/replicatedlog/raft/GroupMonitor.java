@@ -172,7 +172,8 @@ public final class GroupMonitor {
 
   /** Returns the voters that do not respond, or none if the others are a quorum. */
   private List<NodeId> silentVoters(long now) {
-    heardAt.values().removeIf(at -> now - at > voterTimeout);
+    long grace = server.votedFor().isPresent() ? server.firstVoteGrace() : 0;
+    heardAt.values().removeIf(at -> now - at > voterTimeout + grace);
     var responding = new TreeSet<>(heardAt.keySet());
     responding.add(server.self);
     return server.electing().isMetBy(responding)

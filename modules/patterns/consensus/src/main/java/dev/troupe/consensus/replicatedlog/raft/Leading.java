@@ -73,7 +73,7 @@ final class Leading implements Role {
     this.readmission = new Readmission(server, replication, change);
     this.limits = new LimitAdoption(server, replication, change);
     this.handover = new LeadershipTransfer(server, replication);
-    this.lease = new Lease(timing, replication, handover, this::mayChangeMembers, now);
+    this.lease = new Lease(server, replication, handover, this::mayChangeMembers, now);
     this.announcesOnDemand = server.machine.user.announcesCommitsOnDemand();
     server.carried.leaderIs(server.self).ifPresent(server::answer);
     this.beatAt = now;

@@ -14,6 +14,7 @@ final class Lease {
   private static final long NEVER = Long.MIN_VALUE;
   private static final long MAX_LAPSE = Duration.ofSeconds(10).toNanos();
 
+  private final Server server;
   private final ReplicatedLogSettings.Timing timing;
   private final Replication replication;
   private final LeadershipTransfer handover;
@@ -24,13 +25,17 @@ final class Lease {
   /** When a renewal last came in time to be of use. */
   private long heldAt;
 
+  /** How long the latest renewal took from the sending to the quorum's response. */
+  private long roundTrip;
+
   Lease(
-      ReplicatedLogSettings.Timing timing,
+      Server server,
       Replication replication,
       LeadershipTransfer handover,
       BooleanSupplier canReadmit,
       long electedAt) {
-    this.timing = timing;
+    this.server = server;
+    this.timing = server.settings.timing();
     this.replication = replication;
     this.handover = handover;
     this.canReadmit = canReadmit;
@@ -45,8 +50,9 @@ final class Lease {
    */
   long quorumLostAt() {
     // A round trip queues on two busy nodes. Waiting longer here delays no successor of a dead
-    // leader.
-    long timeout = 3 * timing.leaderTimeout().toNanos() - 2 * timing.shortest().toNanos();
+    // leader. Late responses still prove that the quorum is there, so they extend the wait.
+    long grace = server.leaderGrace();
+    long timeout = timing.shortest().toNanos() + 3 * grace + Math.min(roundTrip, 2 * grace);
     long own = Long.MAX_VALUE - timeout;
     long confirmed = replication.confirmed(own);
     if (canReadmit.getAsBoolean()) {
@@ -81,6 +87,7 @@ final class Lease {
       return Optional.empty();
     }
     told = until;
+    roundTrip = Math.max(0, now - (until - timing.lease().toNanos()));
     if (now < until) {
       heldAt = now;
     }

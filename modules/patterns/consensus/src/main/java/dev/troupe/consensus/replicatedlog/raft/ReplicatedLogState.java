@@ -341,11 +341,14 @@ public final class ReplicatedLogState {
   /**
    * Whether this member must withhold its vote: it has heard from a leader recently, or has held a
    * lease itself recently. This makes leases safe, and keeps a returning member from disrupting the
-   * leader (thesis §4.2.3, §6.4.1).
+   * leader (thesis §4.2.3, §6.4.1). The longer waits of {@link LeaderTimeout} only avoid elections.
    */
   private boolean isBoundAt(long now) {
     return server.isBoundAt(now)
-        || role instanceof Leading leading && leading.lease().isValidAt(now - server.leaderGrace());
+        || server.awaitsFirstLeaderAt(now)
+        || role instanceof Following following && server.isBoundAt(now - following.grace())
+        || role instanceof Leading leading
+            && (server.leaderGrace() > 0 || leading.lease().isValidAt(now));
   }
 
   private void answerPreVote(NodeId from, PreVote asked, long now) {
@@ -354,6 +357,11 @@ public final class ReplicatedLogState {
             && !isBoundAt(now)
             && mayElect(asked.lastIndex(), asked.lastTerm());
     server.send(from, new PreVoteAnswer(asked.next(), granted));
+    // A split vote takes long in a new group, so its pre-candidates yield to the lowest name.
+    boolean yields = granted && server.firstVoteGrace() > 0 && from.compareTo(server.self) < 0;
+    if (yields && role.name() == ReplicatedLog.Role.PRE_CANDIDATE) {
+      become(new Following(server, now + server.timeout()), now);
+    }
   }
 
   private void answerVote(NodeId from, long term, RequestVote asked, long now) {
@@ -387,7 +395,8 @@ public final class ReplicatedLogState {
   /** Votes, and resets the election timeout to give the candidate time to win. */
   private void vote(long term, NodeId candidate, long now) {
     server.vote(term, candidate);
-    become(new Following(server, now + server.leaderGrace() + server.timeout()), now);
+    long grace = Math.max(server.leaderGrace(), server.awaitFirstLeader(now));
+    become(new Following(server, now + grace + server.timeout()), now);
   }
 
   // For observers

@@ -25,6 +25,7 @@ import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.replicatedlog.StoredLog;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +68,11 @@ public final class Server {
 
   /** Until this time a leader's lease may rely on this member, so it grants no vote. */
   private long boundUntil;
+
+  private long leaderGrace;
+
+  /** See {@link #awaitFirstLeader}. */
+  private long firstLeaderDueAt = Long.MIN_VALUE;
 
   /** See {@link #timeAnnounced}. */
   private long announcedTime;
@@ -117,6 +123,11 @@ public final class Server {
     if (term < actual.firstTerm()) {
       startTerm(actual.firstTerm());
     }
+  }
+
+  /** Sets the grace of {@link LeaderTimeout}, before this member handles any message. */
+  public void allowLeader(Duration grace) {
+    leaderGrace = grace.toNanos();
   }
 
   // Queries
@@ -210,7 +221,30 @@ public final class Server {
 
   /** Returns by how much an elected leader may exceed the election timeout. */
   long leaderGrace() {
-    return settings.timing().leaderTimeout().toNanos() - settings.timing().shortest().toNanos();
+    return machine.user.needsFastFailover() ? 0 : leaderGrace;
+  }
+
+  /** Returns the most that a new group adds to a vote's timeout, as its JVMs may be cold. */
+  long firstVoteGrace() {
+    return isBlank() ? 4 * leaderGrace : 0;
+  }
+
+  /**
+   * Gives the candidate of this member's vote more time if the group is new.
+   *
+   * @return the time to add to the election timeout; random, or slow voters would always tie
+   */
+  long awaitFirstLeader(long now) {
+    long grace = firstVoteGrace();
+    if (grace == 0) {
+      return 0;
+    }
+    firstLeaderDueAt = now + settings.timing().shortest().toNanos() + grace / 2;
+    return random.nextLong(grace / 2, grace);
+  }
+
+  boolean awaitsFirstLeaderAt(long now) {
+    return isBlank() && now < firstLeaderDueAt;
   }
 
   /** The initial voters that this member is waiting for, and itself while it has lost its vote. */
