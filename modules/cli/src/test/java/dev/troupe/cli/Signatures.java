@@ -11,6 +11,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,6 +105,10 @@ final class Signatures {
     var lines = new TreeSet<String>();
     String name = shortened(type.getName());
     lines.add(name + " " + kind(type));
+    if (type.isRecord()) { // A record pattern relies on their number and order.
+      var components = Stream.of(type.getRecordComponents()).map(RecordComponent::getName);
+      lines.add(name + " has the components " + components.toList());
+    }
     supertypes(type).forEach(parent -> lines.add(name + " is a " + shortened(visibleName(parent))));
     members(type).forEach(member -> lines.add(name + ": " + text(type, member)));
     return lines;
