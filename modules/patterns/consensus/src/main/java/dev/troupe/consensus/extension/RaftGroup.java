@@ -164,7 +164,7 @@ public final class RaftGroup {
   private static StateGroup.Hosting hosting(ActorSystem<?> system, NodeContext node, String name) {
     var movable = MovableGroups.get(system);
     if (Troupe.get(system).isStartingRole()) { // The logs of roles are in the default journal.
-      return StateGroup.Hosting.standard(name);
+      return StateGroup.Hosting.standard(name).withSpareLag(SPARE_LAG);
     }
     var heartbeats = Optional.of(SharedHeartbeats.get(system));
     if (!movable.includes(node, name)) {

@@ -62,6 +62,10 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
           Duration.ZERO);
     }
 
+    public Hosting withSpareLag(Duration lag) {
+      return new Hosting(plugins, allowsBootstrap, incarnation, heartbeats, lag);
+    }
+
     /** Whether followers get entries and commits at once only if they need them. */
     boolean letsFollowersLag() {
       return spareLag.isPositive();

@@ -7,7 +7,9 @@ import static java.time.Duration.ofNanos;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.SimulationBuilder;
 import dev.troupe.simulation.disk.DiskSettings;
 import dev.troupe.simulation.network.Latency;
 import dev.troupe.simulation.network.LinkSettings;
@@ -18,6 +20,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,9 +40,12 @@ class CommitCostTest {
   private Simulation sim;
 
   private void start(String settings) {
+    start(Nodes.of(1, 3).config(settings));
+  }
+
+  private void start(SimulationBuilder nodes) {
     sim =
-        Nodes.of(1, 3)
-            .config(settings)
+        nodes
             .disks(DiskSettings.INSTANT.withForce(Latency.fixed(ofMillis(1))))
             .links(LinkSettings.LOCAL_NETWORK.withLatency(Latency.fixed(ofNanos(10_000))))
             .start()
@@ -102,6 +109,21 @@ class CommitCostTest {
     start("");
     followers().forEach(this::watchOn);
     assertThat(messagesPerPut("other/key")).isBetween(2.0, 2.4);
+  }
+
+  @Test
+  void roleHasTheSameCostAndItsWatchesDoNotLag() {
+    Behavior<Void> role =
+        Behaviors.setup(
+            context -> {
+              var system = context.getSystem();
+              Troupe.get(system).startUnder(context::spawn, () -> CoordinationService.get(system));
+              return Behaviors.empty();
+            });
+    start(Simulation.seeded(1).config("troupe.voters = [n1, n2, n3]").nodes(3, node -> role));
+    followers().forEach(this::watchOn);
+    assertThat(messagesPerPut("other/key")).isBetween(2.0, 2.4);
+    assertWatchesFollowAtOnce();
   }
 
   @Test
