@@ -39,6 +39,21 @@ class FirstSagaTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5})
+  void firstSagaEndsSoonAfterItsStartIsStored(long seed) {
+    var nodes = Simulation.seeded(seed).config(SETTINGS).nodes(3, it -> runSaga(it.id().name()));
+    try (var sim = nodes.start()) {
+      awaitEvent(sim, "saga-started", Duration.ofSeconds(4));
+      awaitEvent(sim, "saga-ended", Duration.ofMillis(150));
+    }
+  }
+
+  private static void awaitEvent(Simulation sim, String name, Duration timeout) {
+    sim.eventually(
+        timeout, name, () -> sim.events().stream().anyMatch(it -> it.what().equals(name)));
+  }
+
   private Behavior<Void> runSaga(String key) {
     return Behaviors.setup(
         context -> {

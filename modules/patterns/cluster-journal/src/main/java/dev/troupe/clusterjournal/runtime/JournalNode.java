@@ -68,11 +68,16 @@ final class JournalNode {
 
   private static final Duration STATUS_INTERVAL = Duration.ofSeconds(1);
 
+  /** While no node knows group 0. {@link Promotion} pauses all work until one reports it. */
+  private static final Duration BOOTSTRAP_STATUS_INTERVAL = Duration.ofMillis(100);
+
   sealed interface Message {}
 
   private record Foreign(String error) implements Message {}
 
   private record Tick() implements Message {}
+
+  private record BootstrapTick() implements Message {}
 
   private record Replied(ReplicatedLog.Reply reply) implements Message {}
 
@@ -198,6 +203,7 @@ final class JournalNode {
         recorded.stream().map(NodeId::new), settings.copies() > 1 ? settings.nodes() : List.of());
     startMember();
     context.getSelf().tell(new Tick());
+    context.scheduleOnce(BOOTSTRAP_STATUS_INTERVAL, context.getSelf(), new BootstrapTick());
     return Behaviors.receive(Message.class)
         .onAnyMessage(this::receive)
         .onSignal(Terminated.class, this::terminated)
@@ -219,6 +225,12 @@ final class JournalNode {
       case Tick tick -> {
         if (member.running().contains(member.replicator())) {
           member.replicator().tell(new GetStatus(0, replies));
+        }
+      }
+      case BootstrapTick tick -> {
+        if (splitter.group() == 0 && shared.placement().layout().voters(0).isEmpty()) {
+          context.getSelf().tell(new Tick());
+          context.scheduleOnce(BOOTSTRAP_STATUS_INTERVAL, context.getSelf(), tick);
         }
       }
       case Replied(var reply) -> {
