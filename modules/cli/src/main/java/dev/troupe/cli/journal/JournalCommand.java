@@ -163,7 +163,10 @@ public final class JournalCommand extends CommandGroup {
 
   @Command(
       name = "restore",
-      description = "Restores a backup file or folder on the node into an empty journal.")
+      description = {
+        "Restores a backup file or folder on the node into an empty journal.",
+        "Deprecated: use the setting restore-to, and then promote."
+      })
   int restore(
       @Parameters(paramLabel = "FILE", description = FILE) String file,
       @Option(

@@ -293,8 +293,8 @@ public final class JournalAdmin implements Extension {
 
   /**
    * Restores the newest state of a backup on this node into an empty journal. If it is interrupted,
-   * call it again. An application that persists as soon as it starts needs {@code
-   * troupe.cluster-journal.restore-from} instead.
+   * call it again. Prefer {@code troupe.cluster-journal.restore-to} with {@link #promote}, which
+   * lets you inspect the copy, and also works if the application persists as soon as it starts.
    *
    * @param file as for {@link #backupCoverage}
    */

@@ -35,7 +35,7 @@ public record ForcedGroup(
     if (leaderless.isEmpty()) {
       throw new RejectedException(
           survey.existingGroups().isEmpty()
-              ? "no reachable node has any of the journal's data: start one that does, or restore a backup"
+              ? "no reachable node has any of the journal's data: start one that does, or restore a backup with restore-to"
               : "every group has a quorum, so nothing must be forced: replace the lost nodes instead");
     }
     var fenced = survey.layout().lostDisks().orElse(List.of()); // by an interrupted earlier run
@@ -58,7 +58,7 @@ public record ForcedGroup(
             .orElseThrow(
                 () ->
                     new RejectedException(
-                        "no reachable node has a replica of %s, whose voters were %s: start one of them on its disk, or restore a backup"
+                        "no reachable node has a replica of %s, whose voters were %s: start one of them on its disk, or restore a backup with restore-to"
                             .formatted(group.name(), group.voterNames())));
     Members members = source.members();
     var voters = members.all().stream().filter(members::isVoter).toList();

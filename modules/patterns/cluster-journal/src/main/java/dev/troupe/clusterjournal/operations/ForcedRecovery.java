@@ -121,7 +121,7 @@ public record ForcedRecovery(ActorSystem<?> system, JournalRuntime groups) {
               return splits.inProgressFrom(number).isPresent()
                   ? rejected(
                       it,
-                      "its split is incomplete, and may have copied writes that are now lost: restore a backup")
+                      "its split is incomplete, and may have copied writes that are now lost: restore a backup with restore-to")
                   : force(it, splits.completedBy(number));
             });
   }
@@ -137,7 +137,7 @@ public record ForcedRecovery(ActorSystem<?> system, JournalRuntime groups) {
   private static void requireAllSlices(SplitHistory splits) {
     if (splits.lost().orElse(null) instanceof Share(int group, Slices slices)) {
       throw new IllegalStateException(
-          "the groups were forced, but the survivors of %s missed the end of its split, so slices %d to %d are lost: stop all nodes, and restore a backup"
+          "the groups were forced, but the survivors of %s missed the end of its split, so slices %d to %d are lost: stop all nodes, and restore a backup with restore-to"
               .formatted(ClusterJournalSettings.group(group), slices.from(), slices.to()));
     }
   }

@@ -137,14 +137,14 @@ public final class Repair {
       context
           .getLog()
           .error(
-              "{} is damaged, and no other member offers a healthy copy. Start the other nodes of this group, or restore a backup",
+              "{} is damaged, and no other member offers a healthy copy. Start the other nodes of this group, or restore a backup with restore-to",
               storage.describe());
     }
     ports
         .state()
         .accept(
             offers.isEmpty() && ticks > TICKS_PER_CHECKPOINT
-                ? "has no source: no other member offers a healthy copy. Start the other nodes of this group, or restore a backup"
+                ? "has no source: no other member offers a healthy copy. Start the other nodes of this group, or restore a backup with restore-to"
                 : "is replacing damaged files. Check the disk, and stop no other node yet");
     offers.clear();
     var query = new Bytes(Journal.CODEC.bytes(new Journal.ReadFiles()));

@@ -380,11 +380,15 @@ final class JournalNode {
 
   private void damaged(IOException cause) {
     if (peers.isEmpty()) {
-      repairIs(Optional.of("is impossible, because its only replica is damaged. Restore a backup"));
+      repairIs(
+          Optional.of(
+              "is impossible, because its only replica is damaged. Restore a backup with restore-to"));
       context
           .getLog()
           .error(
-              "The only replica of {} is damaged: {}. Restore a backup", group, cause.toString());
+              "The only replica of {} is damaged: {}. Restore a backup with restore-to",
+              group,
+              cause.toString());
     } else if (repair == null && !isRestarting) {
       context
           .getLog()

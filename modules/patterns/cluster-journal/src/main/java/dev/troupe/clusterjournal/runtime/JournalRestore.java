@@ -332,7 +332,7 @@ public record JournalRestore(
               for (String name : used) {
                 if (target.groups().containsKey(name)) {
                   throw new NotEmptyException(
-                      "the group %s of this cluster is not empty: restore the backup into a new cluster whose nodes have empty folders"
+                      "the group %s of this cluster is not empty: start all nodes with empty folders, restore-from and restore-to"
                           .formatted(name));
                 }
               }

@@ -22,7 +22,7 @@ record RestoreLimits(ActorSystem<?> system, NodeContext node, int level) {
   void check(Chain chain, boolean pauses) throws IOException {
     if (pauses && level < FeatureLevel.LEVEL_4) {
       throw new IllegalArgumentException(
-          "restore-to needs feature level 4, but the journal has %d. Raise %s, or use restore-until, after which the copy acts at once"
+          "restore-to needs feature level 4, but the journal has %d. Raise %s. Only if you cannot, use the deprecated restore-until, which does not pause the copy"
               .formatted(level, MAX_LEVEL));
     }
     var reasons = new TreeMap<String, String>();

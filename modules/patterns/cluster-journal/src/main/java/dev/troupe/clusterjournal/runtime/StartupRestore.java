@@ -99,7 +99,7 @@ public final class StartupRestore implements LocalNode.Restores {
     var ignored =
         file.filter(any -> wasNeverRestored)
             .map(
-                "troupe.cluster-journal.restore-from = %s was not restored, because the journal already had data. Remove the setting, or start all nodes with it and with empty folders"
+                "troupe.cluster-journal.restore-from = %s was not restored, because the journal already had data. Remove the setting, or start all nodes with empty folders, restore-from and restore-to"
                     ::formatted);
     var problem = obstacle().or(() -> ignored).or(seeder::problem).or(this::ignoredTime);
     return file.isEmpty()

@@ -58,7 +58,7 @@ record EntityChunks(LsmTree tree, EntityEvents events, EntityStates states, Writ
     Optional<byte[]> found = tree.get(keys.chunk(query.chunk()));
     if (found.isEmpty() && isInUse(query, keys)) {
       throw new IllegalStateException(
-          "%s of persistence id %s is missing from this replica, so its snapshot or durable state cannot be read: restore a backup"
+          "%s of persistence id %s is missing from this replica, so its snapshot or durable state cannot be read: restore a backup with restore-to"
               .formatted(query.chunk(), query.id()));
     }
     return new Part(found.orElse(new byte[0]));

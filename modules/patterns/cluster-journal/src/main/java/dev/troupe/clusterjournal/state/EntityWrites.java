@@ -44,7 +44,7 @@ record EntityWrites(
     }
     if (!changes.isEmpty() && !rows.apply(keys, changes)) {
       return new Refused(
-          "the rows of %s do not match its events: restore a backup, or erase the id if its events were deleted on purpose"
+          "the rows of %s do not match its events: restore a backup with restore-to, or erase the id if its events were deleted on purpose"
               .formatted(append.id()));
     }
     if (head.highest() == 0) {

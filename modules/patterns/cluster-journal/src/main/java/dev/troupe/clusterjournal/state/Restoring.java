@@ -121,7 +121,7 @@ final class Restoring {
     return isEmpty()
         ? new Restorable(false)
         : new Refused(
-            "the journal of this cluster is not empty, or its groups were split: restore the backup into a new cluster whose nodes have empty folders");
+            "the journal of this cluster is not empty, or its groups were split: start all nodes with empty folders, restore-from and restore-to");
   }
 
   void expect() {

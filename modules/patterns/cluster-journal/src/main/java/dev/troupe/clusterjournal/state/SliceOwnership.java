@@ -41,7 +41,7 @@ final class SliceOwnership {
   static final byte[] KEY = EntityKeys.ofGroup('m');
 
   static final String LOST =
-      "this id's group has lost the slices that it received in a split: stop all nodes, and restore a backup";
+      "this id's group has lost the slices that it received in a split: stop all nodes, and restore a backup with restore-to";
 
   private final LsmTree tree;
   private final PositionIndex order;
