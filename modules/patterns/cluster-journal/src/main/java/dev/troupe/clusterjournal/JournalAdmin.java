@@ -144,7 +144,8 @@ public final class JournalAdmin implements Extension {
   /**
    * Describes each group of the extensions that only some voters run, or none. That is normal while
    * and after a release adds or removes one, so the {@link #status} counts it for neither {@code
-   * problems} nor {@code toleratedFailures}. It needs no quorum, and does not fail.
+   * problems} nor {@code toleratedFailures}. It also names the data that a node cannot read, while
+   * a deploy may be about to replace that node. It needs no quorum, and does not fail.
    */
   public CompletionStage<List<String>> notices() {
     return groups.survey().thenApply(StatusReport::notices);

@@ -22,14 +22,29 @@ record Operator(Run run) {
         "the journal's status",
         () -> {
           var status = admin(JournalAdmin::status);
-          return status.problems().isEmpty() && status.toleratedFailures() < 1
-              ? List.of(status)
-              : status.problems();
+          var problems = status.problems().stream().filter(it -> !awaitsNewerRelease(it)).toList();
+          return problems.isEmpty() && status.toleratedFailures() < 1 ? List.of(status) : problems;
         });
     run.await(
         Promise.PROCEDURES_WORK,
         "the health checks",
         () -> run.sim.nodes().stream().filter(it -> !isReady(it)).toList());
+  }
+
+  /**
+   * The operator accepts that an old release, after a rollback or a crash, leaves new jobs and
+   * sagas waiting.
+   */
+  private boolean awaitsNewerRelease(String problem) {
+    return run.excuses(
+        "work that a restarted old release cannot read",
+        run.hasStartedOldRelease
+            && run.instances.values().stream()
+                .filter(it -> it.release() < run.newestRelease)
+                .anyMatch(
+                    it ->
+                        problem.matches(
+                            "(?s)" + it.name() + " cannot read (a job|the data for) .*")));
   }
 
   boolean isReady(SimulatedNode node) {

@@ -61,6 +61,11 @@ public final class Run implements AutoCloseable {
   private Feature lastStage;
   Simulation sim;
 
+  /** Whether a node has started with an older release than the newest that has run. */
+  boolean hasStartedOldRelease;
+
+  int newestRelease;
+
   private Run(Choices choices) {
     this.choices = choices;
     swarm = choices.swarm();
@@ -166,6 +171,8 @@ public final class Run implements AutoCloseable {
           String name = Troupe.get(context.getSystem()).node().id().name();
           var instance = new Instance(run, run.sim.node(name), context.getSystem(), code);
           run.instances.put(name, instance);
+          run.hasStartedOldRelease |= instance.release() < run.newestRelease;
+          run.newestRelease = Math.max(run.newestRelease, instance.release());
           run.parts.forEach(part -> part.startOn(instance));
           return Behaviors.empty();
         });
@@ -213,7 +220,7 @@ public final class Run implements AutoCloseable {
     return excuses("a success that a fault kept from being recorded", !isUndisturbed());
   }
 
-  private boolean excuses(String what, boolean applies) {
+  boolean excuses(String what, boolean applies) {
     if (applies) {
       sim.reached("excused: " + what);
     }

@@ -7,6 +7,7 @@ import dev.troupe.clusterjournal.replica.NodeInfo;
 import dev.troupe.consensus.replicatedlog.Members;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.core.node.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -27,6 +28,9 @@ public record Survey(
     SortedMap<String, NodeInfo> nodes,
     List<GroupSurvey> groups,
     List<GroupSurvey> extensions) {
+
+  /** How long after the start of a node a deploy counts as in progress. */
+  private static final Duration DEPLOY_STEP = Duration.ofMinutes(10);
 
   /** A group, and the voters that it is to have. */
   public record Target(GroupSurvey group, List<String> voters) {}
@@ -104,6 +108,15 @@ public record Survey(
         .filter(it -> it.extensions().contains(group) || it.clients().contains(group))
         .map(NodeInfo::node)
         .toList();
+  }
+
+  /**
+   * Returns whether another node has started recently and after this one, as in a deploy that has
+   * yet to replace this one.
+   */
+  public boolean mayAwaitDeploy(NodeInfo node) {
+    long limit = Math.min(node.uptime(), DEPLOY_STEP.toMillis());
+    return nodes.values().stream().anyMatch(it -> it.uptime() < limit);
   }
 
   private GroupSurvey group(int number) {

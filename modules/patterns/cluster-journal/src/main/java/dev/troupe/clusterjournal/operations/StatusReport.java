@@ -41,7 +41,8 @@ public final class StatusReport {
     BACKUP,
     RESTORE,
     CONSUMER,
-    SETTINGS;
+    SETTINGS,
+    UNREADABLE;
 
     @Override
     public String toString() {
@@ -101,6 +102,7 @@ public final class StatusReport {
     checkBackups();
     checkBlockedRestore(groups);
     checkConsumers();
+    checkUnreadableData();
     return new JournalStatus(
         survey.layout().journal(),
         groups.stream().mapToInt(Group::toleratedFailures).min().orElse(-1),
@@ -161,6 +163,22 @@ public final class StatusReport {
         .forEach(it -> add(Kind.CONSUMER, it));
   }
 
+  /** A deploy waits for a clean status, so what it is about to repair is only a notice. */
+  private void checkUnreadableData() {
+    survey.nodes().values().stream()
+        .filter(it -> !survey.mayAwaitDeploy(it))
+        .flatMap(
+            it ->
+                unreadable(
+                    it, "Give that node a build that can read it, or correct or discard the data"))
+        .forEach(it -> add(Kind.UNREADABLE, it));
+  }
+
+  private static Stream<String> unreadable(NodeInfo info, String remedy) {
+    return info.unreadable().stream()
+        .map(it -> "%s cannot read %s. %s".formatted(info.node(), it, remedy));
+  }
+
   /** A resizing overrides the settings, but cannot hide from them that no failure is tolerated. */
   private void checkReplicationFactor(List<Group> groups) {
     int configured =
@@ -207,7 +225,11 @@ public final class StatusReport {
                             survey.extensions().stream().anyMatch(it -> it.name().equals(name))
                                 ? ""
                                 : ", but is in no new backup, and does not move to new nodes"));
-    return Stream.concat(partial, unused).toList();
+    var outdated =
+        survey.nodes().values().stream()
+            .filter(survey::mayAwaitDeploy)
+            .flatMap(it -> unreadable(it, "If a deploy has yet to replace that node, continue it"));
+    return Stream.of(partial, unused, outdated).flatMap(it -> it).toList();
   }
 
   private String whyAbsent(GroupSurvey group) {

@@ -6,6 +6,7 @@ import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.consensus.extension.MovableGroups;
 import dev.troupe.core.actor.OwnThreads;
+import dev.troupe.core.extension.UnreadableData;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.runner.Pause;
@@ -189,6 +190,8 @@ public final class LocalNode {
         restores.report(),
         disk.problem(usage),
         extensions.dormant(),
-        heldEvents.values().stream().flatMap(it -> it.consumers().stream()).distinct().toList());
+        heldEvents.values().stream().flatMap(it -> it.consumers().stream()).distinct().toList(),
+        UnreadableData.of(system).list(),
+        Duration.ofNanos(node.monotonic().nanos() - startedAt).toMillis());
   }
 }

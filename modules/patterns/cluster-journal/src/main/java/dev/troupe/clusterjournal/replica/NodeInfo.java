@@ -25,6 +25,8 @@ import org.apiguardian.api.API;
  * @param spaceProblem the one of the problems that says that its disk is nearly full
  * @param dormant the groups of the extensions of which it runs a member only because they exist
  * @param idleConsumers see {@link HeldEvents}
+ * @param unreadable the stored data that its build needs and cannot read
+ * @param uptime in milliseconds; 0 from version 0.5
  */
 @API(status = API.Status.INTERNAL)
 public record NodeInfo(
@@ -44,12 +46,15 @@ public record NodeInfo(
     Optional<Restore> restore,
     Optional<String> spaceProblem,
     List<String> dormant,
-    List<String> idleConsumers)
+    List<String> idleConsumers,
+    List<String> unreadable,
+    long uptime)
     implements Wire {
 
   public NodeInfo {
     idleConsumers = idleConsumers == null ? List.of() : idleConsumers; // absent from version 0.4
     dormant = dormant == null ? List.of() : dormant;
+    unreadable = unreadable == null ? List.of() : unreadable; // absent from version 0.5
   }
 
   /**

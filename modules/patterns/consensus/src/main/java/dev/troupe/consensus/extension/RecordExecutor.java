@@ -22,6 +22,7 @@ import dev.troupe.consensus.state.Host;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.actor.OwnThreads;
+import dev.troupe.core.extension.UnreadableData;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
@@ -128,6 +129,12 @@ final class RecordExecutor<S extends Record> {
 
   private long proposal;
   private boolean hasCheckedState;
+
+  /** Why the latest batch could not read the state. */
+  private Optional<String> unreadable = Optional.empty();
+
+  /** The revision that the latest batch had. */
+  private long lastRead;
 
   /** Starts an executor, and returns the replica that it works for. */
   static <S extends Record> StateMachine withReplica(
@@ -271,6 +278,7 @@ final class RecordExecutor<S extends Record> {
   private void tick() {
     awaited.refresh(List.of());
     announce();
+    reportUnreadable();
     queries.cache = queries.cache.map(Cached::exposed); // A query may have modified the state.
     long now = node.monotonic().nanos();
     for (Lane lane : List.of(commands, queries)) {
@@ -285,6 +293,11 @@ final class RecordExecutor<S extends Record> {
         request.replyTo().tell(new ReplicatedLog.Unknown(request.id(), reason));
       }
     }
+  }
+
+  private void reportUnreadable() {
+    unreadable.ifPresent(
+        it -> UnreadableData.of(context.getSystem()).report("the state of " + group, it));
   }
 
   /** Repeats until the log says about this voter what is true. */
@@ -338,9 +351,11 @@ final class RecordExecutor<S extends Record> {
     }
     if (state.revision() > 0) {
       // A build that cannot read the state must say so, even if it gets no requests.
-      boolean checks = isTick && !hasCheckedState && !state.needsWhole();
+      boolean mayHaveHealed = unreadable.isPresent() && lastRead != state.revision();
+      boolean checks = isTick && (!hasCheckedState || mayHaveHealed) && !state.needsWhole();
       hasCheckedState |= checks;
-      start(queries, document, checks);
+      // A deploy may see the status before the first tick.
+      start(queries, document, checks || (lastRead == 0 && !state.needsWhole()));
     }
   }
 
@@ -397,8 +412,14 @@ final class RecordExecutor<S extends Record> {
     var batch = lane.batch;
     lane.batch = null;
     lane.cache = batch.cache;
-    batch.unreadable.ifPresent(
-        reason -> node.trace().emit("state-unreadable", "group", group, "reason", reason));
+    unreadable = batch.unreadable;
+    lastRead = batch.view.state().revision();
+    reportUnreadable();
+    // An earlier check may have seen a state that the replay is about to replace.
+    if (hasCheckedState || !batch.skipped.isEmpty()) {
+      unreadable.ifPresent(
+          reason -> node.trace().emit("state-unreadable", "group", group, "reason", reason));
+    }
     batch.defects.forEach(
         (name, thrown) ->
             Monitoring.get(context.getSystem())

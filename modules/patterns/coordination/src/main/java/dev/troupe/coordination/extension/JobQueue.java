@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -344,12 +343,10 @@ public final class JobQueue<T> {
   private Cancellable start(
       WorkerSettings settings,
       BiFunction<Attempt<T>, Ownership, ? extends CompletionStage<?>> work) {
-    var hasMetUnreadable = new AtomicBoolean();
+    var unreadable = new UnreadableJobs(service, name);
     Worker.Reader reader =
         job -> {
-          var attempt =
-              new Attempt<>(
-                  job.job(), read(job.payload(), hasMetUnreadable), job.token(), job.attempt());
+          var attempt = new Attempt<>(job.job(), read(job, unreadable), job.token(), job.attempt());
           return claim -> work.apply(attempt, claim);
         };
     var shutdown = new CompletableFuture<CompletionStage<Done>>();
@@ -371,16 +368,16 @@ public final class JobQueue<T> {
     OpenedQueues.note(system, String.valueOf(name), true);
     String title =
         "worker %d of the queue %s".formatted(service.workersStarted.incrementAndGet(), name);
-    var due = DueWork.register(system, title, () -> outlook(hasMetUnreadable.get()));
+    var due = DueWork.register(system, title, () -> outlook(unreadable.hasMetAny()));
     cancelled.thenRun(() -> Handles.remove(system, title, due));
     return handle;
   }
 
-  private T read(String payload, AtomicBoolean hasMetUnreadable) {
+  private T read(Job.Taken job, UnreadableJobs unreadable) {
     try {
-      return payloads.readOfAnyBuild(payload);
+      return payloads.readOfAnyBuild(job.payload());
     } catch (JsonValues.UnreadableException e) {
-      hasMetUnreadable.set(true);
+      unreadable.met(job.job(), e.getMessage());
       throw e;
     }
   }

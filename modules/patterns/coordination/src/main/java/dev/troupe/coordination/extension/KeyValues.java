@@ -6,6 +6,7 @@ import dev.troupe.coordination.config.Key.Operation;
 import dev.troupe.coordination.config.Watcher;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.extension.UnreadableData;
 import dev.troupe.core.runner.Runner;
 import dev.troupe.core.runner.StageTracker;
 import dev.troupe.text.Texts;
@@ -128,13 +129,17 @@ public final class KeyValues<T> {
 
   /**
    * Emits all keys with a prefix, without that prefix: at the start, and after each batch of
-   * changes. A slow consumer gets the latest map. A value of another type is logged and left out.
-   * The source outlasts changes of leader, and completes at shutdown.
+   * changes. A slow consumer gets the latest map. The source outlasts changes of leader, and
+   * completes at shutdown.
+   *
+   * <p>A key that this build cannot read keeps its last readable value. If it has had none, the
+   * source emits nothing until the key is corrected or deleted. The log and the journal's status
+   * name such a key.
    */
   public Source<SortedMap<String, T>, NotUsed> watch(String prefix) {
     return Source.<SortedMap<String, T>, NotUsed>fromMaterializer(
             (materializer, attributes) -> {
-              var values = new WatchedValues<T>((key, text) -> decode(prefix + key, text));
+              var values = new WatchedValues<T>(prefix, (key, text) -> decode(prefix + key, text));
               return Source.<Done>queue(1, OverflowStrategy.dropHead())
                   .mapMaterializedValue(updates -> feed(prefix, values, updates))
                   .mapConcat(update -> values.take());
@@ -157,17 +162,27 @@ public final class KeyValues<T> {
               updates.complete();
               return CompletableFuture.completedFuture(null);
             });
-    updates.watchCompletion().handle((done, failure) -> watcher.cancel());
+    Runnable unregister = UnreadableData.of(service.protocol().system()).register(values::problem);
+    updates
+        .watchCompletion()
+        .handle(
+            (done, failure) -> {
+              unregister.run();
+              return watcher.cancel();
+            });
     return NotUsed.notUsed();
   }
 
-  private Optional<T> decode(String key, String text) {
+  private T decode(String key, String text) {
     try {
-      return Optional.ofNullable(payloads.read(text));
+      return payloads.read(text);
     } catch (RejectedException e) {
       var log = service.protocol().system().log();
-      log.warn("A watch omits key {}: {}", Texts.cut(key, 100), e.getMessage());
-      return Optional.empty();
+      log.warn(
+          "A watch cannot read the key {}. It keeps the last readable value, or pauses if there is none. Correct or delete the key, or deploy a build that can read it: {}",
+          Texts.cut(key, 100),
+          e.getMessage());
+      throw e;
     }
   }
 

@@ -1,12 +1,16 @@
 package dev.troupe.coordination.extension;
 
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.text.Texts;
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiFunction;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -16,7 +20,12 @@ import org.pcollections.TreePMap;
  * consumer is ready, so that the application's constructors do not run in the watcher.
  */
 final class WatchedValues<T> {
-  private final BiFunction<String, String, Optional<T>> decode;
+  private final String prefix;
+  private final BiFunction<String, String, T> decode;
+
+  /** The reason for each key whose latest text is unreadable. */
+  private final NavigableMap<String, String> unreadable = new ConcurrentSkipListMap<>();
+
   private SortedMap<String, String> texts = Collections.emptySortedMap();
   private SortedMap<String, String> decoded = texts;
   private Set<String> changed = new TreeSet<>();
@@ -26,9 +35,11 @@ final class WatchedValues<T> {
   private PSortedMap<String, T> values = TreePMap.empty();
 
   /**
-   * @param decode gets a key and its text, and returns empty to leave the key out
+   * @param decode gets a key and its text, and throws {@link RejectedException} if that is
+   *     unreadable
    */
-  WatchedValues(BiFunction<String, String, Optional<T>> decode) {
+  WatchedValues(String prefix, BiFunction<String, String, T> decode) {
+    this.prefix = prefix;
     this.decode = decode;
   }
 
@@ -50,7 +61,7 @@ final class WatchedValues<T> {
     isUpdated = true;
   }
 
-  /** Returns the latest map, or nothing if it was returned before. */
+  /** Returns the latest map, or nothing if it was returned before or would lack an existing key. */
   List<SortedMap<String, T>> take() {
     SortedMap<String, String> latest;
     Set<String> keys;
@@ -65,9 +76,24 @@ final class WatchedValues<T> {
       isUpdated = false;
     }
     for (String key : keys) {
-      var value = Optional.ofNullable(latest.get(key)).flatMap(text -> decode.apply(key, text));
-      values = value.isPresent() ? values.plus(key, value.get()) : values.minus(key);
+      String text = latest.get(key);
+      try {
+        values = text == null ? values.minus(key) : values.plus(key, decode.apply(key, text));
+        unreadable.remove(key);
+      } catch (RejectedException e) {
+        unreadable.put(key, String.valueOf(e.getMessage()));
+      }
     }
-    return List.of(Collections.unmodifiableSortedMap(values));
+    boolean isComplete = unreadable.keySet().stream().allMatch(values::containsKey);
+    return isComplete ? List.of(Collections.unmodifiableSortedMap(values)) : List.of();
+  }
+
+  /** Describes the first unreadable key. Any thread may call this. */
+  Optional<String> problem() {
+    return Optional.ofNullable(unreadable.firstEntry())
+        .map(
+            it ->
+                "the watched key '%s': %s"
+                    .formatted(Texts.cut(prefix + it.getKey(), 100), it.getValue()));
   }
 }

@@ -30,6 +30,31 @@ class WatchCostTest {
   }
 
   @Test
+  void watchEmitsNoMapWithoutAKeyThatItCouldNeverRead() {
+    List<Map<String, Flag>> seen = new ArrayList<>();
+    try (var sim = Nodes.of(1, 3).start()) {
+      put(sim, 1, "unreadable");
+      var watch =
+          call(
+              sim,
+              "n1",
+              it ->
+                  it.keys(Flag.class).watch("flag/").runForeach(seen::add, it.protocol().system()));
+      sim.runFor(ofSeconds(1));
+      put(sim, 2, "unreadable");
+      put(sim, 1, "{\"percent\":50}");
+      sim.runFor(ofSeconds(1));
+      assertThat(seen).isEmpty();
+
+      await(sim, "n1", it -> it.keys(String.class).delete("flag/2"));
+      sim.runFor(ofSeconds(1));
+
+      assertThat(watch).isNotDone();
+      assertThat(seen).containsExactly(Map.of("1", new Flag(50)));
+    }
+  }
+
+  @Test
   void watchDecodesOnlyWhatHasChangedAndLeavesEarlierMapsAsTheyWere() {
     List<Map<String, Flag>> seen = new ArrayList<>();
     try (var sim = Nodes.of(1, 3).start()) {
@@ -51,9 +76,10 @@ class WatchCostTest {
       assertThat(watch).isNotDone();
       assertThat(BUILT).hasValue(1);
       assertThat(seen.getLast())
-          .hasSize(KEYS - 2)
+          .hasSize(KEYS - 1)
           .containsEntry("1", new Flag(50))
-          .doesNotContainKeys("2", "3");
+          .containsEntry("2", new Flag(0))
+          .doesNotContainKey("3");
       assertThat(seen.getFirst()).hasSize(KEYS).containsEntry("1", new Flag(0));
     }
   }

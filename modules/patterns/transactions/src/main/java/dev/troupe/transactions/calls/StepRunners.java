@@ -172,6 +172,7 @@ final class StepRunners {
       FailureReporter.of(system, FailureReporter.Kind.SAGA, saga.split(":", 2)[0])
           .attemptFailed("'%s' of %s".formatted(request.what(), saga), failure);
     } else if (outcome.kind() == CallOutcome.Kind.UNREADABLE) {
+      UnreadableSteps.report(system, saga, request.what(), outcome.reason());
       var trace = Troupe.get(system).node().trace();
       trace.emit(
           "step-unreadable",

@@ -5,6 +5,7 @@ import dev.troupe.core.extension.FailureKind;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.Troupe;
+import dev.troupe.transactions.calls.UnreadableSteps;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.Setback;
 import java.util.concurrent.CancellationException;
@@ -45,6 +46,7 @@ record Failures(ActorSystem<?> system, String participant) {
 
   void failed(Perform request, Throwable failure) {
     if (FailureKind.of(failure) == FailureKind.UNREADABLE) {
+      UnreadableSteps.report(system, request.saga(), request.what(), "" + failure.getMessage());
       unreadable(request, failure.getMessage());
       return;
     }
