@@ -55,10 +55,20 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only) {
     return of(seed, Stream.concat(fixed, chosen).toList());
   }
 
+  /** A quarter of the seeds have a reverted release, and a fifth a retry after ten days. */
   static Choices deploys(long seed) {
     var variants = EnumSet.range(Feature.ORDERED_SET, Feature.MANUAL_ROLLOUT);
     variants.addAll(List.of(Feature.FAST_FAILOVER, Feature.LOW_LIMITS, Feature.THIN_CLIENT));
-    return focused(seed, Feature.DEPLOYS, List.copyOf(variants), Area.values());
+    Area[] areas = seed % 5 == 1 ? new Area[] {Area.ONLY_CONSENSUS} : Area.values();
+    var choices = focused(seed, Feature.DEPLOYS, List.copyOf(variants), areas);
+    if (seed % 5 == 1 || seed % 20 == 0) {
+      return choices.with(Feature.REVERTED_RELEASE);
+    }
+    return seed % 5 == 2 ? choices.with(Feature.RETRY_AFTER_TEN_DAYS) : choices;
+  }
+
+  private Choices with(Feature feature) {
+    return new Choices(seed, swarm, only.map(it -> Immutables.plus(it, feature.name())));
   }
 
   /** Returns the numbers of the releases that {@link Feature#DEPLOYS} deploys, in order. */

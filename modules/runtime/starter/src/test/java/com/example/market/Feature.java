@@ -66,6 +66,14 @@ enum Feature {
   CRASH_DURING_DEPLOY(0.3),
   /** An operator waits for the journal's status after each node, instead of for its readiness. */
   MANUAL_ROLLOUT(0.5),
+  /**
+   * Release 2 fills a new field of the state and is rolled back. Release 4 adds another instead.
+   */
+  REVERTED_RELEASE(0),
+  /**
+   * Only the entities and {@link Settlements} run, since a schedule would tick through the days.
+   */
+  RETRY_AFTER_TEN_DAYS(0),
   /** Otherwise the traffic pauses for a backup. */
   BACKUP_UNDER_LOAD(0.7),
   /** A restore then uses the folder of increments, and not a single file. */

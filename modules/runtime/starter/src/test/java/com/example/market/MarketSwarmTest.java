@@ -24,7 +24,9 @@ class MarketSwarmTest {
     Run.check(Choices.of(seed));
   }
 
-  @SimulationTest(seeds = 3)
+  @SimulationTest(
+      seeds = 5,
+      mustReach = {"a release after a reverted one", "a retry after ten days"})
   void promisesHoldThroughDeploysAndRollbacks(long seed) {
     Run.check(Choices.deploys(seed));
   }

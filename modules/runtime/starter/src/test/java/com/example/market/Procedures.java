@@ -38,7 +38,9 @@ final class Procedures {
   Map<Feature, Runnable> stages() {
     return Map.of(
         Feature.DEPLOYS,
-        this::deployAndRollBack,
+        run.has(Feature.RETRY_AFTER_TEN_DAYS)
+            ? () -> run.settlements.retryTenDaysAfter(this::deployAndRollBack)
+            : this::deployAndRollBack,
         Feature.MONTH_OF_DEPLOYS,
         this::passMonth,
         Feature.FLOW_VERSIONS,
@@ -60,11 +62,16 @@ final class Procedures {
   private void deployAndRollBack() {
     var orchestrator = Orchestrator.of(run.sim);
     int previous = 1;
-    for (int number : Choices.releases(run.swarm)) {
+    var releases =
+        run.has(Feature.REVERTED_RELEASE) ? List.of(2, 1, 4) : Choices.releases(run.swarm);
+    for (int number : releases) {
       deploy(orchestrator, number);
       if (number < previous && run.parts.contains(run.orders) && run.orders.needNewerRelease()) {
         run.sim.reached("sagas wait for a newer release");
         deploy(orchestrator, previous);
+      }
+      if (number == 4) {
+        run.sim.reached("a release after a reverted one");
       }
       previous = number;
       run.auditWithinStage();

@@ -13,7 +13,8 @@ import java.util.Map;
 
 /**
  * Builds the releases. Each is the package {@code v1}, overlaid with the enabled changes from
- * {@code v2} and {@code v3}, and renamed to {@code v0}. So a class keeps its name when it changes.
+ * {@code v2} and then from {@code v3} or {@code v4}, and renamed to {@code v0}. So a class keeps
+ * its name when it changes.
  */
 final class Releases {
   private record Change(Feature feature, int release, String type) {}
@@ -28,7 +29,9 @@ final class Releases {
           new Change(Feature.ADDED_AND_REMOVED_DATA_FIELD, 2, "Order"),
           new Change(Feature.ADDED_AND_REMOVED_DATA_FIELD, 3, "Order"),
           new Change(Feature.RENAMED_FIELD, 2, "Stock"),
-          new Change(Feature.RENAMED_FIELD, 3, "Stock"));
+          new Change(Feature.RENAMED_FIELD, 3, "Stock"),
+          new Change(Feature.REVERTED_RELEASE, 2, "Ledger"),
+          new Change(Feature.REVERTED_RELEASE, 4, "Ledger"));
   private static final String MIGRATION =
       "pekko.serialization.jackson.migrations { \"%1$s\" = \"%1$s$Migration\" }"
           .formatted("com.example.market.v0.Stock");
@@ -38,7 +41,10 @@ final class Releases {
 
   static synchronized Release of(int number, Run run) {
     var changes =
-        CHANGES.stream().filter(it -> it.release <= number && run.has(it.feature)).toList();
+        CHANGES.stream()
+            .filter(it -> it.release == number || (it.release == 2 && number > 2))
+            .filter(it -> run.has(it.feature))
+            .toList();
     return Release.of(number + ".0.0", BUILT.computeIfAbsent(changes, Releases::build))
         .withSettings("market.release = " + number)
         .withSettings(number > 1 && run.has(Feature.RENAMED_FIELD) ? MIGRATION : "");

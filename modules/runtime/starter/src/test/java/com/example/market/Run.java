@@ -54,6 +54,7 @@ public final class Run implements AutoCloseable {
   final Carts carts;
   private final Payments payments;
   final ShopFlows shop;
+  final Settlements settlements;
   final List<Part<?>> parts;
   final Map<String, Instance> instances = new TreeMap<>();
   private final Set<Feature> features;
@@ -80,37 +81,44 @@ public final class Run implements AutoCloseable {
     carts = new Carts(this);
     payments = new Payments(this);
     shop = new ShopFlows(this);
+    settlements = new Settlements(this);
+    parts = chooseParts();
+  }
+
+  private List<Part<?>> chooseParts() {
+    if (hasOnePart()) {
+      return List.of(has(Feature.PAYMENTS) ? payments : shop);
+    } else if (has(Feature.SHIPMENTS)) {
+      return List.of(accounts, jobs, new Shipments(this));
+    } else if (has(Feature.RETRY_AFTER_TEN_DAYS)) {
+      return List.of(accounts, settlements);
+    }
     var area =
         Stream.of(Area.values())
             .filter(it -> choices.only().isPresent() && choices.enables(it, 0))
             .findFirst();
-    parts =
-        hasOnePart()
-            ? List.of(has(Feature.PAYMENTS) ? payments : shop)
-            : has(Feature.SHIPMENTS)
-                ? List.of(accounts, jobs, new Shipments(this))
-                : Stream.<Part<?>>of(
-                        accounts,
-                        orders,
-                        approvals,
-                        receipts,
-                        reports,
-                        jobs,
-                        new Statements(this),
-                        new Credits(this),
-                        new Prices(this),
-                        new Locks(this),
-                        new Leaders(this),
-                        carts,
-                        new Quotes(this),
-                        new Registers(this))
-                    .filter(part -> area.isEmpty() || area.get().includes(part))
-                    .filter(
-                        part ->
-                            part == approvals
-                                ? has(Feature.APPROVALS)
-                                : part == accounts || !has(Feature.ONLY_ENTITIES))
-                    .toList();
+    return Stream.<Part<?>>of(
+            accounts,
+            orders,
+            approvals,
+            receipts,
+            reports,
+            jobs,
+            new Statements(this),
+            new Credits(this),
+            new Prices(this),
+            new Locks(this),
+            new Leaders(this),
+            carts,
+            new Quotes(this),
+            new Registers(this))
+        .filter(part -> area.isEmpty() || area.get().includes(part))
+        .filter(
+            part ->
+                part == approvals
+                    ? has(Feature.APPROVALS)
+                    : part == accounts || !has(Feature.ONLY_ENTITIES))
+        .toList();
   }
 
   /** Runs the market on three voters and a client. */

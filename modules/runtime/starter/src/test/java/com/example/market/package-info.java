@@ -7,7 +7,7 @@
  *   <li>{@code Run} holds one seed's state, and passes the stages to {@code ClusterCheck}. After
  *       each stage the traffic pauses, and every part is audited.
  *   <li>{@code Feature} lists what a seed can enable, and {@code Promise} what must hold.
- *   <li>{@code v1} is the first release's code; {@code v2} and {@code v3} have the files that
+ *   <li>{@code v1} is the first release's code; {@code v2} to {@code v4} have the files that
  *       change. {@code Releases} gives them the same class names.
  * </ul>
  *
