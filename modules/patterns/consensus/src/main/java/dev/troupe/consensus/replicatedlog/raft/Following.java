@@ -164,7 +164,7 @@ final class Following implements Role {
     Log log = server.log;
     server.timeAnnounced(append.moment());
     long previous = append.previous();
-    // Entries before the base are committed, so they match the leader's.
+    requireFitsSnapshot(previous, append.previousTerm());
     if (previous >= log.base() && !log.has(previous, append.previousTerm())) {
       server.requireUncommitted(previous);
       server.send(from, rejected(append, now));
@@ -191,9 +191,7 @@ final class Following implements Role {
   /** Truncates the log only if it has an entry of another term at this index (Raft §5.3). */
   private void take(Entry entry) {
     Log log = server.log;
-    if (entry.index() <= log.base() && entry.term() > log.term(log.base())) {
-      server.requireUncommitted(entry.index()); // terms never decrease, so the snapshot has another
-    }
+    requireFitsSnapshot(entry.index(), entry.term());
     if (entry.index() <= log.base() || log.has(entry.index(), entry.term())) {
       return;
     }
@@ -201,6 +199,14 @@ final class Following implements Role {
       server.truncate(entry.index());
     }
     server.append(entry);
+  }
+
+  /** Compacted entries match the leader's, unless the group has lost committed entries. */
+  private void requireFitsSnapshot(long index, long term) {
+    Log log = server.log;
+    if (index <= log.base() && term > log.term(log.base())) {
+      server.requireUncommitted(index); // terms never decrease, so the snapshot has another
+    }
   }
 
   /** Rejects with a hint that skips the whole conflicting term (Raft §5.3). */

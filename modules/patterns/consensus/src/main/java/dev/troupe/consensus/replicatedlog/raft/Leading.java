@@ -283,7 +283,9 @@ final class Leading implements Role {
 
   private void count(Progress follower, AppendAnswer answer, long now) {
     if (answer.match() > server.log.lastIndex()) {
-      return; // the group has lost entries that this follower committed; the next entry stops it
+      // The group has lost entries that this follower committed. The last entry's term stops it.
+      replication.probeFromEnd(follower);
+      return;
     }
     follower.answered(answer.sentAt(), answer.answeredAt(), now);
     if (answer.accepted()) {

@@ -102,8 +102,13 @@ final class Replication {
     if (follower.supportedLevel() >= FeatureLevel.LEVEL_1) {
       server.send(follower.node(), new Letter.EntriesLost(follower.identity()));
     } else {
-      followers.put(follower.node(), progress(follower.node(), follower.identity()));
+      probeFromEnd(follower);
     }
+  }
+
+  /** Resets the follower's progress, so that the next message names this log's last entry. */
+  void probeFromEnd(Progress follower) {
+    followers.put(follower.node(), progress(follower.node(), follower.identity()));
   }
 
   /** The index up to which a member is known to have the log on disk. */

@@ -329,4 +329,17 @@ class FollowingTest {
         .isThrownBy(() -> follower.hear("n3", 2, append(4, 1, 0, entry(5, 2))))
         .withMessageContaining("committed");
   }
+
+  @Test
+  void heartbeatThatConflictsWithTheSnapshotStopsTheFollower() {
+    var snapshot = snapshot();
+    var follower = new MemberFixture("");
+    follower.hear("n2", 1, chunk(snapshot, 0, snapshot.image().length())).store();
+
+    follower.hear("n3", 2, append(2, 1, 0));
+
+    assertThatIllegalStateException()
+        .isThrownBy(() -> follower.hear("n3", 2, append(3, 2, 0)))
+        .withMessageContaining("The group has lost committed entries");
+  }
 }

@@ -413,4 +413,13 @@ class LeadingTest {
     assertThat(leader.protocol.status(0, leader.now).followers().getLast().roundTrip())
         .contains(Duration.ofMillis(12));
   }
+
+  @Test
+  void followerThatCommittedBeyondTheLogIsProbedAtTheLastEntry() {
+    var leader = new MemberFixture("").lead().request(command(7)).flush().store().accept("n3", 9);
+
+    leader.wakeup();
+
+    assertThat(leader.sentTo("n3", Append.class).getLast().previous()).isEqualTo(2);
+  }
 }
