@@ -20,7 +20,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.Cluster;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +59,8 @@ class ExitCodeTest {
       pool.execute(() -> {}); // This thread keeps the JVM alive.
       if (args[0].equals("job-in-main")) {
         startJob(system);
+      } else if (args[0].equals("downed-and-blocked")) {
+        downWithBlockingTask(system);
       } else if (args[0].equals("terminate")) {
         system.terminate();
         system.getWhenTerminated().toCompletableFuture().join();
@@ -86,6 +90,15 @@ class ExitCodeTest {
       Troupe.get(system).shutDown("The disk has failed");
     }
 
+    private static void downWithBlockingTask(ActorSystem<?> system) {
+      Supplier<CompletionStage<Done>> blocking =
+          new CompletableFuture<CompletionStage<Done>>()::join;
+      CoordinatedShutdown.get(system)
+          .addTask(CoordinatedShutdown.PhaseServiceStop(), "close", blocking);
+      var cluster = Cluster.get(system);
+      cluster.registerOnMemberUp(() -> cluster.down(cluster.selfAddress()));
+    }
+
     private static void startJob(ActorSystem<?> system) {
       Consensus.get(system).runOnLeader("job", lease -> Behaviors.ignore());
     }
@@ -106,6 +119,17 @@ class ExitCodeTest {
   void nodeExitsWithAFailureOnlyIfItCannotStart(
       String action, String setting, int code, String message, @TempDir Path folder)
       throws Exception {
+    assertExits(action, setting, code, message, folder, 60);
+  }
+
+  @Test
+  void downedNodeExitsAlthoughAShutdownTaskBlocks(@TempDir Path folder) throws Exception {
+    assertExits("downed-and-blocked", "", 255, "has not completed within 60 s", folder, 110);
+  }
+
+  private static void assertExits(
+      String action, String setting, int code, String message, Path folder, int seconds)
+      throws Exception {
     Path output = folder.resolve("output");
     try (var taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       Process node =
@@ -124,7 +148,7 @@ class ExitCodeTest {
               .redirectOutput(output.toFile())
               .start();
       try {
-        assertThat(node.waitFor(60, TimeUnit.SECONDS)).as(Files.readString(output)).isTrue();
+        assertThat(node.waitFor(seconds, TimeUnit.SECONDS)).as(Files.readString(output)).isTrue();
         assertThat(node.exitValue()).as(Files.readString(output)).isEqualTo(code);
         assertThat(output).content().contains(message);
       } finally {

@@ -3,6 +3,7 @@ package dev.troupe.core.live;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigUtil;
+import dev.troupe.core.runner.ShutdownDrain;
 import dev.troupe.core.settings.ProductionSettings;
 import dev.troupe.core.settings.SettingsException;
 import java.time.Duration;
@@ -80,6 +81,7 @@ public final class ExitCodes implements Extension {
       Runnable exit =
           () -> Thread.ofPlatform().name("troupe-exit").daemon(false).start(() -> exit(shutdown));
       Adapter.toClassic(system).registerOnTermination(exit);
+      ExitDeadline.start(system, this::failureCode);
     }
     ProductionSettings.check(system.settings().config());
   }
@@ -135,11 +137,22 @@ public final class ExitCodes implements Extension {
    * terminates the system first.
    */
   private void exitAsConfigured(CoordinatedShutdown.Reason reason) {
-    String path = ConfigUtil.joinPath("reason-overrides", reason.getClass().getName());
-    Config own =
-        settings.hasPath(path) ? settings.getConfig(path).withFallback(settings) : settings;
+    Config own = settingsOf(reason);
     if (own.getBoolean("exit-jvm")) {
       System.exit(own.getInt("exit-code"));
     }
+  }
+
+  /** Returns 0 unless this reason is a failure that ends the JVM. */
+  private int failureCode(CoordinatedShutdown.Reason reason) {
+    Config own = settingsOf(reason);
+    return ShutdownDrain.isFailure(system, reason) && own.getBoolean("exit-jvm")
+        ? own.getInt("exit-code")
+        : 0;
+  }
+
+  private Config settingsOf(CoordinatedShutdown.Reason reason) {
+    String path = ConfigUtil.joinPath("reason-overrides", reason.getClass().getName());
+    return settings.hasPath(path) ? settings.getConfig(path).withFallback(settings) : settings;
   }
 }

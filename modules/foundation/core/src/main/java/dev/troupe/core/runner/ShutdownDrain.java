@@ -86,7 +86,7 @@ public final class ShutdownDrain {
   }
 
   /** Downing and Troupe's failures have an exit code. A call of terminate is planned, with any. */
-  private static boolean isFailure(ActorSystem<?> system, CoordinatedShutdown.Reason reason) {
+  public static boolean isFailure(ActorSystem<?> system, CoordinatedShutdown.Reason reason) {
     var config =
         system.settings().config().getConfig("pekko.coordinated-shutdown.reason-overrides");
     String exitCode = "\"%s\".exit-code".formatted(reason.getClass().getName());
