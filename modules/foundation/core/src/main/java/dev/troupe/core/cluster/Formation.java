@@ -59,6 +59,7 @@ public final class Formation {
   private final NodeContext node;
   private final Duration begun;
   private final Lasting delayed = new Lasting();
+  private final Lasting greetedByForeign = new Lasting();
   private int rounds;
   private boolean told;
 
@@ -105,6 +106,14 @@ public final class Formation {
     }
     Greeting self = greeting(true);
     switch (message) {
+      case Greeting greeting when self.members().isEmpty() && isForeign(greeting, self) -> {
+        if (greetedByForeign.lasts(true, USUAL, now())) {
+          node.trace()
+              .emit(
+                  "foreign-cluster", "member", greeting.address(), "contacts", greeting.contacts());
+          greetedByForeign.reset();
+        }
+      }
       case Greeting greeting -> {
         state.hear(greeting, now());
         if (self.members().isEmpty()) {
@@ -170,6 +179,12 @@ public final class Formation {
     }
   }
 
+  /** A cluster keeps greeting a stopped voter, whose address another application may now have. */
+  private boolean isForeign(Greeting greeting, Greeting self) {
+    return greeting.sharesNoneOf(others(self))
+        && !RecordedPeers.contains(context.getSystem(), greeting.name());
+  }
+
   private List<String> others(Greeting self) {
     return contacts.stream().filter(it -> !it.equals(self.address())).toList();
   }
@@ -206,7 +221,9 @@ public final class Formation {
         state.founder(),
         answer,
         List.copyOf(reachable()),
-        leaving());
+        leaving(),
+        node.id().name(),
+        contacts);
   }
 
   private List<String> leaving() {

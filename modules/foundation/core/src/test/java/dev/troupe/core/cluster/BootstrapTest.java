@@ -71,6 +71,7 @@ class BootstrapTest {
     if (founders.contains(of)) {
       members.add(uid);
     }
-    return new Greeting(of, uid, members, states.get(of).founder(), false, List.of(), List.of());
+    return new Greeting(
+        of, uid, members, states.get(of).founder(), false, List.of(), List.of(), "", List.of());
   }
 }

@@ -33,13 +33,22 @@ class FormationStateTest {
     for (String member : members) {
       uids.add(uid(member));
     }
-    return new Greeting(who.substring(0, 1), uid(who), uids, "", false, List.of(), List.of());
+    return new Greeting(
+        who.substring(0, 1), uid(who), uids, "", false, List.of(), List.of(), "", List.of());
   }
 
   /** Returns the greeting of a node that is in no cluster and votes for this founder. */
   private static Greeting names(String who, String founder) {
     return new Greeting(
-        who.substring(0, 1), uid(who), new TreeSet<>(), founder, false, List.of(), List.of());
+        who.substring(0, 1),
+        uid(who),
+        new TreeSet<>(),
+        founder,
+        false,
+        List.of(),
+        List.of(),
+        "",
+        List.of());
   }
 
   private static long uid(String life) {

@@ -14,7 +14,15 @@ class JoinCheckTest {
   private List<String> awaitedAfter(int second, String from, boolean isReply, String... reachable) {
     check.received(
         new Greeting(
-            from, 1, new TreeSet<>(List.of(1L)), "", !isReply, List.of(reachable), List.of()),
+            from,
+            1,
+            new TreeSet<>(List.of(1L)),
+            "",
+            !isReply,
+            List.of(reachable),
+            List.of(),
+            "",
+            List.of()),
         ofSeconds(second));
     return check.awaited(ofSeconds(second));
   }
@@ -30,9 +38,11 @@ class JoinCheckTest {
   void nodeWaitsWhileMembersReportThatItsPreviousRunIsLeaving() {
     var uids = new TreeSet<>(List.of(1L));
     var all = List.of("a", "b", "c");
-    check.received(new Greeting("a", 1, uids, "", false, all, List.of("b")), ofSeconds(0));
+    check.received(
+        new Greeting("a", 1, uids, "", false, all, List.of("b"), "", List.of()), ofSeconds(0));
     assertThat(check.isStillLeaving(ofSeconds(0))).isFalse();
-    check.received(new Greeting("a", 1, uids, "", false, all, List.of("c")), ofSeconds(1));
+    check.received(
+        new Greeting("a", 1, uids, "", false, all, List.of("c"), "", List.of()), ofSeconds(1));
     assertThat(check.isStillLeaving(ofSeconds(1))).isTrue();
     assertThat(check.isStillLeaving(ofSeconds(2))).isFalse();
   }

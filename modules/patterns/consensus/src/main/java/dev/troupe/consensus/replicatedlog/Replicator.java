@@ -24,6 +24,7 @@ import dev.troupe.consensus.replicatedlog.storage.LogStore;
 import dev.troupe.consensus.replicatedlog.storage.LogStore.Store;
 import dev.troupe.core.calendar.ClusterCalendar;
 import dev.troupe.core.cluster.PlannedAbsences;
+import dev.troupe.core.cluster.RecordedPeers;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
@@ -276,6 +277,9 @@ public final class Replicator {
   private Behavior<Command> begin(StashBuffer<Command> early) {
     // Start discovery now, so that the first message can be delivered.
     protocol.server().members().all().forEach(peers::find);
+    if (!protocol.server().isBlank()) {
+      RecordedPeers.add(context.getSystem(), protocol.server().members().all());
+    }
     protocol.server().bootstrap().ignoredSettings().forEach(context.getLog()::warn);
     enact();
     return early.unstashAll(

@@ -151,7 +151,7 @@ public final class Server {
   }
 
   /** Whether this member has no entry and no snapshot. */
-  boolean isBlank() {
+  public boolean isBlank() {
     return log.lastIndex() == 0;
   }
 
