@@ -13,6 +13,9 @@ import org.apache.pekko.actor.setup.Setup;
  * <p>With or without this setup, the journal logs an error and fails every write and recovery. The
  * callback runs once, on the committer's thread, before the writes in flight are failed. It must
  * not block.
+ *
+ * <p>It also runs, on another thread, if the journal's folder is deleted. Writes may then still
+ * succeed.
  */
 public final class JournalFailureSetup extends Setup {
 

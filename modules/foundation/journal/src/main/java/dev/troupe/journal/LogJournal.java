@@ -121,6 +121,9 @@ public final class LogJournal extends JournalPlugin {
                 .formatted(path, folder));
       }
       store.startEpoch(clock.getAsLong() ^ System.currentTimeMillis());
+      if (given.isEmpty() && JournalSettings.isEssential(path)) {
+        FolderWatch.start(system, Path.of(folder));
+      }
       return store;
     } catch (StorageLockedException locked) {
       throw new IOException(path + ".folder: " + locked.getMessage(), locked);
