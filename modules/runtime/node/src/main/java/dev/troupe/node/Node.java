@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.cluster.Formation;
+import dev.troupe.core.cluster.LinkWatch;
 import dev.troupe.core.cluster.Watchdog;
 import dev.troupe.core.extension.NodeSetup;
 import dev.troupe.core.extension.Troupe;
@@ -12,6 +13,7 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.settings.RenamedSettings;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.core.trace.Trace;
+import dev.troupe.journal.FolderWatch;
 import dev.troupe.journal.JournalFailureSetup;
 import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.http.Api;
@@ -91,6 +93,8 @@ public final class Node {
     system = createSystem(guardian(starters, context), instrumentation);
     Formation.start(system, contacts, context.join());
     Watchdog.start(system, context.join(), false);
+    LinkWatch.start(system, contacts, context.join());
+    FolderWatch.start(system.classicSystem(), settings.data().journal());
     var member = new CountDownLatch(1);
     Cluster.get(system)
         .registerOnMemberUp(

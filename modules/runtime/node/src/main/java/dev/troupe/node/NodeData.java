@@ -37,7 +37,7 @@ record NodeData(Path folder) {
   /** Contains one folder per group. */
   private static final String CLUSTER_JOURNAL = "cluster-journal";
 
-  private Path journal() {
+  Path journal() {
     return folder.resolve(JOURNAL);
   }
 

@@ -3,6 +3,7 @@ package dev.troupe.core.cluster;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.live.transport.Transport;
 import dev.troupe.core.runner.ShutdownDrain;
+import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
@@ -26,13 +27,15 @@ public final class ClusterServices extends ExtensionId<Extension> {
 
   @Override
   public Extension createExtension(ActorSystem<?> system) {
+    List<String> contacts = List.of();
     if (isOn(system, "troupe.cluster.formation")) {
       var node = Troupe.get(system).node();
-      var contacts = Contacts.of(system.settings().config(), system.address(), node.id().name());
+      contacts = Contacts.of(system.settings().config(), system.address(), node.id().name());
       Formation.start(system, contacts, node);
     }
     if (isOn(system, "troupe.cluster.watchdog")) {
       Watchdog.start(system, Troupe.get(system).node(), true);
+      LinkWatch.start(system, contacts, Troupe.get(system).node());
     }
     if (system.classicSystem().settings().HasCluster()
         && ShutdownDrain.hasPhase(system, SingletonMargin.PHASE)) {

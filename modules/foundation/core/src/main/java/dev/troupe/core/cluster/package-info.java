@@ -7,11 +7,11 @@
  * while the first seed node is down, the others cannot form one.
  *
  * <p><b>Guarantees.</b> A cluster is formed by the node for which more than half of the list vote
- * (or exactly half, including the first of the list). A node that finds a cluster joins it. If two
- * clusters form anyway, for example because a node was paused while the others restarted, the nodes
- * of the smaller one exit with code 255 and join the larger one when they restart. So after any
- * crashes, pauses and partitions, a majority of the list that is running and connected soon forms
- * one cluster.
+ * (or exactly half, including the first of the list). A node that finds a cluster joins it, unless
+ * that cluster knows no other node of its list or its disk. If two clusters form anyway, for
+ * example because a node was paused while the others restarted, the nodes of the smaller one exit
+ * with code 255 and join the larger one when they restart. So after any crashes, pauses and
+ * partitions, a majority of the list that is running and connected soon forms one cluster.
  *
  * <p><b>The watchdog</b> makes a member exit in four states that Pekko never leaves:
  *
@@ -23,6 +23,8 @@
  *   <li>It is the oldest member and has no shard coordinator, which it has handed over to a member
  *       of a previous cluster.
  * </ul>
+ *
+ * <p>Its setting also starts {@link dev.troupe.core.cluster.LinkWatch}.
  *
  * <p><b>Not guaranteed.</b> That there is only one cluster at every moment. Safety does not depend
  * on it, because voters and replicas are never inferred from cluster membership.
