@@ -275,7 +275,7 @@ class FollowingTest {
   /** Until then the disk has another log, of which only the committed prefix is known to match. */
   @Test
   void entriesReplacedByASnapshotDoNotAcknowledgeIt() {
-    var snapshot = snapshot();
+    var snapshot = new Snapshot(10, 2, snapshot().members(), snapshot().image());
     var follower =
         new MemberFixture("").hear("n3", 1, append(0, 0, 1, entry(1, 1), entry(2, 1))).store();
     follower.hear("n2", 2, chunk(snapshot, 0, snapshot.image().length()));
