@@ -29,6 +29,7 @@ import dev.troupe.journal.JournalReader;
 import dev.troupe.journal.query.AbstractReadJournal;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.journal.query.JournalStreams;
+import dev.troupe.journal.query.MeasuredConsumers;
 import dev.troupe.journal.query.Queries;
 import dev.troupe.journal.store.ByteSink;
 import dev.troupe.journal.store.ConsumerCutOffException;
@@ -36,9 +37,11 @@ import dev.troupe.pekko.PluginClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -84,7 +87,7 @@ import org.apiguardian.api.API;
  * feature level 1.
  */
 public final class ClusterReadJournal extends AbstractReadJournal
-    implements Queries, ConsumerOffsets {
+    implements Queries, ConsumerOffsets, MeasuredConsumers {
 
   /** The plugin's id. */
   public static final String IDENTIFIER = "troupe.cluster-read-journal";
@@ -95,6 +98,7 @@ public final class ClusterReadJournal extends AbstractReadJournal
   private final OrderedStreams streams;
   private final EventAdapters adapters;
   private final EventCodec codec;
+  private final Map<String, Description> descriptions = new ConcurrentSkipListMap<>();
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   ClusterReadJournal(ExtendedActorSystem system, Duration pollEvery) {
@@ -237,8 +241,15 @@ public final class ClusterReadJournal extends AbstractReadJournal
     return streams.newest().thenApply(Offset::sequence);
   }
 
+  @API(status = API.Status.INTERNAL)
+  @Override
+  public void describe(String consumer, Description description) {
+    descriptions.put(consumer, description);
+  }
+
   @Override
   public CompletionStage<Done> forget(String consumer) {
+    descriptions.remove(consumer);
     return setConsumer(consumer, Optional.empty(), Optional.empty());
   }
 
@@ -251,8 +262,10 @@ public final class ClusterReadJournal extends AbstractReadJournal
               "invalid consumer name '%.200s': use valid Unicode of at most %d bytes"
                   .formatted(name, Consumers.MAX_NAME_BYTES)));
     }
+    var description = Optional.ofNullable(descriptions.get(name));
     return groups
-        .changeEach(Slices.ALL, slices -> new SetConsumer(name, position, slices, only))
+        .changeEach(
+            Slices.ALL, slices -> new SetConsumer(name, position, slices, only, description))
         .handle(
             (done, failure) -> {
               if (Failures.cause(failure) instanceof RefusedException no

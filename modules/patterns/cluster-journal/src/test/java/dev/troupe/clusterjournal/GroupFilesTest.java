@@ -172,7 +172,13 @@ class GroupFilesTest {
     Member member = withFiveEvents();
     member.machine.featureLevelIs(level);
     member.apply(
-        6, new SetConsumer("view", Optional.of(0L), Slices.ALL, Optional.of(Slices.of("other"))));
+        6,
+        new SetConsumer(
+            "view",
+            Optional.of(0L),
+            Slices.ALL,
+            Optional.of(Slices.of("other")),
+            Optional.empty()));
     member.apply(7, new DeleteEvents("cart", 0, 5));
     member.maintain(7);
     assertThat(member.bytes() < 2000).isEqualTo(level == FeatureLevel.LEVEL_3);

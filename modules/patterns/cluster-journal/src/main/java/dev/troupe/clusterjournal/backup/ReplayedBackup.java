@@ -139,7 +139,12 @@ public final class ReplayedBackup implements BackupSource {
       gaps.addAll(catalog.gaps());
       for (var it : catalog.consumers()) {
         consumers.add(
-            new SetConsumer(it.name(), Optional.of(it.position()), slices.get(number), it.only()));
+            new SetConsumer(
+                it.name(),
+                Optional.of(it.position()),
+                slices.get(number),
+                it.only(),
+                it.description()));
       }
       token = Math.max(token, catalog.lastToken());
       ends.put(

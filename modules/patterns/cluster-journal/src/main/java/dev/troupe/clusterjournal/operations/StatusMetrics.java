@@ -25,10 +25,17 @@ public record StatusMetrics(Monitoring monitoring, JournalRuntime groups, Set<St
     var behavior =
         Behaviors.<Done>withTimers(
             timers -> {
+              var consumers = new ConsumerGauges(system, groups);
               timers.startTimerWithFixedDelay(Done.done(), Duration.ofSeconds(1), INTERVAL);
               return Behaviors.receiveMessage(
                   tick -> {
-                    groups.survey().thenAccept(metrics::publish);
+                    groups
+                        .survey()
+                        .thenAccept(
+                            survey -> {
+                              metrics.publish(survey);
+                              consumers.update(metrics.leadsFirstGroup(survey));
+                            });
                     return Behaviors.same();
                   });
             });
@@ -37,6 +44,15 @@ public record StatusMetrics(Monitoring monitoring, JournalRuntime groups, Set<St
         .meters()
         .whenExported()
         .thenRun(() -> Actors.start(system, "cluster-journal-metrics", behavior));
+  }
+
+  private boolean leadsFirstGroup(Survey survey) {
+    return survey
+        .groups()
+        .getFirst()
+        .leader()
+        .filter(it -> it.node().equals(groups.node().id()))
+        .isPresent();
   }
 
   private void publish(Survey survey) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.clusterjournal.protocol.RefusedException.Code;
 import dev.troupe.consensus.state.CborRecords;
 import dev.troupe.journal.query.JournalStreams;
+import dev.troupe.journal.query.MeasuredConsumers.Description;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -240,29 +241,32 @@ public final class Journal {
    *
    * @param position empty removes the consumer
    * @param only the slices that the consumer reads; empty for all. Ignored below feature level 3
+   * @param description empty keeps the stored one. Ignored below feature level 5
    */
   public record SetConsumer(
       String name,
       Optional<Long> position,
       Slices slices,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Slices> only)
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Slices> only,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Description> description)
       implements Change, OfSlices {
 
     public SetConsumer(String name, Optional<Long> position, Slices slices) {
-      this(name, position, slices, Optional.empty());
+      this(name, position, slices, Optional.empty(), Optional.empty());
     }
   }
 
   public record ConsumerOffset(
       String name,
       long position,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Slices> only) {
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Slices> only,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Description> description) {
 
     /** The position of an evicted consumer: it has passed every event. */
     public static final long EVICTED = Long.MAX_VALUE;
 
     public ConsumerOffset(String name, long position) {
-      this(name, position, Optional.empty());
+      this(name, position, Optional.empty(), Optional.empty());
     }
 
     /** Returns whether the consumer has yet to read the event at this position. */

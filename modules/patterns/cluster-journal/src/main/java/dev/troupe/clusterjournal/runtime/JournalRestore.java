@@ -247,7 +247,9 @@ public record JournalRestore(
             it ->
                 groups.changeEach(
                     it.slices(),
-                    slices -> new SetConsumer(it.name(), it.position(), slices, it.only())))
+                    slices ->
+                        new SetConsumer(
+                            it.name(), it.position(), slices, it.only(), it.description())))
         .run(system);
   }
 

@@ -69,8 +69,15 @@ public record Consumers(LsmTree tree) {
       var only = change.only().filter(any -> featureLevel >= FeatureLevel.LEVEL_3);
       boolean isStale =
           before != null && before.only().equals(only) && before.position() > position;
+      var description =
+          change
+              .description()
+              .filter(any -> featureLevel >= FeatureLevel.LEVEL_5)
+              .or(() -> Optional.ofNullable(before).flatMap(ConsumerOffset::description));
       offsets.put(
-          change.name(), isStale ? before : new ConsumerOffset(change.name(), position, only));
+          change.name(),
+          new ConsumerOffset(
+              change.name(), isStale ? before.position() : position, only, description));
     }
     tree.put(KEY, Journal.CODEC.bytes(new ConsumerList(List.copyOf(offsets.values()))));
     return new Done();

@@ -6,6 +6,7 @@ import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.journal.query.ConsumerOffsets;
+import dev.troupe.journal.query.MeasuredConsumers;
 import dev.troupe.journal.query.OffsetAheadException;
 import dev.troupe.transactions.cqrs.Generation.State;
 import dev.troupe.transactions.offsets.Cursor;
@@ -433,8 +434,28 @@ final class Projector {
     if (failure == null) {
       upToDateAt = node.wall().now().minus(status.lag());
       view.failures().deadLetters(status.deadLetters());
+      serving.ifPresent(it -> describe(it, status));
     }
     reportLag();
+  }
+
+  /** Has the journal store, with the next offset, what waits in the view's database. */
+  private void describe(Generation it, ReadModel.Status status) {
+    Projection version = view.versions().get(it.version());
+    if (journal instanceof MeasuredConsumers log
+        && version != null
+        && version.events() instanceof Events.Tagged(String tag)) {
+      boolean retries = status.waiting() > status.deadLetters() && status.lag().isPositive();
+      log.describe(
+          it.schema() + copy,
+          new MeasuredConsumers.Description(
+              "view",
+              view.name(),
+              tag,
+              status.waiting(),
+              status.deadLetters(),
+              retries ? upToDateAt.toEpochMilli() : 0));
+    }
   }
 
   private void reportStall() {

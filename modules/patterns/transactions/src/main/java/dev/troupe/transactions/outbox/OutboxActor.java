@@ -90,6 +90,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   private final OutboxSettings settings;
   private final String name;
   private final MessageMapper mapper;
+  private final TaggedEvents events;
   private final Sender sender;
   private final Mappings mappings;
   private final JournalReader reader;
@@ -148,6 +149,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     this.name = outbox.name();
     this.mapper = outbox.mapper();
     this.failures = outbox.failures();
+    this.events = events;
     this.sender = sender;
     this.inFlight = new InFlight(settings.limit());
     var self = context.getSelf();
@@ -214,6 +216,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   }
 
   private void recovered(OutboxState state) {
+    events.describe(state);
     overflow.clear();
     mappings.withdrawAll();
     intake = new Intake(state, settings.maxWaiting(), mapper, mappings, reader, overflow);
@@ -487,10 +490,15 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
               acknowledged.forEach(sender.unsaved::saved);
               acknowledged.clear();
               further.forEach(this::persisted);
-              reader.release(now.offset());
+              release(now);
               measure(now);
               pump(now);
             });
+  }
+
+  private void release(OutboxState state) {
+    events.describe(state);
+    reader.release(state.offset());
   }
 
   private void persisted(Event event) {
@@ -556,8 +564,8 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
 
   private Effect<Event, OutboxState> unblock(
       OutboxState state, String key, Function<String, Revived> how, ActorRef<Boolean> replyTo) {
-    var events = state.blockedKey(key).map(how).stream().toList();
-    return save(state, events).thenReply(replyTo, now -> !events.isEmpty());
+    var revived = state.blockedKey(key).map(how).stream().toList();
+    return save(state, revived).thenReply(replyTo, now -> !revived.isEmpty());
   }
 
   private Effect<Event, OutboxState> redriveAll(OutboxState state, ActorRef<Integer> replyTo) {
@@ -567,6 +575,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
             now -> {
               keys.forEach(key -> persisted(Revived.redriven(key)));
               replyTo.tell(keys.size());
+              release(now);
               measure(now);
               pump(now);
             });

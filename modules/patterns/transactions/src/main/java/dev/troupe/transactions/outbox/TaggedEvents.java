@@ -3,6 +3,7 @@ package dev.troupe.transactions.outbox;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.journal.query.AbstractReadJournal;
 import dev.troupe.journal.query.ConsumerOffsets;
+import dev.troupe.journal.query.MeasuredConsumers;
 import dev.troupe.journal.store.ConsumerCutOffException;
 import dev.troupe.resilience.Guard;
 import dev.troupe.transactions.offsets.Cursor;
@@ -169,6 +170,23 @@ final class TaggedEvents {
                         ? registerAgain(log, offset)
                         : CompletableFuture.failedStage(failure))
         : CompletableFuture.completedStage(Done.getInstance());
+  }
+
+  /** Has the journal store, with the next offset, what waits in the outbox's own state. */
+  void describe(OutboxState state) {
+    if (journal instanceof MeasuredConsumers log) {
+      long retriesSince =
+          state.redriven().stream().mapToLong(it -> it.at().toEpochMilli()).min().orElse(0);
+      log.describe(
+          consumer,
+          new MeasuredConsumers.Description(
+              "outbox",
+              outbox.name(),
+              tag,
+              state.storedMessages(),
+              state.blockedKeys().size(),
+              retriesSince));
+    }
   }
 
   private CompletionStage<Done> registerAgain(ConsumerOffsets log, String offset) {
