@@ -99,6 +99,24 @@ tests:
           - {labels: '{alertname="TroupeDeadLetters",kind="view",name="bad"}', value: 1}
           - {labels: '{alertname="TroupeWorkKeepsFailing",kind="view",name="bad"}', value: 1}
 
+  - name: waiting work fires once, also after its leader has changed or its worker is gone
+    interval: 1m
+    input_series:
+      - {series: 'troupe_queue_lag_seconds{job="bad",instance="n1"}', values: 0+60x20 stale}
+      - {series: 'troupe_queue_lag_seconds{job="bad",instance="n2"}', values: _x20 1200+60x5}
+      - {series: 'troupe_queue_lag_seconds{job="fine"}', values: 30x25}
+      - {series: 'troupe_consumer_lag_seconds{job="bad"}', values: 0+60x25}
+      - {series: 'troupe_consumer_lag_seconds{job="fine"}', values: 10x25}
+      - {series: 'troupe_dead_letters{job="bad",kind="view"}', values: 1x20 stale}
+      - {series: 'troupe_consumer_dead_letters{job="bad",kind="view",consumer="sales_1"}', values: 1x25}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 23m
+        exp_samples:
+          - {labels: '{alertname="TroupeJobsWait",job="bad"}', value: 1}
+          - {labels: '{alertname="TroupeEventsWait",job="bad"}', value: 1}
+          - {labels: '{alertname="TroupeDeadLetters",job="bad"}', value: 1}
+
   - name: an old backup, little space and lasting problems fire, a deploy and no backups do not
     interval: 1m
     input_series:

@@ -95,8 +95,21 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The outbox or view {{ $labels.outbox }}{{ $labels.view }} lags by more than 5 minutes. See its status and the log."
+      - alert: TroupeEventsWait
+        # The journal reports this, so it also fires if no node runs the consumer.
+        expr: max by (job, kind, name, consumer) (troupe_consumer_lag_seconds > 900)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Events have waited 15 minutes for the {{ $labels.kind }} {{ $labels.name }}. Check that it runs. If it was removed on purpose, run 'troupe journal evict-consumer {{ $labels.consumer }}'."
+      - alert: TroupeJobsWait
+        expr: max by (job, queue) (troupe_queue_lag_seconds > 900)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Jobs of the queue {{ $labels.queue }} have been due for 15 minutes. Start or add workers, or discard the jobs."
       - alert: TroupeDeadLetters
-        expr: max by (job, kind, name) (troupe_dead_letters > 0)
+        expr: max by (job, kind, name) (troupe_dead_letters > 0 or troupe_consumer_dead_letters > 0)
         for: 5m
         labels: {severity: warning}
         annotations:

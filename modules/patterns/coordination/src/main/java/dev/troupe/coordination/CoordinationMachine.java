@@ -48,6 +48,7 @@ final class CoordinationMachine extends PublishingMachine<CoordinationState> {
   private final AppliedState latest;
   private final JobPages pages;
   private final ActorRef<Preparer.Message> preparer;
+  private final ActorRef<QueueGauges.Signal> gauges;
   private final ShortLeases shortLeases;
 
   private final boolean mayUseRows;
@@ -67,6 +68,7 @@ final class CoordinationMachine extends PublishingMachine<CoordinationState> {
     this.latest = new AppliedState(host.group().empty());
     this.pages = new JobPages(rows, () -> latest.get().state().jobStore());
     this.preparer = Preparer.start(host, latest, rows, calendar);
+    this.gauges = QueueGauges.start(host, latest, preparer);
     this.mayUseRows = MovableGroups.get(system).mayUseRows(host);
     this.shortLeases =
         new ShortLeases(CoordinationSettings.from(system.settings().config()).lease());
@@ -88,6 +90,7 @@ final class CoordinationMachine extends PublishingMachine<CoordinationState> {
     isLeader = leads;
     claims = new OpenClaims();
     publish();
+    gauges.tell(leads ? QueueGauges.Signal.ELECTED : QueueGauges.Signal.STEPPED_DOWN);
   }
 
   @Override

@@ -126,7 +126,7 @@ public record CoordinationState(
         image.leases().recounted(),
         image.locks().recounted(),
         image.keys().recounted(),
-        image.jobs().recounted(),
+        image.jobs().recounted().atFeatureLevel(featureLevel),
         image.stored().orElse(StoredJobs.NONE),
         image.limits().recounted(),
         image.idempotencyKeys().orElse(IdempotencyKeys.NONE),
@@ -166,7 +166,15 @@ public record CoordinationState(
             ? quota.with(QuotaCheck.baseline(this))
             : quota;
     return new CoordinationState(
-        leases, locks, keys, jobs, stored, limits, idempotencyKeys, next, level);
+        leases,
+        locks,
+        keys,
+        jobs.atFeatureLevel(level),
+        stored,
+        limits,
+        idempotencyKeys,
+        next,
+        level);
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.rows.Evidence;
 import dev.troupe.consensus.rows.RowStore;
+import dev.troupe.consensus.state.Batch;
 import dev.troupe.consensus.state.Host;
 import dev.troupe.coordination.AppliedState.View;
 import dev.troupe.coordination.LeaderCommands.Context;
@@ -264,12 +265,29 @@ final class Preparer {
     long date = command.needs.needsDate && calendar.isUsable() ? calendar.now().toEpochMilli() : 0;
     Evidence evidence = found.map(it -> it.about(command.needs.rowKeys())).orElse(Evidence.NONE);
     var prepared = new Prepared(new Context(date, keyMillis, evidence), request.command());
+    if (wouldWaitForSpace(prepared)) {
+      refuse(request);
+      return;
+    }
     var bytes = new Bytes(CODEC.bytes(prepared));
     members
         .find(node.id())
         .ifPresentOrElse(
             it -> it.tell(new Propose(request.session(), request.id(), bytes, request.replyTo())),
             () -> refuse(request));
+  }
+
+  /**
+   * The client repeats a deferred command, and each copy in the log would use more of a full disk.
+   */
+  private boolean wouldWaitForSpace(Prepared command) {
+    View view = latest.get();
+    if (!view.state().stored().rows().isFull()) {
+      return false;
+    }
+    Object reply = view.state().apply(command, view.time()).reply();
+    return reply instanceof Deferral
+        || (reply instanceof Batch.Replies(var applied) && applied.isEmpty());
   }
 
   /** The group time, by which the state counts between two dates, stops without a leader. */

@@ -75,11 +75,16 @@ class RowsModelTest {
   @MethodSource("seeds")
   void rowsChangeNoReply(int seed) throws IOException {
     random = new SplittableRandom(seed);
+    int level = seed % 2 == 0 ? FeatureLevel.LEVEL_4 : FeatureLevel.LEVEL_5;
     both(new LeaderCommands.SetDate(DATE + time));
     apply(new RowLog.Begin(1, POOL_BYTES / 16));
     long lease = ((Lease.Granted) both(new Lease.Grant("worker", 3_600_000))).lease();
     long mostStored = 0;
     for (int step = 0; step < 3_000; step++) {
+      if (step == 1_200) {
+        paged = paged.atFeatureLevel(level);
+        model = model.atFeatureLevel(level);
+      }
       boolean fills = step / 500 % 2 == 0;
       Object reply = both(random.nextInt(10) < (fills ? 7 : 1) ? enqueue() : other(lease));
       if (reply instanceof Claims.ClaimedMany(var jobs)) {
@@ -96,7 +101,7 @@ class RowsModelTest {
     assertThat(mostStored).isGreaterThan(200);
     assertThat(deferrals).isPositive();
     var snapshot = new ByteArrayOutputStream();
-    CODEC.write(paged.image(), snapshot, FeatureLevel.LEVEL_4);
+    CODEC.write(paged.image(), snapshot, level);
     assertThat(CODEC.read(new ByteArrayInputStream(snapshot.toByteArray()), paged))
         .isEqualTo(paged);
 

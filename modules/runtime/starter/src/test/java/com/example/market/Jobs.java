@@ -229,7 +229,7 @@ final class Jobs extends Part<CoordinationService> {
 
   void discardAll(String queue) {
     for (var jobs = list(queue); !jobs.isEmpty(); jobs = list(queue)) {
-      jobs.forEach(job -> ask(it -> it.ask(new Job.Discard(job.job()))));
+      jobs.forEach(job -> ask(it -> it.jobQueue(queue, String.class).discard(job.job())));
     }
   }
 }

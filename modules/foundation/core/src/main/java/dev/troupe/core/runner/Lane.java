@@ -15,7 +15,7 @@ final class Lane {
   void release(Call<?> call, boolean hasSucceeded, long now) {
     permits.release(call, hasSucceeded, now);
     wasLimitHalved &= permits.isHalved();
-    waiting.remove(call);
+    waiting.remove(call, now);
   }
 
   /** Returns whether the limit has newly fallen to half. */

@@ -102,6 +102,10 @@ final class Permits<C> {
     stragglers.remove(call);
   }
 
+  boolean isSingle() {
+    return limit.permits() == 1;
+  }
+
   /** Returns whether timeouts have taken half of the permits or more. */
   boolean isHalved() {
     return 2 * window.size() <= limit.permits();

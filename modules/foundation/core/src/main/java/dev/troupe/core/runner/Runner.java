@@ -203,6 +203,13 @@ public final class Runner {
     return defaultLane.permits.isNextAProbe();
   }
 
+  /**
+   * Returns whether a caller that fetches its items should take a retry only if nothing else waits.
+   */
+  public synchronized boolean prefersFirstAttempt() {
+    return defaultLane.waiting.prefersFirstAttempt(environment.clock.nanos());
+  }
+
   /** Returns how many items a caller may fetch at once if {@link #isAvailable} is true. */
   public synchronized int availablePermits() {
     return Math.max(1, defaultLane.permits.free());
@@ -272,7 +279,7 @@ public final class Runner {
 
   private void grantPermits(Lane lane, long now) {
     while (!lane.waiting.isEmpty() && lane.permits.isAvailable(now)) {
-      Call<?> call = lane.waiting.take();
+      Call<?> call = lane.waiting.take(now);
       lane.permits.acquire(call, Actors.capped(call.attempt().timeout()).toNanos(), now);
       turns.add(call);
     }

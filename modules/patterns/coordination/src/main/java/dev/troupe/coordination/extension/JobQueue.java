@@ -1,5 +1,6 @@
 package dev.troupe.coordination.extension;
 
+import dev.troupe.consensus.extension.Stages;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.coordination.Requests;
 import dev.troupe.coordination.jobs.Claims;
@@ -280,6 +281,50 @@ public final class JobQueue<T> {
         name, payload, priority, TimeUnit.MILLISECONDS.convert(delay), maxAttempts);
   }
 
+  /**
+   * Deletes a job, whether it is delayed, ready, running or a dead letter. A running job is
+   * interrupted within ten seconds, and is not retried. What it has done by then stays done, and
+   * its idempotency key stays used.
+   *
+   * @param jobId as returned by {@code enqueue}
+   * @return false if this queue has no such job, for example because it has completed. Fails with
+   *     {@link RejectedException} if the job is running and the group is below feature level 5
+   */
+  public CompletionStage<Boolean> discard(long jobId) {
+    return Stages.cancellable(
+        call ->
+            contains(jobId)
+                .thenCompose(
+                    exists ->
+                        exists
+                            ? service
+                                .ask(new Job.Discard(jobId), call)
+                                .thenCompose(reply -> wasDiscarded(jobId, reply))
+                            : CompletableFuture.completedStage(false)));
+  }
+
+  private CompletionStage<Boolean> wasDiscarded(long jobId, Job.Reply reply) {
+    if (reply instanceof Job.Done) {
+      return CompletableFuture.completedStage(true);
+    }
+    return contains(jobId)
+        .thenApply(
+            remains -> {
+              if (remains) {
+                throw RejectedException.byTroupe(
+                    "Job %d is running, and discarding it needs feature level 5: complete the upgrade, or retry after its attempt"
+                        .formatted(jobId));
+              }
+              return false;
+            });
+  }
+
+  private CompletionStage<Boolean> contains(long jobId) {
+    return service
+        .ask(new Requests.FindJob(jobId))
+        .thenApply(found -> found.queue().filter(it -> it.equals(name)).isPresent());
+  }
+
   /** Returns the jobs that were rejected or have used up their attempts. An id is the job's id. */
   public DeadLetters deadLetterQueue() {
     return new JobDeadLetters(
@@ -293,7 +338,8 @@ public final class JobQueue<T> {
    * workers.
    *
    * <p>The function is interrupted at the timeout. The worker keeps its claim until the call has
-   * ended, and a late success completes the job.
+   * ended, and a late success completes the job. It is also interrupted if the job is discarded or
+   * the claim is lost, and then does not complete the job.
    *
    * <p>At shutdown the worker takes no further job, and waits for those that run: 45 seconds with
    * {@code troupe.conf}, and otherwise 5. It then interrupts and returns the rest, at no cost in

@@ -15,14 +15,18 @@ public final class Claims {
   private Claims() {}
 
   /**
-   * The ready jobs of a queue, by how their latest attempt ended. A worker limits what it spends on
-   * each lane. Snapshots depend on the order of the constants.
+   * The ready jobs of a queue, by how their latest attempt ended. Snapshots depend on the order of
+   * the constants.
    */
   public enum Lane {
     NEW,
     FAILED,
     TIMED_OUT,
-    UNREADABLE
+    UNREADABLE;
+
+    boolean isRetry() {
+      return this == FAILED || this == TIMED_OUT;
+    }
   }
 
   /** Why a worker returns a job. The last two use up no attempt. */
@@ -136,6 +140,14 @@ public final class Claims {
 
   /** Reports that an attempt did not complete its job. */
   public record Return(Job.Fail fail, Cause cause) implements Command<Job.Reply> {}
+
+  /** Deletes a job unless a worker has claimed it, as {@link Job.Discard} does below level 5. */
+  public record DiscardUnclaimed(long job) implements Command<Job.Reply> {
+    @Override
+    public int requiredFeatureLevel() {
+      return FeatureLevel.LEVEL_5;
+    }
+  }
 
   /** Waits until a job of these lanes is ready. */
   public record Await(String queue, List<Lane> lanes) implements Ask.Awaited<Job.Work> {

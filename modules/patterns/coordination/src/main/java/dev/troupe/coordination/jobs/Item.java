@@ -8,6 +8,7 @@ import dev.troupe.coordination.jobs.Job.Details;
 import dev.troupe.coordination.jobs.Job.Enqueue;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.apiguardian.api.API;
 
 /**
@@ -16,7 +17,8 @@ import org.apiguardian.api.API;
  * @param attempt the number of the latest attempt; 0 before the first
  * @param lease the lease of the worker that has claimed it, or 0
  * @param token the token of the latest attempt
- * @param until when its delay, claim or retention expires, or 0; see {@link Jobs#due}
+ * @param until when its delay, claim or retention expires, or 0; see {@link Jobs#due}. Of a ready
+ *     job, see {@link #readySince}
  * @param why the reason for the latest failure
  * @param history empty until a command of {@link Claims} changes the job, so older logs replay
  *     unchanged
@@ -115,6 +117,15 @@ public record Item(
     return with(State.READY, attempt, 0, token, 0, why);
   }
 
+  Item dated(long readySince) {
+    return with(state, attempt, lease, token, Math.max(1, readySince), why);
+  }
+
+  /** Returns the date at which a ready job became due, unless that was below feature level 5. */
+  public OptionalLong readySince() {
+    return state == State.READY && until != 0 ? OptionalLong.of(until) : OptionalLong.empty();
+  }
+
   private Item waiting(long from, String reason) {
     return from == 0
         ? with(State.READY, attempt, 0, token, 0, reason)
@@ -154,19 +165,33 @@ public record Item(
   }
 
   /**
-   * Orders jobs by highest priority first, then FIFO. Ids and tokens share a counter, so a retry
-   * queues behind the jobs that preceded its latest attempt.
+   * Orders the first jobs of the lanes: by highest priority, then FIFO. Ids and tokens share a
+   * counter. A retry counts as of the highest priority, because its worker's runner limits the
+   * share of retries.
    */
   long rank(long job) {
-    return ((long) (9 - priority) << 56) + (lane() == Lane.NEW ? job : token);
+    return rank(job, takesTurns() ? 9 : priority);
+  }
+
+  private long rank(long job, int asPriority) {
+    return ((long) (9 - asPriority) << 56) + (lane() == Lane.NEW ? job : token);
+  }
+
+  /**
+   * A retry that became ready below feature level 5 keeps its priority, since its key is stored.
+   */
+  private boolean takesTurns() {
+    return lane().isRetry() && readySince().isPresent();
   }
 
   /**
    * Returns the job's sort key in its queue. Unreadable jobs take turns whatever their priority:
-   * they stay ready, so one that no worker can read would always be first.
+   * they stay ready, so one that no worker can read would always be first. So do retries, behind
+   * any that have kept their priority.
    */
   long order(long job) {
-    return firstOrder(lane()) + (lane() == Lane.UNREADABLE ? token : rank(job));
+    return firstOrder(lane())
+        + (lane() == Lane.UNREADABLE ? token : rank(job, takesTurns() ? 0 : priority));
   }
 
   static long firstOrder(Lane lane) {

@@ -88,7 +88,10 @@ public final class Job {
   /** Redrives a dead-lettered job, with its full number of attempts. */
   public record Revive(long job) implements Command<Reply> {}
 
-  /** Deletes a job. The reply is {@link Lost} if a worker has claimed it. */
+  /**
+   * Deletes a job. A worker that runs it loses its claim, and interrupts it. Below feature level 5,
+   * a claimed job stays and the reply is {@link Lost}.
+   */
   public record Discard(long job) implements Command<Reply> {}
 
   public sealed interface Reply {}

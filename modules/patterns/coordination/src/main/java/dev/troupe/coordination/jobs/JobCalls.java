@@ -48,6 +48,10 @@ final class JobCalls {
     return runner.availablePermits();
   }
 
+  boolean prefersFirstAttempt() {
+    return runner.prefersFirstAttempt();
+  }
+
   CompletionStage<Done> whenAvailable() {
     return returned.thenCompose(done -> runner.whenAvailable());
   }

@@ -30,6 +30,7 @@ public final class JobCommands {
   public static Optional<Long> jobOf(Ask.Change<?> command) {
     return switch (command) {
       case Job.Discard(long job) -> Optional.of(job);
+      case Claims.DiscardUnclaimed(long job) -> Optional.of(job);
       case Job.Revive(long job) -> Optional.of(job);
       default -> Optional.empty();
     };

@@ -1,6 +1,7 @@
 package dev.troupe.coordination.jobs;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.coordination.Attached;
@@ -47,6 +48,7 @@ import org.pcollections.TreePMap;
  * @param last the highest job id or token so far
  * @param usages empty in an older snapshot, until it is {@link #recounted}
  * @param dueTimes empty until a leader has recorded the calendar's time, from feature level 4
+ * @param hasLevel5 whether ready jobs get a date, and claimed ones can be discarded
  */
 @API(status = API.Status.INTERNAL)
 public record Jobs(
@@ -57,7 +59,8 @@ public record Jobs(
     long last,
     long bytes,
     Optional<Usages> usages,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<DueTimes> dueTimes) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<DueTimes> dueTimes,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hasLevel5) {
 
   private static final long MAX_MILLIS = 365L * 24 * 3600 * 1000;
 
@@ -73,7 +76,8 @@ public record Jobs(
           0,
           0,
           Optional.of(Usages.NONE),
-          Optional.empty());
+          Optional.empty(),
+          false);
 
   /** The heap that a job and its index entries use, apart from the characters of its strings. */
   static final int JOB_BYTES = 400;
@@ -85,12 +89,19 @@ public record Jobs(
       counted = counted.plus(1, item);
     }
     long total = items.values().stream().mapToLong(Jobs::bytes).sum();
-    return new Jobs(items, ready, leases, due, last, total, Optional.of(counted), dueTimes);
+    return new Jobs(
+        items, ready, leases, due, last, total, Optional.of(counted), dueTimes, hasLevel5);
+  }
+
+  /** Returns these jobs under the rules of this feature level. */
+  public Jobs atFeatureLevel(int level) {
+    return new Jobs(
+        items, ready, leases, due, last, bytes, usages, dueTimes, level >= FeatureLevel.LEVEL_5);
   }
 
   /** Returns these jobs with the ids and tokens up to this one used. */
   public Jobs continuingAfter(long used) {
-    return new Jobs(items, ready, leases, due, used, bytes, usages, dueTimes);
+    return new Jobs(items, ready, leases, due, used, bytes, usages, dueTimes, hasLevel5);
   }
 
   /** Returns these jobs after the calendar has shown this date at this group time. */
@@ -100,7 +111,8 @@ public record Jobs(
             .map(it -> it.at(date, time))
             .orElseGet(() -> new DueTimes(date - time, TreePMap.empty(), 0));
     if (dueTimes.isPresent()) {
-      var next = new Jobs(items, ready, leases, due, last, bytes, usages, Optional.of(times));
+      var next =
+          new Jobs(items, ready, leases, due, last, bytes, usages, Optional.of(times), hasLevel5);
       long setBack = date(time) - date;
       return setBack > MAX_DATE_ERROR_MILLIS ? next.withEarlierRetries(setBack) : next;
     }
@@ -113,9 +125,11 @@ public record Jobs(
         item = item.until() == 0 ? item : item.until(item.until() + times.offset());
         all = all.plus(it.getKey(), item);
         times = times.plus(it.getKey(), item);
+      } else if (item.readySince().isPresent()) {
+        all = all.plus(it.getKey(), item.dated(item.until() + times.offset()));
       }
     }
-    return new Jobs(all, ready, leases, claims, last, bytes, usages, Optional.of(times));
+    return new Jobs(all, ready, leases, claims, last, bytes, usages, Optional.of(times), hasLevel5);
   }
 
   /**
@@ -168,16 +182,16 @@ public record Jobs(
           own(job, token, item -> item.until(time + Math.clamp(millis, 1, MAX_MILLIS)));
       case Complete(long job, long token) -> own(job, token, item -> null);
       case Fail(long job, long token, String why, long delay) ->
-          own(job, token, item -> item.failed(why, date + Math.clamp(delay, 0, MAX_MILLIS), date));
-      case Discard(long job) ->
-          items.containsKey(job) && items.get(job).state() != State.TAKEN
-              ? replaced(job, null, new Done())
-              : Step.of(this, new Lost());
+          own(
+              job,
+              token,
+              item -> dated(item.failed(why, date + Math.clamp(delay, 0, MAX_MILLIS), date), date));
+      case Discard(long job) -> discard(job, hasLevel5);
       case Revive(long job) -> {
         Item item = items.get(job);
         yield item == null || item.state() != State.DEAD
             ? Step.of(this, new Lost())
-            : replaced(job, item.redriven(), new Done());
+            : replaced(job, dated(item.redriven(), date), new Done());
       }
     };
   }
@@ -189,6 +203,7 @@ public record Jobs(
           enqueue(wanted, Optional.of(at), date, Optional.empty());
       case Claims.EnqueueTraced(var wanted, var at, String trace) ->
           enqueue(wanted, at, date, Optional.of(trace));
+      case Claims.DiscardUnclaimed(long job) -> discard(job, false);
       case Claims.Claim claim ->
           next(claim.take().queue(), claim.lanes())
               .map(job -> claim(job, claim, time))
@@ -197,8 +212,22 @@ public record Jobs(
           own(
               job,
               token,
-              item -> item.returned(cause, reason, date + Math.clamp(delay, 0, MAX_MILLIS), date));
+              item ->
+                  dated(
+                      item.returned(cause, reason, date + Math.clamp(delay, 0, MAX_MILLIS), date),
+                      date));
     };
+  }
+
+  private Step<Jobs> discard(long job, boolean evenIfClaimed) {
+    return items.containsKey(job) && (evenIfClaimed || items.get(job).state() != State.TAKEN)
+        ? replaced(job, null, new Done())
+        : Step.of(this, new Lost());
+  }
+
+  /** Records since when a job is ready, if it is. */
+  private Item dated(Item item, long date) {
+    return hasLevel5 && item.state() == State.READY ? item.dated(date) : item;
   }
 
   /** Adds a job that may start at this date, or at once if that is 0. */
@@ -214,7 +243,7 @@ public record Jobs(
     }
     long job = last + 1;
     long due = at.orElse(date + wanted.delay());
-    var item = Item.of(wanted, due <= date ? 0 : due, trace);
+    var item = dated(Item.of(wanted, due <= date ? 0 : due, trace), date);
     return continuingAfter(job).replaced(job, item, new Enqueued(job));
   }
 
@@ -279,7 +308,8 @@ public record Jobs(
     }
     if (item == null) {
       return Step.of(
-          new Jobs(items.minus(job), queues, attached, times, last, used, sizes, dates), reply);
+          new Jobs(items.minus(job), queues, attached, times, last, used, sizes, dates, hasLevel5),
+          reply);
     }
     if (item.state() == State.READY) {
       var here = queues.getOrDefault(item.queue(), TreePMap.<Long, Long>empty());
@@ -288,12 +318,21 @@ public record Jobs(
     attached = item.lease() == 0 ? attached : attached.plus(item.lease(), name, job);
     if (dates.isPresent() && DueTimes.covers(item)) {
       dates = dates.map(it -> it.plus(job, item));
-    } else if (item.until() != 0) {
+    } else if (item.until() != 0 && item.state() != State.READY) {
       times = times.plus(item.until(), name);
     }
     var step =
         Step.of(
-            new Jobs(items.plus(job, item), queues, attached, times, last, used, sizes, dates),
+            new Jobs(
+                items.plus(job, item),
+                queues,
+                attached,
+                times,
+                last,
+                used,
+                sizes,
+                dates,
+                hasLevel5),
             reply);
     if (item.state() == State.DEAD && (before == null || before.state() != State.DEAD)) {
       step =
@@ -337,7 +376,9 @@ public record Jobs(
 
   /** Releases everything that is attached to a lease that has ended. */
   public Step<Jobs> leaseEnded(long lease, long time) {
-    return changeAll(leases.names(lease).stream().toList(), item -> item.workerLost(date(time)));
+    return changeAll(
+        leases.names(lease).stream().toList(),
+        item -> dated(item.workerLost(date(time)), date(time)));
   }
 
   public Step<Jobs> pass(long time) {
@@ -347,9 +388,10 @@ public record Jobs(
         names,
         item ->
             switch (item.state()) {
-              case DELAYED -> item.ready();
+              case DELAYED -> dated(item.ready(), item.until());
               case DEAD -> retained(item, time);
-              case READY, TAKEN -> item.failed("its worker took too long", 0, date(time));
+              case READY, TAKEN ->
+                  dated(item.failed("its worker took too long", 0, date(time)), date(time));
             });
   }
 

@@ -27,6 +27,24 @@ record QueueClient(Coordination coordination, String queue, WorkerSettings setti
   private static final Duration POLL_TIMEOUT = Duration.ofMinutes(10);
   private static final int MAX_COMPLETE_REQUESTS = 6;
 
+  /** Like {@link #claim}, but takes a retry only if no other job is ready. */
+  CompletionStage<Outcome<?>> claimFirstAttempts(HeldLease lease, List<Lane> lanes, int max) {
+    return claim(lease, lanes.stream().filter(it -> !it.isRetry()).toList(), max)
+        .thenCompose(
+            outcome ->
+                isEmpty(outcome)
+                    ? claim(lease, lanes, max)
+                    : CompletableFuture.<Outcome<?>>completedStage(outcome));
+  }
+
+  private static boolean isEmpty(Outcome<?> claim) {
+    return switch (claim) {
+      case Outcome.Answered<?>(Claims.ClaimedMany many) -> many.jobs().isEmpty();
+      case Outcome.Answered<?>(Claims.Claimed one) -> one.job().isEmpty();
+      default -> false;
+    };
+  }
+
   /** The reply is a {@link Claims.ClaimedMany}, or in an older group what one claim gets. */
   CompletionStage<Outcome<?>> claim(HeldLease lease, List<Lane> lanes, int max) {
     var take = new Job.Take(queue, lease.number(), VISIBILITY_TIMEOUT.toMillis());
@@ -35,16 +53,12 @@ record QueueClient(Coordination coordination, String queue, WorkerSettings setti
         .thenCompose(
             outcome ->
                 outcome instanceof Refused
-                    ? ask(claim, lanes.contains(Lane.NEW), take, coordination.patience())
+                    ? ask(claim, take, coordination.patience())
                     : CompletableFuture.<Outcome<?>>completedStage(outcome));
   }
 
   CompletionStage<Outcome<?>> await(List<Lane> lanes) {
-    return ask(
-        new Claims.Await(queue, lanes),
-        lanes.contains(Lane.NEW),
-        new Job.AwaitWork(queue),
-        POLL_TIMEOUT);
+    return ask(new Claims.Await(queue, lanes), new Job.AwaitWork(queue), POLL_TIMEOUT);
   }
 
   CompletionStage<Outcome<Job.Reply>> extend(Job.Taken job) {
@@ -57,7 +71,16 @@ record QueueClient(Coordination coordination, String queue, WorkerSettings setti
         .thenCompose(
             outcome ->
                 outcome instanceof Outcome.Answered<?>(Job.Lost lost)
-                    ? askUntilAnswered(new Job.Discard(job.job()), MAX_COMPLETE_REQUESTS)
+                    ? discardUnclaimed(job.job())
+                    : CompletableFuture.completedStage(outcome));
+  }
+
+  private CompletionStage<Outcome<Job.Reply>> discardUnclaimed(long job) {
+    return askUntilAnswered(new Claims.DiscardUnclaimed(job), MAX_COMPLETE_REQUESTS)
+        .thenCompose(
+            outcome ->
+                outcome instanceof Refused
+                    ? askUntilAnswered(new Job.Discard(job), MAX_COMPLETE_REQUESTS)
                     : CompletableFuture.completedStage(outcome));
   }
 
@@ -66,22 +89,23 @@ record QueueClient(Coordination coordination, String queue, WorkerSettings setti
     return send(request)
         .thenCompose(
             outcome ->
-                outcome instanceof Outcome.Answered || maxRequests == 1
+                outcome instanceof Outcome.Answered
+                        || outcome instanceof Refused
+                        || maxRequests == 1
                     ? CompletableFuture.completedStage(outcome)
                     : askUntilAnswered(request, maxRequests - 1));
   }
 
   CompletionStage<Outcome<?>> giveBack(Job.Taken job, Cause cause, String reason, Duration delay) {
     var fail = new Job.Fail(job.job(), job.token(), reason, delay.toMillis());
-    return ask(new Claims.Return(fail, cause), true, fail, coordination.patience());
+    return ask(new Claims.Return(fail, cause), fail, coordination.patience());
   }
 
-  private CompletionStage<Outcome<?>> ask(
-      Ask<?> request, boolean mayFallBack, Ask<?> fallback, Duration timeout) {
+  private CompletionStage<Outcome<?>> ask(Ask<?> request, Ask<?> fallback, Duration timeout) {
     return send(request, timeout)
         .thenCompose(
             outcome ->
-                outcome instanceof Refused && mayFallBack
+                outcome instanceof Refused
                     ? send(fallback, timeout).<Outcome<?>>thenApply(it -> it)
                     : CompletableFuture.<Outcome<?>>completedStage(outcome));
   }

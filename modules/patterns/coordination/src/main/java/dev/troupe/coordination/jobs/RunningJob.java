@@ -15,7 +15,6 @@ import org.apache.pekko.Done;
 /** One attempt of a {@link Worker}. The application sees it as its claim on the job. */
 final class RunningJob implements Ownership {
   final Job.Taken job;
-  final Claims.Lane lane;
   final Optional<String> trace;
 
   /** When the claim was requested, on the monotonic clock. */
@@ -28,6 +27,7 @@ final class RunningJob implements Ownership {
   /** Empty if the attempt has adopted the call of an earlier one. */
   Optional<Call<?>> call = Optional.empty();
 
+  private boolean isRevoked;
   private volatile boolean hasSeenLoss;
   private volatile boolean isInFunction;
   private volatile boolean hasEnded;
@@ -37,7 +37,6 @@ final class RunningJob implements Ownership {
 
   RunningJob(Claims.Claimed claimed, long claimedAt, HeldLease lease, Coordination coordination) {
     this.job = claimed.job().orElseThrow();
-    this.lane = claimed.lane();
     this.trace = claimed.trace();
     this.claimedAt = claimedAt;
     this.lease = lease;
@@ -52,6 +51,14 @@ final class RunningJob implements Ownership {
     if (!hasEnded) {
       end();
       lost.complete(Done.done());
+    }
+  }
+
+  /** Interrupts work whose claim has ended. It does so once, so that the work can clean up. */
+  void revoke() {
+    if (!isRevoked) {
+      isRevoked = true;
+      interrupt();
     }
   }
 

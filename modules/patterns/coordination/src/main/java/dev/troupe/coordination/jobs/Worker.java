@@ -13,12 +13,9 @@ import dev.troupe.coordination.lease.HeldLease;
 import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.coordination.lease.LeaseHolder.News;
 import dev.troupe.core.actor.Actors;
-import dev.troupe.core.calendar.DueWork;
-import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.FailureKind;
 import dev.troupe.core.extension.FailureReporter;
-import dev.troupe.core.extension.Handles;
 import dev.troupe.core.extension.Ownership;
 import dev.troupe.core.runner.Call;
 import dev.troupe.core.trace.Trace;
@@ -34,6 +31,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -50,7 +48,8 @@ import org.apiguardian.api.API;
  *
  * <p>Each attempt has a thread, so the work may block. It is interrupted at the job timeout. The
  * worker extends its claim until the call has ended, and a late success completes the job. A worker
- * that is paused can lose its job, so send the attempt's token with every write.
+ * that is paused can lose its job, which interrupts it too, so send the attempt's token with every
+ * write.
  */
 public final class Worker extends AbstractBehavior<Worker.Message> {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
@@ -62,6 +61,9 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   private static final Duration INTERRUPT_TIMEOUT = Duration.ofMillis(500);
 
   private static final Duration RETURN_TIMEOUT = Duration.ofSeconds(2);
+
+  /** For this long, unreadable jobs are left to the other workers. */
+  private static final Duration UNREADABLE_PAUSE = Duration.ofSeconds(5);
 
   /** The actor's internal messages. */
   public sealed interface Message {}
@@ -92,15 +94,11 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
 
   private record Expired(long token) implements Message {}
 
-  private record Counted(Outcome<?> outcome) implements Message {}
-
   private enum Signal implements Message {
     TICK,
     RETRY,
     RESUME,
-    LANE_OPENS,
-    /** From a test that skips time, which would otherwise wait for paused lanes. */
-    SKIP,
+    RETRY_UNREADABLE,
     PERMIT,
     REPORTED,
     DRAIN,
@@ -116,8 +114,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   private final QueueClient client;
   private final JobCalls calls;
   private final FailureReporter failures;
-  private final Lanes laneLimits;
-  private final DueWork dueWork;
+
   private final RandomGenerator jitter;
 
   /** For how long after its request a claim is certain to be valid. */
@@ -221,18 +218,9 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
     this.calls = new JobCalls(client, reader);
     this.failures =
         FailureReporter.of(context.getSystem(), FailureReporter.Kind.JOB, client.queue());
-    this.laneLimits = new Lanes(client.settings().limit().permits());
     this.jitter = coordination.node().random("job-backoff");
     this.validityNanos = (long) (QueueClient.VISIBILITY_TIMEOUT.toNanos() * (1 - drift));
-    var self = context.getSelf();
-    this.dueWork =
-        DueWork.register(
-            context.getSystem(),
-            self.path().toString(),
-            () -> {
-              self.tell(Signal.SKIP);
-              return CompletableFuture.completedStage(Outlook.IDLE);
-            });
+
     var news = context.messageAdapter(News.class, LeaseNews::new);
     coordination.leases().tell(new LeaseHolder.Subscribe(news));
     timers.startTimerWithFixedDelay(Signal.TICK, QueueClient.VISIBILITY_TIMEOUT.dividedBy(3));
@@ -255,15 +243,13 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
       case LeaseNews(LeaseHolder.Lost lost) -> {
         lease = Optional.empty();
         isClaiming = false;
-        running.values().forEach(RunningJob::lose);
+        running.values().forEach(RunningJob::revoke);
       }
       case ClaimReply reply when lease.equals(Optional.of(reply.lease())) -> onReply(reply);
       case AwaitReply(var lanes, var outcome) -> {
         awaited.remove(lanes);
         if (outcome instanceof Answered) {
-          poll(
-              false,
-              lanes.stream().anyMatch(laneLimits.openLanes(running.values(), now())::contains));
+          poll(false, true);
         } else if (outcome instanceof Refused) {
           timers.startSingleTimer(Signal.RETRY, RETRY_DELAY);
         } else {
@@ -273,6 +259,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
       case ExtendReply(var attempt, long sentAt, Answered<?>(Job.Done done))
           when attempt.isHeld() ->
           extend(attempt, sentAt);
+      case ExtendReply(var attempt, long sentAt, Answered<?>(Lost lost)) -> attempt.revoke();
       case Completed(var attempt, var outcome) -> {
         report(attempt, CompletableFuture.completedStage(outcome));
         poll(false, false);
@@ -281,16 +268,10 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
         fail(attempt, failure);
         poll(true, false);
       }
-      case Expired(long token) -> running.get(token).lose();
-      case Counted(Answered<?>(Claims.Usage usage)) -> failures.deadLetters(usage.deadLetters());
+      case Expired(long token) -> running.get(token).revoke();
       case Signal.TICK -> tick();
       case Signal.RETRY -> poll(true, false);
-      case Signal.RESUME, Signal.LANE_OPENS -> poll(false, false);
-      case Signal.SKIP -> {
-        if (laneLimits.endPauses()) {
-          poll(false, false);
-        }
-      }
+      case Signal.RESUME, Signal.RETRY_UNREADABLE -> poll(false, false);
       case Signal.REPORTED -> reportsInFlight--;
       case Signal.PERMIT -> {
         awaitsPermit = false;
@@ -324,8 +305,6 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
 
   private Behavior<Message> stopped() {
     running.values().forEach(RunningJob::interrupt);
-    failures.stopped();
-    Handles.remove(getContext().getSystem(), getContext().getSelf().path().toString(), dueWork);
     return this;
   }
 
@@ -334,13 +313,12 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
     running
         .values()
         .forEach(it -> pipe(client.extend(it.job), reply -> new ExtendReply(it, now, reply)));
-    pipe(coordination.ask(new Claims.GetUsage(client.queue())), Counted::new);
   }
 
   /**
    * Claims a job, or waits until one is ready.
    *
-   * @param isEager whether to try the claim without waiting, if a new job could start
+   * @param isEager whether to try the claim without waiting
    * @param isWoken whether a member has reported a ready job
    */
   private void poll(boolean isEager, boolean isWoken) {
@@ -357,17 +335,19 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
       return;
     }
     long now = now();
-    List<Lane> lanes = laneLimits.openLanes(running.values(), now);
-    laneLimits
-        .nextOpening()
-        .ifPresent(at -> timers.startSingleTimer(Signal.LANE_OPENS, Duration.ofNanos(at - now)));
-    if (isWoken || isEager && lanes.contains(Lane.NEW)) {
+    List<Lane> lanes =
+        Stream.of(Lane.values())
+            .filter(it -> it != Lane.UNREADABLE || !timers.isTimerActive(Signal.RETRY_UNREADABLE))
+            .toList();
+    if (isWoken || isEager) {
       HeldLease held = lease.get();
       isClaiming = true;
       pipe(
-          client.claim(held, lanes, calls.availablePermits()),
+          calls.prefersFirstAttempt()
+              ? client.claimFirstAttempts(held, lanes, calls.availablePermits())
+              : client.claim(held, lanes, calls.availablePermits()),
           outcome -> new ClaimReply(held, now, isWoken, outcome));
-    } else if (!lanes.isEmpty() && !awaited.contains(lanes)) {
+    } else if (!awaited.contains(lanes)) {
       awaited.add(lanes);
       pipe(client.await(lanes), outcome -> new AwaitReply(lanes, outcome));
     }
@@ -445,7 +425,9 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   private void fail(RunningJob attempt, Cause cause, Throwable failure) {
     trace.measure("job-finished", "outcome", "failed");
     failures.attemptFailed(attempt.job.job(), failure);
-    laneLimits.returned(attempt, cause, now());
+    if (cause == Cause.UNREADABLE) {
+      timers.startSingleTimer(Signal.RETRY_UNREADABLE, UNREADABLE_PAUSE);
+    }
     Duration delay = client.settings().retry().delay(attempt.job.attempt(), jitter);
     report(attempt, client.giveBack(attempt.job, cause, FailureReporter.reason(failure), delay));
   }

@@ -1,7 +1,7 @@
 /**
  * <b>Job Queue</b> with a visibility timeout.
  *
- * <p><b>Guarantee.</b> An accepted job stays in the queue until it is completed, or is
+ * <p><b>Guarantee.</b> An accepted job stays in the queue until it is completed or discarded, or is
  * dead-lettered after its last attempt. At most one worker has a claim on it at a time. A worker
  * whose claim has expired gets {@code Lost} when it reports a result.
  *
@@ -9,8 +9,9 @@
  * running when the next attempt starts, so fence the effects with the attempt's token or make them
  * idempotent.
  *
- * <p><b>Order.</b> Highest priority first, then FIFO. A retry queues behind the jobs that preceded
- * its latest attempt. With several workers, a job may start before the previous one has finished.
+ * <p><b>Order.</b> Highest priority first, then FIFO. Retries take turns whatever their priority,
+ * and get half of a worker while first attempts wait. With several workers, a job may start before
+ * the previous one has finished.
  *
  * <p><b>API.</b> {@link dev.troupe.coordination.jobs.Job} is the protocol. {@link
  * dev.troupe.coordination.jobs.Worker} runs the jobs of a queue and extends their claims.

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.Cancellable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -109,16 +110,20 @@ class JobQueueTest {
     assertThat(await("n1", it -> it.deadLetterQueue().list(1)))
         .isEqualTo(List.of(new DeadLetters.Entry(ids.get(0), "refuse", reason, 1)));
     assertThat(
-            Nodes.await(
-                sim,
-                "n2",
-                it ->
-                    completedStage(
-                        Monitoring.get(it.protocol().system()).meters().all().stream()
-                            .filter(one -> one.metric.name().equals("troupe.dead.letters"))
-                            .map(one -> one.tagValues + " " + one.value())
-                            .toList())))
-        .isEqualTo(List.of("[job, q] 3.0"));
+            Stream.of("n1", "n2", "n3")
+                .map(
+                    node ->
+                        Nodes.await(
+                            sim,
+                            node,
+                            it ->
+                                completedStage(
+                                    Monitoring.get(it.protocol().system()).meters().all().stream()
+                                        .filter(
+                                            one -> one.metric.name().equals("troupe.dead.letters"))
+                                        .map(one -> one.tagValues + " " + one.value())
+                                        .toList()))))
+        .containsExactlyInAnyOrder(List.of("[job, q] 3.0"), List.of(), List.of());
     assertThat(
             Nodes.await(
                 sim,

@@ -118,6 +118,17 @@ class SlowWorkTest {
   }
 
   @Test
+  void lateSuccessLeavesTheJobToTheNodeThatRunsItNow() {
+    start("", "a");
+    worker("n2", it -> it.withConcurrency(1).process(this::work));
+    worker("n1", it -> it.process(job -> new CompletableFuture<>()));
+    loseTheLease();
+    sim.node("n2").call("reply", system -> reply.complete("done"));
+    sim.runFor(ofSeconds(2));
+    assertThat(jobs()).extracting(Job.Details::state).containsExactly("taken");
+  }
+
+  @Test
   void workThatStopsBecauseItsClaimIsLostIsNoSuccess() {
     start("", "a");
     worker("n2", it -> it.withTimeout(ofSeconds(1)).process((job, claim) -> claim.lost()));

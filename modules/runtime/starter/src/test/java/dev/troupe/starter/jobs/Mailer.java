@@ -9,11 +9,14 @@ import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.coordination.extension.JobQueue;
 import dev.troupe.coordination.jobs.Job;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -128,6 +131,24 @@ final class Mailer implements AutoCloseable {
         .findAny()
         .orElseThrow()
         .commit();
+  }
+
+  /** Returns the values of a gauge with this tag value, by the running nodes that report it. */
+  SortedMap<String, Double> gauge(String metric, String tag) {
+    var values = new TreeMap<String, Double>();
+    for (SimulatedNode node : sim.nodes()) {
+      if (node.isUp()) {
+        node.call(
+            "metrics",
+            system ->
+                Monitoring.get(system).meters().all().stream()
+                    .filter(it -> it.metric.name().equals(metric) && it.tagValues.contains(tag))
+                    .filter(it -> !Double.isNaN(it.value()))
+                    .forEach(it -> values.put(node.id().name(), it.value())));
+      }
+    }
+    sim.runFor(Duration.ofMillis(10));
+    return values;
   }
 
   /** Crashes all nodes, and restarts them later with further settings. */

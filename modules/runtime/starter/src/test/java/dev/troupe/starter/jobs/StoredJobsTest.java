@@ -31,7 +31,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.pattern.Patterns;
 import org.junit.jupiter.api.Tag;
@@ -106,6 +108,26 @@ class StoredJobsTest {
       app.restartAfter(ofDays(31), "");
       app.awaitSent(1_600);
       assertThat(app.sent).hasSize(1_600).doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
+  void enqueuesThatWaitForAFullDiskStayOutOfTheLog() {
+    try (var app = new Mailer(1, 1, SMALL_HEAP)) {
+      app.enqueue(0, 200, ZERO);
+      app.restartAfter(ZERO, "troupe.cluster-journal.reserve = 1000TiB");
+      Supplier<List<Boolean>> accepted =
+          () ->
+              app.each(
+                  0,
+                  64,
+                  (system, it) ->
+                      mails(system).enqueue(it).handle((id, failure) -> failure == null));
+      assertThat(Stream.generate(accepted).limit(100).anyMatch(it -> it.contains(false))).isTrue();
+      long before = app.entries();
+
+      assertThat(accepted.get()).containsOnly(false);
+      assertThat(app.entries() - before).isLessThan(64);
     }
   }
 
