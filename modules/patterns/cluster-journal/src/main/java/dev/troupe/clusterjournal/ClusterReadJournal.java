@@ -27,9 +27,9 @@ import dev.troupe.clusterjournal.watch.Wakeups.Interest;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.journal.JournalReader;
 import dev.troupe.journal.query.AbstractReadJournal;
+import dev.troupe.journal.query.ConsumerDescription;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.journal.query.JournalStreams;
-import dev.troupe.journal.query.MeasuredConsumers;
 import dev.troupe.journal.query.Queries;
 import dev.troupe.journal.store.ByteSink;
 import dev.troupe.journal.store.ConsumerCutOffException;
@@ -87,7 +87,7 @@ import org.apiguardian.api.API;
  * feature level 1.
  */
 public final class ClusterReadJournal extends AbstractReadJournal
-    implements Queries, ConsumerOffsets, MeasuredConsumers {
+    implements Queries, ConsumerOffsets {
 
   /** The plugin's id. */
   public static final String IDENTIFIER = "troupe.cluster-read-journal";
@@ -98,7 +98,7 @@ public final class ClusterReadJournal extends AbstractReadJournal
   private final OrderedStreams streams;
   private final EventAdapters adapters;
   private final EventCodec codec;
-  private final Map<String, Description> descriptions = new ConcurrentSkipListMap<>();
+  private final Map<String, ConsumerDescription> descriptions = new ConcurrentSkipListMap<>();
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   ClusterReadJournal(ExtendedActorSystem system, Duration pollEvery) {
@@ -243,7 +243,7 @@ public final class ClusterReadJournal extends AbstractReadJournal
 
   @API(status = API.Status.INTERNAL)
   @Override
-  public void describe(String consumer, Description description) {
+  public void describe(String consumer, ConsumerDescription description) {
     descriptions.put(consumer, description);
   }
 

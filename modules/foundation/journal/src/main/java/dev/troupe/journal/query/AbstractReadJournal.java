@@ -48,6 +48,15 @@ public abstract class AbstractReadJournal implements Queries {
     return ids(false);
   }
 
+  /**
+   * Lets the journal measure a consumer that no node runs. It stores the description with each
+   * later offset that this node reports.
+   */
+  @API(status = API.Status.INTERNAL)
+  public void describe(String consumer, ConsumerDescription description) {
+    // Only the cluster journal measures its consumers.
+  }
+
   /** Returns the ids of one entity type. A journal may select them where they are stored. */
   @API(status = API.Status.INTERNAL)
   public Source<String, NotUsed> currentIdsOfType(String entityType) {

@@ -9,7 +9,7 @@ import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.clusterjournal.runtime.OrderedStreams;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.journal.EventCodec;
-import dev.troupe.journal.query.MeasuredConsumers.Description;
+import dev.troupe.journal.query.ConsumerDescription;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ final class ConsumerGauges {
   private record Unread(long events, long through, long oldest) {}
 
   private record Measured(ConsumerOffset consumer, Unread unread) {
-    Description description() {
+    ConsumerDescription description() {
       return consumer.description().orElseThrow();
     }
   }
@@ -112,7 +112,7 @@ final class ConsumerGauges {
     long now = groups.node().wall().now().toEpochMilli();
     for (Measured it : all) {
       published.put(it.consumer.name(), it);
-      Description stored = it.description();
+      ConsumerDescription stored = it.description();
       long oldest =
           Math.min(it.unread.oldest, stored.retriesSince() == 0 ? now : stored.retriesSince());
       measure(

@@ -3,8 +3,8 @@ package dev.troupe.clusterjournal.protocol;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.clusterjournal.protocol.RefusedException.Code;
 import dev.troupe.consensus.state.CborRecords;
+import dev.troupe.journal.query.ConsumerDescription;
 import dev.troupe.journal.query.JournalStreams;
-import dev.troupe.journal.query.MeasuredConsumers.Description;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -248,7 +248,7 @@ public final class Journal {
       Optional<Long> position,
       Slices slices,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Slices> only,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Description> description)
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ConsumerDescription> description)
       implements Change, OfSlices {
 
     public SetConsumer(String name, Optional<Long> position, Slices slices) {
@@ -260,7 +260,7 @@ public final class Journal {
       String name,
       long position,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Slices> only,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Description> description) {
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ConsumerDescription> description) {
 
     /** The position of an evicted consumer: it has passed every event. */
     public static final long EVICTED = Long.MAX_VALUE;

@@ -5,8 +5,9 @@ import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.journal.query.AbstractReadJournal;
+import dev.troupe.journal.query.ConsumerDescription;
 import dev.troupe.journal.query.ConsumerOffsets;
-import dev.troupe.journal.query.MeasuredConsumers;
 import dev.troupe.journal.query.OffsetAheadException;
 import dev.troupe.transactions.cqrs.Generation.State;
 import dev.troupe.transactions.offsets.Cursor;
@@ -442,13 +443,13 @@ final class Projector {
   /** Has the journal store, with the next offset, what waits in the view's database. */
   private void describe(Generation it, ReadModel.Status status) {
     Projection version = view.versions().get(it.version());
-    if (journal instanceof MeasuredConsumers log
+    if (journal instanceof AbstractReadJournal log
         && version != null
         && version.events() instanceof Events.Tagged(String tag)) {
       boolean retries = status.waiting() > status.deadLetters() && status.lag().isPositive();
       log.describe(
           it.schema() + copy,
-          new MeasuredConsumers.Description(
+          new ConsumerDescription(
               "view",
               view.name(),
               tag,

@@ -2,8 +2,8 @@ package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.journal.query.AbstractReadJournal;
+import dev.troupe.journal.query.ConsumerDescription;
 import dev.troupe.journal.query.ConsumerOffsets;
-import dev.troupe.journal.query.MeasuredConsumers;
 import dev.troupe.journal.store.ConsumerCutOffException;
 import dev.troupe.resilience.Guard;
 import dev.troupe.transactions.offsets.Cursor;
@@ -174,12 +174,12 @@ final class TaggedEvents {
 
   /** Has the journal store, with the next offset, what waits in the outbox's own state. */
   void describe(OutboxState state) {
-    if (journal instanceof MeasuredConsumers log) {
+    if (journal instanceof AbstractReadJournal log) {
       long retriesSince =
           state.redriven().stream().mapToLong(it -> it.at().toEpochMilli()).min().orElse(0);
       log.describe(
           consumer,
-          new MeasuredConsumers.Description(
+          new ConsumerDescription(
               "outbox",
               outbox.name(),
               tag,
