@@ -83,7 +83,7 @@ final class RoundTrip {
   private void compare(Object step, Object written, Object read)
       throws ReflectiveOperationException {
     if (written == read) {
-      return; // such as an element that an IncrementalCodec has not parsed again
+      return;
     }
     path.addLast(step);
     compare(written, read);

@@ -7,10 +7,5 @@
  * dev.troupe.core.codec.Migrations} apply. When it reads, it compares the JSON with what this build
  * made of it, so that {@link dev.troupe.core.codec.Decoded} can keep or refuse what another build
  * wrote.
- *
- * <p>{@link dev.troupe.core.codec.IncrementalCodec} gives the same results for a large value that
- * changes a little at a time. It caches the elements of maps and collections with their JSON.
- * Writing copies the JSON of each element that is the same object and unmodified, and reading
- * reuses each element whose JSON is the same.
  */
 package dev.troupe.core.codec;

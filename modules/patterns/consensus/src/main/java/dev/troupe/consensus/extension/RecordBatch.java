@@ -13,7 +13,6 @@ import dev.troupe.consensus.state.Ask;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.codec.Codec;
 import dev.troupe.core.codec.Decoded;
-import dev.troupe.core.codec.IncrementalCodec.Revision;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.runner.Steps;
@@ -54,9 +53,9 @@ final class RecordBatch<S extends Record> {
   }
 
   /**
-   * @param mayBeModified whether the state must be checked against the document before its next use
+   * @param mayBeModified whether the state must be decoded again before its next use
    */
-  record Cached<S>(Bytes document, Revision<S> state, boolean mayBeModified) {
+  record Cached<S>(Bytes document, Decoded<S> state, boolean mayBeModified) {
     Cached<S> exposed() {
       return new Cached<>(document, state, true);
     }
@@ -91,7 +90,7 @@ final class RecordBatch<S extends Record> {
   private final Evidence evidence;
   private final Map<String, Bytes> keys = new TreeMap<>();
   private Steps steps;
-  private Revision<S> stored;
+  private Decoded<S> stored;
   private S state;
   private int changes;
 
@@ -107,7 +106,7 @@ final class RecordBatch<S extends Record> {
   /**
    * @param evidence has the rows of the items' idempotency keys
    * @param discovered the voters that seem to be running
-   * @param cache the result of an earlier batch, which saves decoding what has not changed since
+   * @param cache the result of an earlier batch, which saves decoding the same document again
    */
   RecordBatch(
       RecordCodec<S> codec,
@@ -142,7 +141,7 @@ final class RecordBatch<S extends Record> {
       }
       items = items.subList(0, items.size() / 2); // The others stay queued.
     }
-    var next = changes > 0 ? Optional.of(Bytes.of(stored.decoded().json())) : document;
+    var next = changes > 0 ? Optional.of(Bytes.of(stored.json())) : document;
     if (writes() && view.state().needsWhole()) {
       edit = next.map(it -> Edit.between(Bytes.NONE, it));
     } else if (!next.equals(document)) {
@@ -190,8 +189,8 @@ final class RecordBatch<S extends Record> {
   /** Returns whether the item has changed the state. */
   private boolean runOnIntactState(Item item, boolean encodes) {
     if (isSuspect) {
-      stored = codec.types.revisions.decode(stored.decoded().json(), Optional.of(stored));
-      state = stored.decoded().value();
+      stored = codec.types.state.decode(stored.json());
+      state = stored.value();
       isSuspect = false;
     }
     int before = changes;
@@ -222,8 +221,8 @@ final class RecordBatch<S extends Record> {
           cache
               .filter(it -> !it.mayBeModified && it.document.equals(json))
               .map(Cached::state)
-              .orElseGet(() -> codec.types.revisions.decode(json.text(), cache.map(Cached::state)));
-      state = revision.decoded().value();
+              .orElseGet(() -> codec.types.state.decode(json.text()));
+      state = revision.value();
       stored = revision;
     } catch (Codec.IncompatibleException e) {
       unreadable = Optional.of(e.getMessage());
@@ -263,7 +262,7 @@ final class RecordBatch<S extends Record> {
           unreadable.orElse("the replica has diverged, and is being rebuilt"));
     } else if (writes()) {
       int version = codec.types.state.version();
-      int current = stored.decoded().version();
+      int current = stored.version();
       requireReadable(build -> current <= build.maxVersion() && build.maxVersion() < version);
       isExposed = true;
       isSuspect = true;
@@ -347,11 +346,11 @@ final class RecordBatch<S extends Record> {
   }
 
   private S store(S next) {
-    var encoded = codec.types.revisions.replace(stored, next);
-    requireReadable(build -> introducesConstant(encoded.decoded(), build));
+    var encoded = stored.replaceWith(next);
+    requireReadable(build -> introducesConstant(encoded, build));
     stored = encoded;
     isExposed = false;
-    return encoded.decoded().value();
+    return encoded.value();
   }
 
   /**
@@ -373,7 +372,7 @@ final class RecordBatch<S extends Record> {
         && codec.types.constants.stream()
             .anyMatch(
                 it ->
-                    !to.constants().contains(it) && count(it, next) > count(it, stored.decoded()));
+                    !to.constants().contains(it) && count(it, next) > count(it, stored));
   }
 
   private static long count(String text, Decoded<?> in) {

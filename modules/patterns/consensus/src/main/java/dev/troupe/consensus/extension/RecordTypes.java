@@ -5,7 +5,6 @@ import dev.troupe.consensus.extension.RecordMachine.Request;
 import dev.troupe.consensus.state.PersistentMaps;
 import dev.troupe.core.codec.Codec;
 import dev.troupe.core.codec.Codecs;
-import dev.troupe.core.codec.IncrementalCodec;
 import dev.troupe.core.codec.Shape;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,6 @@ final class RecordTypes<S extends Record> {
 
   private final Codecs codecs;
   final Codec<S> state;
-  final IncrementalCodec<S> revisions;
   final List<String> commands = new ArrayList<>();
   final List<String> constants;
   private final Map<String, RequestType> requests = new TreeMap<>();
@@ -42,7 +40,6 @@ final class RecordTypes<S extends Record> {
             Codec.Use.EXACT,
             Optional.of(initial));
     state.encode(initial);
-    revisions = new IncrementalCodec<>(state);
     constants = List.copyOf(new Shape(state).constants());
     for (Class<?> type : types) {
       JavaType request = mapper.constructType(type);
