@@ -146,7 +146,7 @@ class DeployingTest {
       case "add an optional field" -> List.of(PLAIN, NOTED);
       case "add a primitive field" -> List.of(PLAIN, build(new Changes.Stepped(0, 1)));
       case "remove an optional field" -> List.of(NOTED, PLAIN);
-      case "rename a field" -> List.of(PLAIN, build(new Changes.Renamed(0)));
+      case "rename a primitive number" -> List.of(PLAIN, build(new Changes.Renamed(0)));
       case "change a field's type" -> List.of(PLAIN, build(new Changes.Retyped(List.of(0))));
       case "migrate" -> List.of(PLAIN, MIGRATED);
       case "migrate in two releases" -> List.of(build(new Changes.Prepared(0)), MIGRATED);
@@ -237,7 +237,7 @@ class DeployingTest {
 
   @Tag("slow")
   @ParameterizedTest
-  @ValueSource(strings = {"migrate", "add an enum constant", "rename a field"})
+  @ValueSource(strings = {"migrate", "add an enum constant", "rename a primitive number"})
   void stateMachineServesOnAllNodesAndCanBeRolledBackUntilTheLastVoter(String change) {
     var builds = beforeAndAfter(change);
     var running = new TreeMap<String, Build<?>>();

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /**
@@ -29,6 +31,11 @@ public record Codec<T>(
     ObjectMapper mapper, JavaType type, Use use, Migrations migrations, Optional<T> initial) {
 
   static final String METADATA = "@troupe";
+
+  /** In a state's metadata, the fields with numbers that its writer kept without knowing them. */
+  private static final String CARRIED = "carried";
+
+  private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
 
   /**
    * A tab, which every JSON parser skips. Earlier releases stored version 1 without a field, and
@@ -93,17 +100,64 @@ public record Codec<T>(
         .stripTrailing();
   }
 
-  private Decoded<T> encode(T value, ObjectWriter writer) {
+  /**
+   * Returns the JSON of a result, which cannot be rejected any more: as much of it as reads back.
+   *
+   * @param onLoss receives the reason why {@link #encode} rejects it
+   * @throws IllegalArgumentException if it cannot be read at all
+   */
+  Decoded<T> encodeResult(T value, Consumer<String> onLoss) {
     try {
-      String json = Texts.whole("a string", writer.writeValueAsString(value));
+      return encode(value);
+    } catch (IllegalArgumentException inexact) {
+      String json =
+          readableJson(value, writer())
+              .or(() -> readableJson(value, writer().withAttribute(HelperMethods.INCLUDED, true)))
+              .orElseThrow(() -> inexact);
+      onLoss.accept(reason(inexact.getCause()));
+      return decode(
+          UNPAIRED_SURROGATE
+              .matcher(json)
+              .replaceAll(it -> "\\\\u" + Integer.toHexString(it.group().charAt(0))));
+    }
+  }
+
+  private Optional<String> readableJson(T value, ObjectWriter writer) {
+    try {
+      try {
+        return Optional.of(readable(encode(value, writer, false)));
+      } catch (IllegalArgumentException | IncompatibleException hasMoreThanItsType) {
+        T copy = mapper.readValue(writer.writeValueAsString(value), type);
+        return Optional.of(readable(encode(copy, writer, false)));
+      }
+    } catch (IOException | IllegalArgumentException | IncompatibleException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  private String readable(Decoded<T> encoded) {
+    decode(encoded.json()).exactValue();
+    return encoded.json();
+  }
+
+  private Decoded<T> encode(T value, ObjectWriter writer) {
+    return encode(value, writer, true);
+  }
+
+  private Decoded<T> encode(T value, ObjectWriter writer, boolean isExact) {
+    try {
+      String json = writer.writeValueAsString(value);
+      if (isExact) {
+        Texts.whole("a string", json);
+      }
       T copy = mapper.readValue(json, type);
       if (use == Use.PLAIN) {
         return new Decoded<>(this, json, version(), copy, Optional.empty());
       }
-      int version = value == null ? version() : migrations.ofClass(value.getClass()).current();
+      var versions = value == null ? migrations.declared() : migrations.ofClass(value.getClass());
       var trip = new RoundTrip(this, value, copy);
-      if (version > 1 || !trip.hints.isEmpty() || json.contains(METADATA)) {
-        var metadata = mapper.createObjectNode().put("version", version);
+      if (versions.mark() > 1 || !trip.hints.isEmpty() || json.contains(METADATA)) {
+        var metadata = mapper.createObjectNode().put("version", versions.mark());
         trip.hints.forEach((at, hint) -> metadata.withObjectProperty("types").put(at, hint));
         json = withMetadata(Mappers.tree(mapper, json), metadata);
       } else {
@@ -113,16 +167,16 @@ public record Codec<T>(
         copy = read(json).value();
         trip = new RoundTrip(this, value, copy);
       }
-      if (trip.difference.isPresent()) {
+      if (isExact && trip.difference.isPresent()) {
         throw new IllegalArgumentException(trip.difference.get());
       }
-      return new Decoded<>(this, json, version, copy, Optional.empty());
+      return new Decoded<>(this, json, versions.current(), copy, Optional.empty());
     } catch (IOException | ReflectiveOperationException | RuntimeException e) {
       throw unwritable(e);
     }
   }
 
-  String endOfVersion1() {
+  private String endOfVersion1() {
     return use == Use.PLAIN || type.getRawClass().getClassLoader() == null ? "" : VERSION_1;
   }
 
@@ -190,26 +244,27 @@ public record Codec<T>(
     if (metadata.isObject()) {
       JsonNode tree =
           metadata.has("value") ? metadata.get("value") : ((ObjectNode) whole).without(METADATA);
-      return readAs(metadata.path("version").asInt(1), json, tree, metadata.path("types"));
+      int version = migrations.ofJson(tree).ofMark(metadata.path("version").asInt(1));
+      return readAs(version, json, tree, metadata);
     }
     return json.endsWith(VERSION_1)
-        ? readAs(1, json, whole, mapper.missingNode())
+        ? readAs(migrations.ofJson(whole).ofMark(1), json, whole, mapper.missingNode())
         : UnmarkedValue.read(
             migrations.ofJson(whole),
             whole,
             version -> readAs(version, json, whole.deepCopy(), mapper.missingNode()));
   }
 
-  private Decoded<T> readAs(int version, String json, JsonNode stored, JsonNode types)
+  private Decoded<T> readAs(int version, String json, JsonNode stored, JsonNode metadata)
       throws IOException, ClassNotFoundException {
     var versions = migrations.ofJson(stored);
     var hints = new TypeHints();
-    JsonNode tree = versions.migrate(version, hints.attach(stored, types));
+    JsonNode tree = versions.migrate(version, hints.attach(stored, metadata.path("types")));
     boolean isAsWritten = version == versions.current() && !json.contains(METADATA);
     var supplied = new TreeSet<String>();
     T value;
     try {
-      value = isAsWritten ? mapper.readValue(json, type) : hints.read(mapper, tree, type);
+      value = isAsWritten ? parse(json) : hints.read(mapper, tree, type);
     } catch (JsonProcessingException e) { // The constructor may reject null for a new field.
       supplied.addAll(fieldsThatTheConstructorNeeds(tree, hints));
       value = hints.read(mapper, withInitial(tree, supplied::contains), type);
@@ -219,12 +274,14 @@ public record Codec<T>(
         || seen.equals(mapper.writeValueAsString(tree))) {
       return new Decoded<>(this, json, version, value, Optional.empty());
     }
-    Conversions conversions = version == versions.current() ? conversionsOf(json) : Conversions.ALL;
-    var mismatch = new Mismatch(this, tree, value, conversions);
+    Conversions conversions =
+        version == versions.current() ? conversionsOf(json) : Conversions.LOSSLESS;
+    List<String> carried = metadata.path(CARRIED).valueStream().map(JsonNode::asText).toList();
+    var mismatch = new Mismatch(this, tree, value, conversions, carried, !isMarked(json));
     if (!mismatch.absent.isEmpty()) {
       supplied.addAll(mismatch.absent);
       value = hints.read(mapper, withInitial(tree, supplied::contains), type);
-      mismatch = new Mismatch(this, tree, value, conversions);
+      mismatch = new Mismatch(this, tree, value, conversions, carried, !isMarked(json));
     }
     return new Decoded<>(this, json, version, value, Optional.of(mismatch));
   }
@@ -233,8 +290,18 @@ public record Codec<T>(
     if (use == Use.PLAIN) {
       return type.getRawClass().getClassLoader() == null ? Conversions.LOSSLESS : Conversions.ALL;
     }
-    boolean isMarked = json.endsWith(VERSION_1) || json.contains(METADATA);
-    return isMarked ? Conversions.NONE : Conversions.LOSSLESS;
+    return isMarked(json) ? Conversions.NONE : Conversions.LOSSLESS;
+  }
+
+  private static boolean isMarked(String json) {
+    return json.endsWith(VERSION_1) || json.contains(METADATA);
+  }
+
+  /** Readers of plain JSON rely on getting a {@code Double}. */
+  private T parse(String json) throws IOException {
+    return use == Use.PLAIN
+        ? mapper.readValue(json, type)
+        : Mappers.readUnrounded(mapper, json, type);
   }
 
   /** Any other absent field may have been omitted because it was null, and must stay so. */
@@ -281,7 +348,10 @@ public record Codec<T>(
       var metadata =
           Mappers.tree(mapper, encoded.json()).get(METADATA) instanceof ObjectNode it
               ? it
-              : mapper.createObjectNode().put("version", encoded.version());
+              : mapper.createObjectNode().put("version", 1);
+      if (use != Use.PLAIN && initial.isPresent()) {
+        mismatch.unknownNumbers.forEach(it -> metadata.withArrayProperty(CARRIED).add(it));
+      }
       Decoded<T> merged = decode(withMetadata(mismatch.carryInto(next), metadata));
       Optional<String> difference = new RoundTrip(this, next, merged.value()).difference;
       if (difference.isPresent()) {
@@ -294,7 +364,7 @@ public record Codec<T>(
   }
 
   private String withMetadata(JsonNode value, ObjectNode metadata) throws IOException {
-    if (metadata.path("version").asInt() == 1 && !metadata.has("types") && !value.has(METADATA)) {
+    if (metadata.path("version").asInt() == 1 && metadata.size() == 1 && !value.has(METADATA)) {
       return mapper.writeValueAsString(value) + endOfVersion1();
     }
     return mapper.writeValueAsString(

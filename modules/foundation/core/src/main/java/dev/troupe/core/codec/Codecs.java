@@ -3,6 +3,7 @@ package dev.troupe.core.codec;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.core.actor.PerSystem;
+import dev.troupe.core.monitoring.Monitoring;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,11 @@ public final class Codecs {
     return JacksonObjectMapperProvider.get(system).getOrCreate("jackson-json", Optional.empty());
   }
 
+  /** Returns a copy of that mapper for values that go to other systems. */
+  public ObjectMapper plainMapper() {
+    return applicationMapper().copy().registerModule(Jackson3Trees.module());
+  }
+
   /** Returns that mapper without the defaults that change values. Copy it to modify it. */
   public ObjectMapper mapper(Class<?> type) {
     return scala.Product.class.isAssignableFrom(type) ? forScala : mapper;
@@ -49,6 +55,32 @@ public final class Codecs {
    * @param initial supplies the top-level fields that stored values lack
    */
   public <T> Codec<T> of(ObjectMapper with, JavaType type, Codec.Use use, Optional<T> initial) {
+    var codec = register(with, type, use, initial);
+    codec.migrations().requireApplicable(system.settings().config());
+    return codec;
+  }
+
+  /** Adds a class that only Pekko's serializer stores to the types that are {@link #used}. */
+  public void list(Class<?> type) {
+    register(mapper(type), mapper.constructType(type), Codec.Use.COPIED, Optional.empty());
+  }
+
+  /**
+   * Returns the JSON of a successful call's result, and logs a warning if it reads back
+   * differently.
+   *
+   * @throws IllegalArgumentException if it cannot be read at all
+   */
+  public <T> Decoded<T> encodeResult(Codec<T> codec, T result) {
+    return codec.encodeResult(
+        result,
+        reason ->
+            Monitoring.get(system)
+                .emit("result-differs", "type", codec.type().toCanonical(), "reason", reason));
+  }
+
+  private <T> Codec<T> register(
+      ObjectMapper with, JavaType type, Codec.Use use, Optional<T> initial) {
     var codec =
         new Codec<>(
             with, type, use, use == Codec.Use.PLAIN ? Migrations.NONE : migrations(type), initial);

@@ -10,10 +10,10 @@ enum Conversions {
   /** A codec has written the value, so a conversion means that the field's type has changed. */
   NONE,
 
-  /** An untyped client may have written the value, with {@code "5"} for a number. */
+  /** An untyped client or a migration may have written the value, with {@code "5"} for a number. */
   LOSSLESS,
 
-  /** The value is a migration's result, or an application's class as plain JSON. */
+  /** The value is an application's class as plain JSON. */
   ALL;
 
   private static final Pattern DATE_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT");
@@ -37,6 +37,11 @@ enum Conversions {
     } else if (FAR_FUTURE.matcher(seen.asText()).lookingAt()
         && NUMBER.matcher(stored.asText()).matches()) {
       return false;
+    } else if (this == NONE
+        && stored.isInt()
+        && seen.isInt()
+        && stored.intValue() > Byte.MAX_VALUE) {
+      return seen.intValue() >= 0 || seen.intValue() != stored.intValue() - 256; // as a byte
     } else if (stored.isTextual() && seen.isTextual()) {
       String cut = cutFromDate(stored.asText(), seen.asText());
       return cut.isEmpty() || (this == LOSSLESS && MIDNIGHT_OR_UTC.matcher(cut).matches());

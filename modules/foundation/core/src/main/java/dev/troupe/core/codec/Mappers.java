@@ -2,12 +2,14 @@ package dev.troupe.core.codec;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -22,8 +24,10 @@ import com.fasterxml.jackson.databind.type.CollectionType;
 import com.fasterxml.jackson.databind.type.MapType;
 import java.io.IOException;
 import java.io.Serial;
+import java.math.BigDecimal;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
 /** Switches off the defaults of Jackson that change a value between writing and reading. */
@@ -55,7 +59,7 @@ public final class Mappers {
    */
   @SuppressWarnings("deprecation") // the builder would lose the settings of a copied factory
   static ObjectMapper forScala(ObjectMapper original) {
-    var copy = original.copy();
+    var copy = original.copy().registerModules(Timestamps.module(), Jackson3Trees.module());
     // Each call of the user's code has a new thread, which would allocate its own buffers.
     copy.getFactory().setRecyclerPool(JsonRecyclerPools.sharedBoundedPool());
     // Users' text is in map keys, and the table of field names rejects many collisions.
@@ -80,15 +84,42 @@ public final class Mappers {
 
   /** Parses JSON into a tree that has each number as it was written. */
   static JsonNode tree(ObjectMapper mapper, String json) throws IOException {
+    return read(
+        mapper,
+        json,
+        mapper.constructType(JsonNode.class),
+        it -> Double.valueOf(it).toString().equals(it));
+  }
+
+  /** Reads an untyped number as a {@code BigDecimal} if a {@code Double} would round it. */
+  @SuppressWarnings("TypeParameterUnusedInFormals") // the type is a JavaType
+  static <T> T readUnrounded(ObjectMapper mapper, String json, JavaType type) throws IOException {
+    return mapper.isEnabled(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+        ? mapper.readValue(json, type)
+        : read(mapper, json, type, Mappers::fitsADouble);
+  }
+
+  private static boolean fitsADouble(String number) {
+    double value = Double.parseDouble(number);
+    return !Double.isFinite(value)
+        || BigDecimal.valueOf(value).compareTo(new BigDecimal(number)) == 0;
+  }
+
+  @SuppressWarnings("TypeParameterUnusedInFormals") // the type is a JavaType
+  private static <T> T read(
+      ObjectMapper mapper, String json, JavaType type, Predicate<String> isDouble)
+      throws IOException {
     try (var parser =
         new JsonParserDelegate(mapper.createParser(json)) {
           @Override
           public NumberTypeFP getNumberTypeFP() throws IOException {
-            boolean isDouble = Double.valueOf(getText()).toString().equals(getText());
-            return isDouble ? NumberTypeFP.DOUBLE64 : NumberTypeFP.BIG_DECIMAL;
+            if (!hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
+              return NumberTypeFP.UNKNOWN;
+            }
+            return isDouble.test(getText()) ? NumberTypeFP.DOUBLE64 : NumberTypeFP.BIG_DECIMAL;
           }
         }) {
-      return mapper.readValue(parser, JsonNode.class);
+      return mapper.readValue(parser, type);
     }
   }
 

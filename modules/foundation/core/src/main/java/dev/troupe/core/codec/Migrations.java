@@ -17,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.serialization.jackson.JacksonMigration;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -30,16 +31,25 @@ import org.jspecify.annotations.Nullable;
 public final class Migrations {
   public static final Migrations NONE = new Migrations(Versions.FIRST, List.of());
 
-  static final String SETTING = "pekko.serialization.jackson.migrations";
+  private static final String JACKSON = "pekko.serialization.jackson";
+  private static final String OF_JSON_BINDING = JACKSON + ".jackson-json.migrations";
+  static final String SETTING = JACKSON + ".migrations";
   static final String UNMARKED = "troupe.codec.unmarked-versions";
 
   /**
    * The versions of one class.
    *
    * @param unmarked the version of the values that have none stored, if the settings state it
+   * @param isOfBinding whether the migration is only in the section of a binding. Releases up to
+   *     0.5 did not look there, and marked every value as version 1
    */
-  record Versions(Class<?> type, Optional<JacksonMigration> migration, OptionalInt unmarked) {
-    static final Versions FIRST = new Versions(Object.class, Optional.empty(), OptionalInt.empty());
+  record Versions(
+      Class<?> type,
+      Optional<JacksonMigration> migration,
+      OptionalInt unmarked,
+      boolean isOfBinding) {
+    static final Versions FIRST =
+        new Versions(Object.class, Optional.empty(), OptionalInt.empty(), false);
 
     int current() {
       return migration.map(JacksonMigration::currentVersion).orElse(1);
@@ -47,6 +57,16 @@ public final class Migrations {
 
     int max() {
       return migration.map(JacksonMigration::supportedForwardVersion).orElse(1);
+    }
+
+    /** Returns the version of a value that is marked with this number. */
+    int ofMark(int mark) {
+      return mark == 1 && isOfBinding ? unmarked.orElse(1) : mark;
+    }
+
+    /** Returns the number with which this build marks its values. */
+    int mark() {
+      return current() == ofMark(1) ? 1 : current();
     }
 
     /** Returns the versions that a value may have if it has none stored. */
@@ -73,10 +93,56 @@ public final class Migrations {
     this.subtypes = subtypes;
   }
 
-  /** Returns the migrations of a type that has this one. */
-  public static Migrations of(JavaType type, JacksonMigration migration) {
-    return new Migrations(
-        new Versions(type.getRawClass(), Optional.of(migration), OptionalInt.empty()), List.of());
+  /** Returns the settings that register a migration for a class, in the order of precedence. */
+  public static List<String> settingsOf(Config config, String className) {
+    return sections(config)
+        .map(it -> it + "." + ConfigUtil.quoteString(className))
+        .filter(config::hasPath)
+        .toList();
+  }
+
+  /** Pekko reads the common section, and that of each serializer's binding. */
+  private static Stream<String> sections(Config config) {
+    Stream<String> ofBindings =
+        config.getObject(JACKSON).keySet().stream()
+            .sorted()
+            .map(it -> ConfigUtil.joinPath(it, "migrations"))
+            .map(it -> JACKSON + "." + it);
+    return Stream.concat(Stream.of(SETTING, OF_JSON_BINDING), ofBindings)
+        .filter(config::hasPath)
+        .distinct();
+  }
+
+  private static String settingOf(Config config, Class<?> type) {
+    return settingsOf(config, type.getName()).getFirst();
+  }
+
+  /**
+   * @throws SettingsException if it is not known which migration the stored values need
+   */
+  void requireApplicable(Config config) {
+    for (Versions it :
+        Stream.concat(Stream.of(declared), subtypes.stream().map(Subtype::versions)).toList()) {
+      String ofJson = key(OF_JSON_BINDING, it.type());
+      if (config.hasPath(ofJson)
+          && !config.getString(ofJson).equals(config.getString(settingOf(config, it.type())))) {
+        throw SettingsException.of(
+            config,
+            ofJson,
+            SETTING + " has another migration for this class: register the same one in both");
+      } else if (it.isOfBinding() && it.current() > 1 && it.unmarked().isEmpty()) {
+        throw SettingsException.of(
+            config,
+            settingOf(config, it.type()),
+            "Troupe up to 0.5 ignored migrations in this section, so a stored value may already have the migrated form. Set %s to the version that the class had when Troupe stored it, which is 1 if the migration is new. Then keep the migration in this section"
+                .formatted(key(UNMARKED, it.type())));
+      }
+    }
+  }
+
+  /** Returns the JSON of a whole value of this version in the current form. It may modify it. */
+  public JsonNode migrate(int version, JsonNode json) {
+    return ofJson(json).migrate(version, json);
   }
 
   /**
@@ -84,10 +150,12 @@ public final class Migrations {
    */
   static Migrations from(Config config, ClassLoader loader, ObjectMapper mapper, JavaType type) {
     Class<?> raw = type.getRawClass();
-    var own = Optional.of(key(SETTING, raw)).filter(config::hasPath).map(config::getString);
+    var own = settingsOf(config, raw.getName()).stream().findFirst().map(config::getString);
     var subtypes = new ArrayList<Subtype>();
     if (!type.isFinal() && raw.getClassLoader() != null) {
-      for (String name : new TreeSet<>(config.getObject(SETTING).keySet())) {
+      var names = new TreeSet<String>();
+      sections(config).forEach(it -> names.addAll(config.getObject(it).keySet()));
+      for (String name : names) {
         Class<?> subtype = load(name, loader).filter(raw::isAssignableFrom).orElse(raw);
         Optional<TypeDeserializer> ids = subtype == raw ? Optional.empty() : typeIds(mapper, type);
         if (ids.isPresent() && own.isEmpty()) {
@@ -95,10 +163,11 @@ public final class Migrations {
               new Subtype(
                   versions(config, loader, subtype),
                   recognizing(config, mapper, ids.get(), subtype)));
-        } else if (ids.isPresent() && !own.get().equals(config.getString(key(SETTING, subtype)))) {
+        } else if (ids.isPresent()
+            && !own.get().equals(config.getString(settingOf(config, subtype)))) {
           throw SettingsException.of(
               config,
-              key(SETTING, subtype),
+              settingOf(config, subtype),
               "%s has another migration, and a value has only one version: register the same one for both"
                   .formatted(raw.getName()));
         }
@@ -146,7 +215,7 @@ public final class Migrations {
     if (ids.getTypeInclusion() == null) {
       throw SettingsException.of(
           config,
-          key(SETTING, type),
+          settingOf(config, type),
           "its JSON has no type id: register the migration for the declared supertype too");
     }
     return json -> classOf(json, mapper, ids) == type;
@@ -172,17 +241,18 @@ public final class Migrations {
   }
 
   private static Versions versions(Config config, ClassLoader loader, Class<?> type) {
-    JacksonMigration migration = create(config, key(SETTING, type), loader);
+    JacksonMigration migration = create(config, settingOf(config, type), loader);
+    boolean isOfBinding = !config.hasPath(key(SETTING, type));
     String key = key(UNMARKED, type);
     if (!config.hasPath(key)) {
-      return new Versions(type, Optional.of(migration), OptionalInt.empty());
+      return new Versions(type, Optional.of(migration), OptionalInt.empty(), isOfBinding);
     }
     int version = config.getInt(key);
     if (version < 1 || version > migration.supportedForwardVersion()) {
       throw SettingsException.of(
           config, key, "use a version from 1 to " + migration.supportedForwardVersion());
     }
-    return new Versions(type, Optional.of(migration), OptionalInt.of(version));
+    return new Versions(type, Optional.of(migration), OptionalInt.of(version), isOfBinding);
   }
 
   private static JacksonMigration create(Config config, String key, ClassLoader loader) {

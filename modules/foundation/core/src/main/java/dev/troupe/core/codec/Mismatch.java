@@ -2,12 +2,14 @@ package dev.troupe.core.codec;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import dev.troupe.text.Texts;
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -31,6 +33,9 @@ final class Mismatch {
   /** The unknown top-level fields without a value. If dropped, they would get their initial one. */
   final ObjectNode emptied = JsonNodeFactory.instance.objectNode();
 
+  /** The unknown top-level fields that hold numbers. */
+  final List<String> unknownNumbers = new ArrayList<>();
+
   /** The unknown fields of each object that was read. */
   private final Map<Object, ObjectNode> extras = new IdentityHashMap<>();
 
@@ -41,16 +46,29 @@ final class Mismatch {
   private final Conversions conversions;
   private final Fields fields;
   private final ObjectTree read;
+  private final List<String> carried;
+  private final boolean mayHaveSubclasses;
   private int unknownFields;
 
   /**
    * @param conversions those that the value's writer may rely on
+   * @param carried the top-level fields that the writer did not know either
+   * @param mayHaveSubclasses whether release 0.4 may have written it, which stored all fields of a
+   *     subclass where its base class was declared
    * @throws IllegalArgumentException if a field would be invented, converted, or lose a part of its
    *     value
    */
-  Mismatch(Codec<?> codec, JsonNode stored, Object value, Conversions conversions)
+  Mismatch(
+      Codec<?> codec,
+      JsonNode stored,
+      Object value,
+      Conversions conversions,
+      List<String> carried,
+      boolean mayHaveSubclasses)
       throws IOException {
     this.conversions = conversions;
+    this.carried = carried;
+    this.mayHaveSubclasses = mayHaveSubclasses;
     this.codec = codec;
     this.fields = new Fields(codec.mapper());
     this.read = new ObjectTree(codec, value);
@@ -126,6 +144,10 @@ final class Mismatch {
   private void compareBean(Place place, Object bean, JsonNode stored, JsonNode seen) {
     var known = fields.of(bean.getClass()).in(place.ignorals());
     boolean hasDefaults = seen == read.root && codec.initial().isPresent();
+    boolean mayBeSubclass =
+        mayHaveSubclasses
+            && !Modifier.isFinal(bean.getClass().getModifiers())
+            && seen.propertyStream().allMatch(it -> stored.has(it.getKey()));
     var extra = extras.computeIfAbsent(bean, it -> codec.mapper().createObjectNode());
     stored.forEachEntry(
         (name, value) -> {
@@ -134,26 +156,37 @@ final class Mismatch {
           } else if (!isEmpty(value)) {
             extra.set(name, value);
             unknownFields++;
-            if (!known.ignoresUnknown()) {
+            if (!known.ignoresUnknown() && !mayBeSubclass) {
               unknown.add(label(bean, name));
             }
           } else if (hasDefaults) {
             emptied.set(name, value);
           }
         });
+    var numbers = new ArrayList<String>();
+    extra
+        .propertyStream()
+        .filter(it -> hasNumber(it.getValue()))
+        .forEach(it -> numbers.add(it.getKey()));
+    if (seen == read.root) {
+      unknownNumbers.addAll(numbers);
+      numbers.removeAll(carried);
+    }
     for (Fields.Field field : known.all()) {
       String label = label(bean, field.name());
       boolean isAbsent = field.names().stream().noneMatch(stored::has);
       boolean isWritten = seen.has(field.name()); // An application may omit default values.
-      if (isAbsent && !extra.isEmpty()) {
-        throw looksRenamed(label, extra);
+      if (isAbsent && !numbers.isEmpty() && getsANumber(field, hasDefaults)) {
+        throw new IllegalArgumentException(
+            "%s would get a number that was never stored, while the stored number '%s' is unknown. If that was renamed, migrate it; if it was removed, name it in @JsonIgnoreProperties"
+                .formatted(label, Texts.cut(numbers.getFirst(), 100)));
+      } else if (conversions == Conversions.NONE
+          && isReadByIndex(field, stored.path(field.name()), seen.path(field.name()))) {
+        throw hadAnotherType(new Place(label, field.ignorals()));
       } else if (isAbsent
           && isWritten
           && hasDefaults
           && (field.type().isPrimitive() || !field.mayBeOmitted())) {
-        if (!emptied.isEmpty() && !isEmpty(codec.initialFields().path(field.name()))) {
-          throw looksRenamed(label, emptied);
-        }
         absent.add(field.name());
       } else if (isWritten
           && field.isRequired()
@@ -183,10 +216,33 @@ final class Mismatch {
         });
   }
 
-  private static IllegalArgumentException looksRenamed(String absent, ObjectNode unknown) {
-    return new IllegalArgumentException(
-        "%s is not stored, and the stored field '%s' is unknown. If it was renamed, migrate it; if it was removed, name it in @JsonIgnoreProperties"
-            .formatted(absent, Texts.cut(unknown.fieldNames().next(), 100)));
+  private boolean getsANumber(Fields.Field absent, boolean hasDefaults) {
+    return (absent.type().isPrimitive() && !absent.type().hasRawClass(boolean.class))
+        || (hasDefaults && hasNumber(codec.initialFields().path(absent.name())));
+  }
+
+  private static boolean hasNumber(JsonNode value) {
+    return value.isNumber() || value.valueStream().anyMatch(Mismatch::hasNumber);
+  }
+
+  /** Jackson takes the text {@code "1"} for an enum's second constant, unless one has that name. */
+  private boolean isReadByIndex(Fields.Field field, JsonNode stored, JsonNode seen) {
+    if (!field.type().isEnumType()
+        || stored.equals(seen)
+        || !stored.isTextual()
+        || !stored.asText().matches("\\d+")) {
+      return false;
+    }
+    try {
+      codec
+          .mapper()
+          .readerFor(field.type())
+          .with(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+          .readValue(stored);
+      return false;
+    } catch (IOException noSuchName) {
+      return true;
+    }
   }
 
   private void compareElements(Place field, JsonNode stored, JsonNode seen) {

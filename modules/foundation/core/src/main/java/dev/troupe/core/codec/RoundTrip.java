@@ -10,11 +10,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.math.BigDecimal;
+import java.sql.Timestamp;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Date;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -71,9 +74,6 @@ final class RoundTrip {
   /** The members, keys and indexes that lead to the current value. */
   private final Deque<Object> path = new ArrayDeque<>();
 
-  /**
-   * @throws IllegalArgumentException if a sorted collection would change its order
-   */
   RoundTrip(Codec<?> codec, Object written, Object read) throws ReflectiveOperationException {
     this.fields = new Fields(codec.mapper());
     this.codec = codec;
@@ -82,8 +82,8 @@ final class RoundTrip {
 
   private void compare(Object step, Object written, Object read)
       throws ReflectiveOperationException {
-    if (written == read) {
-      return;
+    if (written == read || (written != null && written.getClass() == Object.class)) {
+      return; // A plain Object, such as a lock, has no data.
     }
     path.addLast(step);
     compare(written, read);
@@ -100,8 +100,10 @@ final class RoundTrip {
     } else if (written instanceof Record && written.getClass() == read.getClass()) {
       compareMembers(written, read);
     } else if (written instanceof JsonNode one && read instanceof JsonNode other) {
-      if (!one.equals(RoundTrip::compareLeaves, other)) {
-        differs("reads back as other JSON");
+      compareTrees(one, other);
+    } else if (written instanceof Timestamp one && read.getClass() == Date.class) {
+      if (!one.toInstant().equals(((Date) read).toInstant()) && !isFormatted()) {
+        differs("would lose its digits below the millisecond: declare a Timestamp or an Instant");
       }
     } else if (written instanceof Optional<?> one && read instanceof Optional<?> other) {
       compare(one.orElse(null), other.orElse(null));
@@ -128,12 +130,26 @@ final class RoundTrip {
   }
 
   /** A tree does not keep the classes of its numbers. */
-  private static int compareLeaves(JsonNode one, JsonNode other) {
-    boolean areNumbers = one.isNumber() && other.isNumber();
-    return one.toString().equals(other.toString())
-            || (areNumbers && one.decimalValue().compareTo(other.decimalValue()) == 0)
-        ? 0
-        : 1;
+  private void compareTrees(JsonNode written, JsonNode read) throws ReflectiveOperationException {
+    if (written.isContainerNode()
+        && written.getNodeType() == read.getNodeType()
+        && written.size() == read.size()) {
+      for (var field : written.properties()) {
+        compare(new Key(field.getKey()), field.getValue(), read.get(field.getKey()));
+      }
+      for (int i = 0; written.isArray() && i < written.size(); i++) {
+        compare(i, written.get(i), read.get(i));
+      }
+    } else if (!written.equals(read)
+        && !written.toString().equals(read.toString())
+        && !(written.isNumber()
+            && read.isNumber()
+            && written.decimalValue().compareTo(read.decimalValue()) == 0)) {
+      if (written.isBigDecimal()) {
+        addHint(BigDecimal.class.getName());
+      }
+      differs("reads back as other JSON");
+    }
   }
 
   private void compareEntries(Map<?, ?> written, Map<?, ?> read)
@@ -157,8 +173,29 @@ final class RoundTrip {
 
   private void compareMembers(Object written, Object read) throws ReflectiveOperationException {
     for (Member member : MEMBERS.get(written.getClass())) {
-      compare(member, member.field().get(written), member.field().get(read));
+      Object value = member.field().get(written);
+      Object copy = member.field().get(read);
+      if (value != null || isEmpty(copy) || !isHiddenByGetter(member, written, read)) {
+        compare(member, value, copy);
+      }
     }
+  }
+
+  /** Whether the program sees the same in both, because a getter replaces the field's null. */
+  private boolean isHiddenByGetter(Member member, Object written, Object read) {
+    var bean =
+        codec
+            .mapper()
+            .getSerializationConfig()
+            .introspect(codec.mapper().constructType(member.owner()));
+    return !Modifier.isPublic(member.field().getModifiers())
+        && bean.findProperties().stream()
+            .filter(it -> it.getInternalName().equals(member.field().getName()) && it.hasGetter())
+            .map(it -> it.getGetter())
+            .anyMatch(
+                it ->
+                    it.getAnnotated().trySetAccessible()
+                        && Objects.deepEquals(it.getValue(written), it.getValue(read)));
   }
 
   /** Scala's classes have fields for lazy values, and their collections change their classes. */
@@ -258,8 +295,8 @@ final class RoundTrip {
               differs(loss);
             },
             () -> {
-              if (other != null && !isIgnored()) {
-                throw new IllegalArgumentException(field() + " " + loss);
+              if (other != null) {
+                differs(loss);
               }
             });
   }

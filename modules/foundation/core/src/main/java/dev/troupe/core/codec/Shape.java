@@ -47,6 +47,7 @@ public final class Shape {
 
   private final ObjectMapper mapper;
   private final Fields fields;
+  private final String rootKind;
   private final Migrations migrations;
   private final SortedMap<String, String> paths = new TreeMap<>();
   private final SortedSet<String> constants = new TreeSet<>();
@@ -66,11 +67,16 @@ public final class Shape {
       throw new IllegalArgumentException(
           codec.type().toCanonical() + " cannot be written: " + e, e);
     }
-    paths.put("", "version " + codec.version());
+    rootKind = paths.put("", "version " + codec.version());
   }
 
   public SortedMap<String, String> paths() {
     return Collections.unmodifiableSortedMap(paths);
+  }
+
+  /** Returns what the whole value is. In {@link #paths}, the empty path has its version instead. */
+  public String rootKind() {
+    return rootKind;
   }
 
   /** Returns the enum constants and the names of subtypes, as JSON. */

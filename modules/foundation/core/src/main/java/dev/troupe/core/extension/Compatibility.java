@@ -34,6 +34,8 @@ public final class Compatibility {
       "Not checked: {}. Its function or its data's class rejects made-up values, so Compatibility.check can miss a change. Assert its result for an example in a test of your own";
   private static final String UNCHECKED_FIELD =
       "Not checked: {}. Its record rejects made-up values. Stored data has no value for this new field, so the constructor must accept null for it";
+  private static final String UNCHECKED_MIGRATION =
+      "Not checked: {}. Its migration cannot be run on made-up values. Assert its result for a stored value in a test of your own";
   private static final Pattern TYPE = Pattern.compile("\\[(.+)] (version \\d{1,9})");
   private static final Pattern FIELD = Pattern.compile("(.+) = ([^=]+)");
   private static final Pattern UNSAFE_IN_A_LINE =
@@ -55,7 +57,7 @@ public final class Compatibility {
   public static void check(ActorSystem<?> system, Path file, Class<?>... more) {
     var codecs = Codecs.get(system);
     List<Class<?>> concrete = Stream.of(more).flatMap(Shape::concrete).toList();
-    concrete.forEach(type -> JsonValues.of(system, type));
+    concrete.forEach(codecs::list);
     try {
       var recorded = read(file);
       var problems = new ArrayList<String>();
@@ -76,6 +78,9 @@ public final class Compatibility {
         var shape = withStoredHelpers(new Shape(codec).paths(), before);
         hasChanged |= !shape.equals(before);
         if (before != null) {
+          var migration = new MigrationCheck(before, shape, codec);
+          migration.problems.forEach(problem -> problems.add(type + problem));
+          migration.unchecked.forEach(path -> system.log().warn(UNCHECKED_MIGRATION, type + path));
           compare(
                   before,
                   shape,
@@ -209,7 +214,7 @@ public final class Compatibility {
     for (String path : List.copyOf(before.keySet())) {
       int was = subtypeVersion(before.get(path));
       int is = subtypeVersion(now.get(path));
-      if (was > 0 && is > was) { // Its own migration covers its changes.
+      if (was > 0 && is > was) { // MigrationCheck covers its changes.
         before.keySet().removeIf(it -> it.equals(path) || it.startsWith(path + "."));
       }
     }
@@ -266,12 +271,12 @@ public final class Compatibility {
             == 1;
   }
 
-  private static boolean isStoredField(String kind) {
+  static boolean isStoredField(String kind) {
     return !List.of(Shape.IGNORED, Shape.ALIAS, Shape.DERIVED).contains(kind);
   }
 
   /** Returns 0 for anything but a subtype. */
-  private static int subtypeVersion(String kind) {
+  static int subtypeVersion(String kind) {
     if (kind == null || !kind.matches(Shape.SUBTYPE + "( \\d{1,9})?")) {
       return 0;
     }
@@ -298,7 +303,7 @@ public final class Compatibility {
         .filter(problem -> is == null);
   }
 
-  private static String parent(String path) {
+  static String parent(String path) {
     return path.replaceFirst("[.|\\[][^.|\\[]*$", "");
   }
 

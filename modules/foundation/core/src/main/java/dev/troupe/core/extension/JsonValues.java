@@ -42,7 +42,7 @@ public record JsonValues<T>(Codec<T> codec, Class<T> type) {
   /** For values that go to other systems: exactly as the application's mapper writes them. */
   public static <T> JsonValues<T> plain(ActorSystem<?> system, Class<T> type) {
     var codecs = Codecs.get(system);
-    var mapper = codecs.applicationMapper();
+    var mapper = codecs.plainMapper();
     return new JsonValues<>(
         codecs.of(mapper, mapper.constructType(type), Codec.Use.PLAIN, Optional.empty()), type);
   }
@@ -52,6 +52,16 @@ public record JsonValues<T>(Codec<T> codec, Class<T> type) {
    */
   public String write(T value) {
     return checked(() -> codec.encode(value), RejectedException::byTroupe).json();
+  }
+
+  /**
+   * Writes the result of a successful call, even if it reads back differently.
+   *
+   * @throws RejectedException if it is null, or cannot be read at all
+   */
+  public String writeResult(ActorSystem<?> system, T value) {
+    return checked(() -> Codecs.get(system).encodeResult(codec, value), RejectedException::byTroupe)
+        .json();
   }
 
   /**

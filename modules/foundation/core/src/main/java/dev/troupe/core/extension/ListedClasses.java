@@ -1,8 +1,8 @@
 package dev.troupe.core.extension;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigUtil;
 import dev.troupe.core.codec.Codec;
+import dev.troupe.core.codec.Migrations;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -41,10 +41,7 @@ final class ListedClasses {
 
   List<String> problems(Config config) {
     return gone.stream()
-        .filter(
-            name ->
-                !config.hasPath(
-                    "pekko.serialization.jackson.migrations." + ConfigUtil.quoteString(name)))
+        .filter(name -> Migrations.settingsOf(config, name).isEmpty())
         .map(
             name ->
                 PREFIX

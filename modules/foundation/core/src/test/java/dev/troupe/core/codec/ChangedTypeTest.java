@@ -3,6 +3,7 @@ package dev.troupe.core.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
@@ -29,6 +30,17 @@ class ChangedTypeTest {
               .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS));
 
   record AsInt(int value) {}
+
+  record AsByte(byte value) {}
+
+  enum Level {
+    LOW,
+    HIGH,
+    @JsonAlias("0")
+    NONE
+  }
+
+  record AsLevel(Level value) {}
 
   record AsLong(long value) {}
 
@@ -76,6 +88,8 @@ class ChangedTypeTest {
         Arguments.of(new AsLong(1_798_675_200_000L), AsInstant.class),
         Arguments.of(new AsText("0012345"), AsLong.class),
         Arguments.of(new AsInt(2), AsFlag.class),
+        Arguments.of(new AsInt(200), AsByte.class),
+        Arguments.of(new AsText("1"), AsLevel.class),
         Arguments.of(new ByText(Map.of("007", 1)), ByNumber.class),
         Arguments.of(new AsTexts(List.of("007")), AsLongs.class),
         Arguments.of(new AsInstant(Instant.EPOCH), AsDate.class),
@@ -155,5 +169,10 @@ class ChangedTypeTest {
   @Test
   void wideningIsRead() {
     assertThat(read(new AsInt(5), AsLong.class)).isEqualTo(new AsLong(5));
+  }
+
+  @Test
+  void numericAliasOfAConstantIsRead() {
+    assertThat(read(new AsText("0"), AsLevel.class)).isEqualTo(new AsLevel(Level.NONE));
   }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,7 +16,11 @@ class InitialValuesTest {
       Mappers.lossless(
           new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
 
-  record Renamed(long cents, List<String> vouchers) {}
+  record Stock(int sold) {}
+
+  record Noted(int sold, String note) {}
+
+  record Counted(int sold, int returned) {}
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Validated(long cents, String coupon, String currency, int level) {
@@ -26,25 +29,35 @@ class InitialValuesTest {
     }
   }
 
-  private static <T> T read(String json, T initial) {
+  private static <T> Codec<T> codec(T initial) {
     return new Codec<>(
-            MAPPER,
-            MAPPER.constructType(initial.getClass()),
-            Codec.Use.EXACT,
-            Migrations.NONE,
-            Optional.of(initial))
-        .decode(json)
-        .value();
+        MAPPER,
+        MAPPER.constructType(initial.getClass()),
+        Codec.Use.EXACT,
+        Migrations.NONE,
+        Optional.of(initial));
+  }
+
+  private static <T> T read(String json, T initial) {
+    return codec(initial).decode(json).value();
   }
 
   @Test
-  void renamedFieldThatWasEmptiedStopsTheReadUnlessItsInitialValueIsEmptyToo() {
-    String stored = "{\"cents\":1000,\"coupons\":[]}";
+  void newFieldIsReadBesideThatOfARevertedReleaseWhichIsKept() {
+    var read = codec(new Noted(0, "none")).decode("{\"sold\":5,\"reserved\":2}\t");
 
-    assertThatThrownBy(() -> read(stored, new Renamed(0, List.of("WELCOME"))))
-        .isInstanceOf(Codec.IncompatibleException.class)
-        .hasMessageContainingAll("Renamed.vouchers", "'coupons'");
-    assertThat(read(stored, new Renamed(0, List.of()))).isEqualTo(new Renamed(1000, List.of()));
+    assertThat(read.value()).isEqualTo(new Noted(5, "none"));
+    assertThat(read.replaceWith(read.value()).json()).contains("\"reserved\":2");
+  }
+
+  @Test
+  void missingNumberGetsItsInitialValueOnlyIfTheLastWriterUsedNoOtherNumber() {
+    String stored = "{\"sold\":5,\"reserved\":2}\t";
+    String rolledBack = codec(new Stock(0)).decode(stored).replaceWith(new Stock(6)).json();
+
+    assertThatThrownBy(() -> read(stored, new Counted(0, 0)))
+        .hasMessageContainingAll("Counted.returned", "'reserved'");
+    assertThat(read(rolledBack, new Counted(0, 0))).isEqualTo(new Counted(6, 0));
   }
 
   @Test

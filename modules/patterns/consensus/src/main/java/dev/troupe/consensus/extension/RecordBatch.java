@@ -332,10 +332,7 @@ final class RecordBatch<S extends Record> {
         codec.bytes(
             call instanceof RecordCodec.Call
                 ? RecordCodec.Reply.of(value)
-                : new Answer(
-                    Kind.VALUE,
-                    codec.types.named(name).reply().encode(value).json(),
-                    fingerprint()));
+                : new Answer(Kind.VALUE, codec.types.encodeReply(name, value), fingerprint()));
     int max = writes() ? view.sizes().replyBytes() : view.sizes().readBytes();
     if (reply.length > max) {
       throw new IllegalArgumentException(
@@ -370,9 +367,7 @@ final class RecordBatch<S extends Record> {
   private boolean introducesConstant(Decoded<S> next, Build to) {
     return !to.constants().equals(codec.types.constants)
         && codec.types.constants.stream()
-            .anyMatch(
-                it ->
-                    !to.constants().contains(it) && count(it, next) > count(it, stored));
+            .anyMatch(it -> !to.constants().contains(it) && count(it, next) > count(it, stored));
   }
 
   private static long count(String text, Decoded<?> in) {

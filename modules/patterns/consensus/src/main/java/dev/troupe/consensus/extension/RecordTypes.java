@@ -86,4 +86,8 @@ final class RecordTypes<S extends Record> {
     }
     return named(name);
   }
+
+  String encodeReply(String request, Object reply) {
+    return codecs.encodeResult(named(request).reply(), reply).json();
+  }
 }

@@ -166,7 +166,7 @@ public final class SagaContext<T> {
               .formatted(total, Elements.MAX_PER_SAGA));
     }
     var values = JsonValues.of(system, type);
-    List<String> json = elements.stream().map(values::write).toList();
+    List<String> json = elements.stream().map(it -> values.writeResult(system, it)).toList();
     Facts list;
     try {
       list = Elements.result(json);
@@ -187,7 +187,9 @@ public final class SagaContext<T> {
       return CallOutcome.done(Facts.NONE);
     }
     return Callbacks.call(
-        () -> CallOutcome.done(Facts.of(Sagas.DATA, JsonValues.of(system, type).write(result))),
+        () ->
+            CallOutcome.done(
+                Facts.of(Sagas.DATA, JsonValues.of(system, type).writeResult(system, result))),
         e -> CallOutcome.unstorable(invocation.step().name(), FailureReporter.reason(e)));
   }
 }

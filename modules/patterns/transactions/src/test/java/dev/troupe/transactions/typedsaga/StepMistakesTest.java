@@ -9,6 +9,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.transactions.saga.Step;
 import java.util.function.BiFunction;
@@ -117,5 +118,15 @@ class StepMistakesTest extends OneNodeOfSagas {
     assertThat(after(ofSeconds(1), 0).steps()).isEmpty();
     assertThat(call(sim, it -> sagas.start("0", 0))).isEqualTo(Done.done());
     assertThat(call(sim, it -> sagas.start("0", 1))).isInstanceOf(RejectedException.class);
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  record Receipt(String memo) {}
+
+  @Test
+  void resultThatReadsBackDifferentlyCompletesItsStep() {
+    flow.step("charge", Receipt.class, it -> new Receipt("")).asPivot();
+    start(1);
+    assertThat(after(ofMinutes(1), 0).status()).isEqualTo(COMPLETED);
   }
 }
