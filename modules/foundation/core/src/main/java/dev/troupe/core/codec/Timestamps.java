@@ -41,7 +41,8 @@ final class Timestamps {
               @Override
               public JsonSerializer<?> modifySerializer(
                   SerializationConfig config, BeanDescription bean, JsonSerializer<?> standard) {
-                return bean.getBeanClass() == Timestamp.class && standard == DateSerializer.instance
+                return bean.getBeanClass() == Timestamp.class
+                        && standard.equals(DateSerializer.instance)
                     ? new Writer()
                     : standard;
               }

@@ -151,14 +151,15 @@ class CodecPropertyTest {
     } else {
       assertThatThrownBy(() -> old.read(next.json())).isInstanceOf(UnreadableException.class);
     }
-    if (type.change == Change.PRIMITIVE_FIELD || type.change == Change.RENAMED_FIELD) {
+    if (type.change == Change.PRIMITIVE_FIELD) {
       assertThatThrownBy(() -> next.values().read(old.json()))
           .hasMessageContaining("JacksonMigration");
     }
-    if (type.change != Change.RENAMED_FIELD) {
-      String updated = old.values().updateOfAnyBuild(next.json(), it -> it);
-      assertThat(next.read(updated)).isEqualTo(next.value().toString());
+    if (type.change == Change.RENAMED_FIELD) {
+      assertThatThrownBy(() -> next.read(old.json())).isInstanceOf(UnreadableException.class);
     }
+    String updated = old.values().updateOfAnyBuild(next.json(), it -> it);
+    assertThat(next.read(updated)).isEqualTo(next.value().toString());
   }
 
   @ParameterizedTest
