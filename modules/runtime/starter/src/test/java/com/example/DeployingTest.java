@@ -158,6 +158,7 @@ class DeployingTest {
 
   private static List<List<String>> table() throws IOException {
     return Files.readAllLines(Path.of("../../docs/operate/deploying.md")).stream()
+        .takeWhile(line -> !line.equals("## Adding and removing work"))
         .filter(line -> line.startsWith("| "))
         .map(line -> List.of(line.substring(2).split(" \\| ")))
         .toList();
