@@ -74,18 +74,28 @@ public final class SagaCommand extends RemoteCommands {
       @Parameters(paramLabel = ID, arity = "0..1") Optional<String> saga,
       @Option(names = "--all", description = "in place of an id; skips stopped and settled ones")
           boolean all,
+      @Option(names = "--confirm", description = "even if its idempotency keys have expired")
+          boolean confirm,
       @Option(names = "--by", paramLabel = "NAME", defaultValue = "${user.name}") String by) {
     if (all == saga.isPresent()) {
       throw new ParameterException(
           spec.subcommands().get("resume"), "give either the id of a saga or --all");
     }
-    return saga.map(it -> operate(it, "resume", Map.of("by", by), "is resumed"))
+    return saga.map(
+            it ->
+                operate(
+                    it,
+                    "resume" + (confirm ? "?confirm=true" : ""),
+                    Map.of("by", by),
+                    "is resumed"))
         .orElseGet(
             () ->
                 print(
                     node.client()
                         .within(NodeClient.CHANGE_TIMEOUT)
-                        .post("/sagas/resume?by=" + encoded(by), null),
+                        .post(
+                            "/sagas/resume?by=" + encoded(by) + (confirm ? "&confirm=true" : ""),
+                            null),
                     it -> "resumed: %s%n".formatted(it.path("resumed"))));
   }
 

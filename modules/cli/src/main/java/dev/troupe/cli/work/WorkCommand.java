@@ -48,14 +48,17 @@ abstract class WorkCommand extends RemoteCommands {
   int retry(
       @Parameters(paramLabel = "NAME") String name,
       @Parameters(paramLabel = "ID", arity = "0..1") Optional<String> id,
-      @Option(names = "--all", description = "in place of an id") boolean all) {
+      @Option(names = "--all", description = "in place of an id") boolean all,
+      @Option(names = "--confirm", description = "even if its idempotency keys have expired")
+          boolean confirm) {
     if (all == id.isPresent()) {
       throw new ParameterException(
           spec.subcommands().get("retry"), "give either the id of a dead letter or --all");
     }
     String subject = "/dead-letters" + path(name) + id.map(it -> "/" + encoded(it)).orElse("");
     return print(
-        client().post(subject + "/redrive", null), it -> "redriven: " + it.path("count") + "\n");
+        client().post(subject + "/redrive" + (confirm ? "?confirm=true" : ""), null),
+        it -> "redriven: " + it.path("count") + "\n");
   }
 
   @Command(

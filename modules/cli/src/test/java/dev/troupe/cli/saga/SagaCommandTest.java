@@ -101,6 +101,15 @@ class SagaCommandTest {
   }
 
   @Test
+  void resumePassesOnAConfirmation() {
+    node.answers(202, "{}");
+    node.run("resume", "shop/7", "--by", "ada", "--confirm");
+    node.run("resume", "--all", "--by", "ada", "--confirm");
+    assertThat(node.asked().get(0)).startsWith("POST /sagas/shop/7/resume?confirm=true ");
+    assertThat(node.asked().get(1)).startsWith("POST /sagas/resume?by=ada&confirm=true");
+  }
+
+  @Test
   void settleSendsTheResultAndRejectsAnUnknownOutcome() {
     node.answers(202, "{\"saga\":\"order:a/1\"}");
     assertThat(node.run("settle", "order:a", "pay", "gone", "--reason=r")).isEqualTo(2);

@@ -15,7 +15,6 @@ import dev.troupe.consensus.state.PublishingMachine;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.coordination.LeaderCommands.Prepared;
 import dev.troupe.coordination.jobs.Claims;
-import dev.troupe.coordination.jobs.Item;
 import dev.troupe.coordination.jobs.Job;
 import dev.troupe.coordination.jobs.JobPages;
 import dev.troupe.core.Bytes;
@@ -184,7 +183,9 @@ final class CoordinationMachine extends PublishingMachine<CoordinationState> {
     if (query instanceof Job.Browse browse) {
       reply(request, pages.page(browse));
     } else if (query instanceof Requests.FindJob(long job)) {
-      reply(request, pages.find(job).thenApply(it -> new Requests.JobQueue(it.map(Item::queue))));
+      reply(
+          request,
+          pages.find(job).thenApply(it -> Requests.JobQueue.of(it, latest.get().state().jobs())));
     }
     return query instanceof Job.Browse || query instanceof Requests.FindJob;
   }

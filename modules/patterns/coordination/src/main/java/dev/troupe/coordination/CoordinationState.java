@@ -15,7 +15,7 @@ import dev.troupe.coordination.LeaderCommands.Context;
 import dev.troupe.coordination.config.Key;
 import dev.troupe.coordination.config.KeySpace;
 import dev.troupe.coordination.jobs.Claims;
-import dev.troupe.coordination.jobs.Item;
+import dev.troupe.coordination.jobs.FirstAttempt;
 import dev.troupe.coordination.jobs.Job;
 import dev.troupe.coordination.jobs.JobCommands;
 import dev.troupe.coordination.jobs.JobStore;
@@ -247,7 +247,12 @@ public record CoordinationState(
       case Key.Write it -> then(keys.apply(it), this::with);
       case Limit.Claim it ->
           then(limits.claim(it, featureLevel >= FeatureLevel.LEVEL_3), this::with);
-      default -> then(JobCommands.apply(jobStore(), change, time, context.rows()), this::with);
+      default -> {
+        var step = JobCommands.apply(jobStore(), change, time, context.rows());
+        yield then(
+            featureLevel >= FeatureLevel.LEVEL_5 ? FirstAttempt.recordedIn(step, time) : step,
+            this::with);
+      }
     };
   }
 
@@ -335,8 +340,7 @@ public record CoordinationState(
       case Requests.ListQueues it -> Optional.of(Listings.queues(jobStore(), it));
       case Requests.ListLocks it -> Optional.of(Listings.locks(locks, it));
       case Requests.FindJob(long job) ->
-          Optional.of(
-              new Requests.JobQueue(Optional.ofNullable(jobs.items().get(job)).map(Item::queue)));
+          Optional.of(Requests.JobQueue.of(Optional.ofNullable(jobs.items().get(job)), jobs));
       default -> throw new IllegalArgumentException("not a coordination query: " + question);
     };
   }

@@ -114,7 +114,10 @@ final class Envelopes {
       return step;
     }
     var reply = new Bytes(CoordinationState.CODEC.bytes(step.reply()));
-    var recorded = step.state().keyStore().plus(once, reply, time, context.keyMillis());
+    var recorded =
+        step.state()
+            .keyStore()
+            .plus(once.storableAt(state.featureLevel()), reply, time, context.keyMillis());
     if (recorded.reply() instanceof Ask.Refusal refusal) {
       return freesResources(state, command, step.reply())
           ? step

@@ -2,6 +2,7 @@ package dev.troupe.coordination;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.core.Bytes;
+import dev.troupe.core.codec.RequestDigest;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -32,7 +33,12 @@ public record IdempotencyKeys(PSortedMap<String, Entry> entries, Timetable expir
       long fingerprint,
       Bytes reply,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> content,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long recordedAt) {
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long recordedAt,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<RequestDigest> digest) {
+
+    int variableBytes() {
+      return reply.length() + digest.map(it -> it.bytes().length()).orElse(0);
+    }
 
     boolean mayBeForgottenAt(long time) {
       return recordedAt > 0 && time - recordedAt >= TTL_MILLIS;
@@ -40,7 +46,7 @@ public record IdempotencyKeys(PSortedMap<String, Entry> entries, Timetable expir
 
     boolean isFor(Requests.Once request) {
       return fingerprint == hash(request.command())
-          || content.filter(request::mayRepeat).isPresent();
+          || content.filter(it -> request.mayRepeat(it, digest)).isPresent();
     }
   }
 
@@ -51,7 +57,12 @@ public record IdempotencyKeys(PSortedMap<String, Entry> entries, Timetable expir
    */
   IdempotencyKeys plus(Requests.Once request, Bytes reply, long time, long keyMillis) {
     var entry =
-        new Entry(hash(request.command()), reply, request.content(), keyMillis == 0 ? 0 : time);
+        new Entry(
+            hash(request.command()),
+            reply,
+            request.content(),
+            keyMillis == 0 ? 0 : time,
+            request.digest());
     long ttl = keyMillis == 0 ? TTL_MILLIS : keyMillis;
     long expiry = Math.ceilDiv(time + ttl, BATCH_MILLIS) * BATCH_MILLIS;
     return new IdempotencyKeys(
@@ -96,7 +107,7 @@ public record IdempotencyKeys(PSortedMap<String, Entry> entries, Timetable expir
   }
 
   private static long bytes(String key, Entry entry) {
-    return ENTRY_BYTES + Sizes.of(key) + entry.reply().length();
+    return ENTRY_BYTES + Sizes.of(key) + entry.variableBytes();
   }
 
   static long hash(Bytes command) {

@@ -84,7 +84,7 @@ record KeyStore(IdempotencyKeys heap, GroupRows rows, Quota quota) {
   }
 
   private static boolean fitsRow(Entry entry) {
-    return entry.reply().length() + ROW_BYTES <= GroupRows.MAX_VALUE_BYTES;
+    return entry.variableBytes() + ROW_BYTES <= GroupRows.MAX_VALUE_BYTES;
   }
 
   private Optional<String> violation(KeyStore next) {

@@ -7,10 +7,15 @@ import dev.troupe.consensus.state.Ask.Change;
 import dev.troupe.consensus.state.QueueClass;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.coordination.config.Key;
+import dev.troupe.coordination.jobs.FirstAttempt;
+import dev.troupe.coordination.jobs.Item;
 import dev.troupe.coordination.jobs.Job;
+import dev.troupe.coordination.jobs.Jobs;
 import dev.troupe.coordination.lease.Lease;
 import dev.troupe.coordination.lock.Lock;
 import dev.troupe.core.Bytes;
+import dev.troupe.core.codec.EarlierDigest;
+import dev.troupe.core.codec.RequestDigest;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,37 +33,49 @@ public final class Requests {
    *
    * @param content also identifies a retry whose bytes differ. A member of an earlier release
    *     ignores it, and rejects that retry. Neither reply changes the state
+   * @param digest of its payload. Version 0.5 ignores it, so it is stored from feature level 5
    */
   public record Once(
       String key,
       Bytes command,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> content)
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> content,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<RequestDigest> digest)
       implements Change<Object> {
 
     /** Wraps a command. */
     public static Once of(String key, Change<?> command) {
-      return new Once(key, new Bytes(CoordinationState.CODEC.bytes(command)), Optional.empty());
+      return new Once(
+          key,
+          new Bytes(CoordinationState.CODEC.bytes(command)),
+          Optional.empty(),
+          Optional.empty());
     }
 
     /**
      * Returns a copy that matches every command with the same options and payload. Its content has
-     * 16 bits for the options, 16 for the shape, and 32 for the payload.
+     * 16 bits for the options, and of the earlier digest 16 for the shape and 32 for the value.
      *
      * @param options the command without its payload
-     * @param shape the hash of the payload's type. A deploy that changes the type also changes the
-     *     payload of a retry, so only equal shapes prove a difference
      */
-    public Once identifiedBy(Change<?> options, int shape, long payload) {
+    public Once identifiedBy(Change<?> options, RequestDigest payload, EarlierDigest earlier) {
       long hash = IdempotencyKeys.hash(of(key, options).command);
-      return new Once(
-          key, command, Optional.of((hash << 48) | ((shape & 0xFFFFL) << 32) | (payload >>> 32)));
+      long packed = (hash << 48) | ((earlier.shape() & 0xFFFFL) << 32) | (earlier.value() >>> 32);
+      return new Once(key, command, Optional.of(packed), Optional.of(payload));
     }
 
-    /** Returns whether this may be a retry of a request with that content. */
-    boolean mayRepeat(long first) {
+    Once storableAt(int featureLevel) {
+      return featureLevel >= FeatureLevel.LEVEL_5
+          ? this
+          : new Once(key, command, content, Optional.empty());
+    }
+
+    /** Returns whether this may be a retry of a request with that content and digest. */
+    boolean mayRepeat(long first, Optional<RequestDigest> firstDigest) {
+      Optional<Boolean> isSamePayload = digest.flatMap(it -> firstDigest.map(it::matches));
       return content
           .map(it -> it ^ first)
-          .filter(differing -> differing == 0 || (differing >>> 48 == 0 && differing >>> 32 != 0))
+          .filter(differing -> differing >>> 48 == 0)
+          .filter(differing -> isSamePayload.orElse(differing == 0 || differing >>> 32 != 0))
           .isPresent();
     }
 
@@ -159,8 +176,15 @@ public final class Requests {
    * The reply to {@link FindJob}.
    *
    * @param queue empty if there is no such job
+   * @param deadLetter empty for any other job, or if its age is unknown. Version 0.5 omits it
    */
-  public record JobQueue(Optional<String> queue) {}
+  public record JobQueue(
+      Optional<String> queue,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<FirstAttempt> deadLetter) {
+    static JobQueue of(Optional<Item> job, Jobs jobs) {
+      return new JobQueue(job.map(Item::queue), job.flatMap(it -> FirstAttempt.of(it, jobs)));
+    }
+  }
 
   /** Lists the queues that have jobs, in the order of their names. */
   public record ListQueues(String after, int limit) implements Ask<QueuePage> {}

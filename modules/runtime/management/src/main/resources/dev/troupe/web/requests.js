@@ -19,26 +19,35 @@ export async function request(target, method = 'GET', body) {
   }
   if (response.ok) return reply;
   const message = response.status === 401 ? 'Enter a valid token at the top of the page.' : reply.error;
-  throw Object.assign(new Error(message), { status: response.status });
+  const confirm = reply.needs_confirmation && (() => request(`${target}${target.includes('?') ? '&' : '?'}confirm=true`, method, body));
+  throw Object.assign(new Error(message), { status: response.status, confirm });
 }
 
 /** A button that asks for confirmation. If `send` takes an argument, it gets what the operator enters at the prompt; a second one gets a step's result. */
 export function action(verb, subject, effect, send, prompt = 'Reason, for the record') {
   const label = `${verb} ${subject}`;
+  let confirm; // set once the node has said what could repeat
   async function submit(event) {
     event.preventDefault();
     $('proceed').disabled = true;
     try {
-      await send($('reason').value, $('result').value);
+      await (confirm || send)($('reason').value, $('result').value);
       if ($('confirm').onsubmit === submit) $('dialog').close();
     } catch (error) {
       $('failure').textContent = `${label}: ${error.message}`;
+      if (error.confirm && $('confirm').onsubmit === submit) {
+        confirm = error.confirm;
+        $('action').textContent = `${label} anyway?`;
+        $('effect').textContent = 'Proceed only if its effects may be repeated.';
+        $('close').focus();
+      }
       $('dialog').showModal();
     }
     $('proceed').disabled = false;
     dispatchEvent(new Event('refresh'));
   }
   function open() {
+    confirm = undefined;
     $('action').textContent = `${label}?`;
     $('effect').textContent = effect;
     $('failure').textContent = '';

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.Step;
@@ -100,6 +101,41 @@ class SagaRepairRoutesTest {
         .filter(it -> it.getValue().asBoolean())
         .map(Map.Entry::getKey)
         .toList();
+  }
+
+  @Test
+  void retryAfterTheKeysHaveExpiredNeedsAConfirmation(@TempDir Path folder) throws Exception {
+    flow.step("charge", it -> {}).asPivot();
+    flow.step(
+        "ship",
+        it -> {
+          throw new RejectedException("no such address");
+        });
+    try (var shop = new Shop(folder, "troupe.idempotency-ttl = 1s")) {
+      var mails = CoordinationService.get(shop.node.system()).jobQueue("mails", String.class);
+      mails.handle(
+          it -> {
+            throw new RejectedException("no such address");
+          });
+      long job = mails.enqueue("ada").toCompletableFuture().join();
+
+      for (String route :
+          List.of(
+              SAGA + "/resume",
+              "/sagas/resume",
+              "/jobs/mails/%d/redrive".formatted(job),
+              "/dead-letters/jobs/mails/%d/redrive".formatted(job),
+              "/dead-letters/jobs/mails/redrive")) {
+        String body = route.startsWith(SAGA) ? "{\"by\":\"ada\"}" : "";
+        while (!shop.send("POST", route, body).contains("needs_confirmation")) {
+          TimeUnit.MILLISECONDS.sleep(100);
+        }
+        assertThat(shop.send("POST", route, body)).startsWith("409").contains("take effect again");
+        assertThat(shop.send("POST", route + "?confirm=true", body))
+            .startsWith("20")
+            .doesNotContainPattern(": ?0");
+      }
+    }
   }
 
   @Test

@@ -190,7 +190,12 @@ final class Jobs extends Part<CoordinationService> {
             "%d is dead-lettered: %s",
             idOf(job),
             job.why());
-        ask(it -> it.jobQueue(queue, String.class).deadLetterQueue().retry("" + job.job()));
+        ask(
+            it ->
+                it.jobQueue(queue, String.class)
+                    .deadLetterQueue()
+                    .confirmed()
+                    .retry("" + job.job()));
       }
     }
     return jobs.stream().filter(this::isReadable).toList();

@@ -160,7 +160,7 @@ final class Orders extends Part<Orders.Handle<?, ?>> {
     found.ifPresentOrElse(saga -> observe(id, saga), () -> outcomes.put(id, Optional.empty()));
     found
         .filter(saga -> saga.status() == SagaStatus.PARKED)
-        .ifPresent(saga -> ask(it -> it.sagas.deadLetterQueue().retry("o" + id)));
+        .ifPresent(saga -> ask(it -> it.sagas.deadLetterQueue().confirmed().retry("o" + id)));
   }
 
   /** Returns whether a rollback has left sagas that only the newer release can continue. */

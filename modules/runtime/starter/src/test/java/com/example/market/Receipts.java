@@ -6,7 +6,9 @@ import static java.time.Duration.ofSeconds;
 
 import com.example.market.Account.Entry;
 import com.example.market.Downstream.Site;
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.jdbc.SqlInbox;
@@ -19,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 
@@ -174,9 +177,20 @@ final class Receipts extends Part<Outbox> {
         "dead letters: %s",
         dead);
     if (!dead.isEmpty()) {
-      ask(it -> it.retry(dead.getFirst().id()));
-      ask(Outbox::retryAll);
+      ask(it -> confirmIfAsked(it, it.retry(dead.getFirst().id())));
+      ask(it -> confirmIfAsked(it, it.retryAll()));
     }
+  }
+
+  /** The receiver deduplicates, however old a message is. */
+  private static CompletionStage<Integer> confirmIfAsked(Outbox outbox, CompletionStage<?> retry) {
+    return retry
+        .thenApply(any -> 0)
+        .exceptionallyCompose(
+            failure ->
+                Callbacks.cause(failure) instanceof RejectedException it && it.needsConfirmation()
+                    ? outbox.deadLetterQueue().confirmed().retryAll()
+                    : CompletableFuture.failedStage(failure));
   }
 
   /** Publishes all events again, as for a receiver that has lost its data. */

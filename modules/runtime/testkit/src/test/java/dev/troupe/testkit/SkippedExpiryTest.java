@@ -1,6 +1,6 @@
 package dev.troupe.testkit;
 
-import static java.time.Duration.ofHours;
+import static java.time.Duration.ofDays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.extension.Consensus;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Keys last 48 hours. A test that says "never twice" must not pass if production would repeat. */
+/** Keys last 18 days. A test that says "never twice" must not pass if production would repeat. */
 @ExtendWith(TroupeExtension.class)
 @Tag("slow")
 class SkippedExpiryTest {
@@ -32,12 +32,12 @@ class SkippedExpiryTest {
     }
   }
 
-  /** Calls on the days 0, 1.5, 3, 4 and 34. The call returns the number of its effects. */
+  /** Calls on the days 0, 17, 21, 22 and 52. The call returns the number of its effects. */
   private static void assertRepeatsOnlyAfterTheTtl(TroupeTestKit troupe, IntSupplier call) {
     var counts = new ArrayList<Integer>();
-    for (int hours : List.of(36, 36, 24, 720, 0)) {
+    for (int days : List.of(17, 4, 1, 30, 0)) {
       counts.add(call.getAsInt());
-      troupe.skip(ofHours(hours));
+      troupe.skip(ofDays(days));
     }
     assertThat(counts).containsExactly(1, 1, 2, 2, 3);
   }

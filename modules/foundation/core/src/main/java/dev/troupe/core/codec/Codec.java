@@ -181,37 +181,15 @@ public record Codec<T>(
   }
 
   /**
-   * Returns a hash that tells a retry from another request with the same idempotency key. It is the
-   * same in every JVM and release. It ignores the order of fields, maps and sets, and fields that
-   * are null or empty, which another build may lack.
+   * Returns a hash of a value, such as the id of a signal. It is the same in every JVM and release.
+   * It ignores the order of fields, maps and sets, and fields that are null or empty, which another
+   * build may lack.
    *
    * @throws IllegalArgumentException if the value cannot be written
    */
   public long fingerprint(T value) {
     try {
       return Fingerprint.of(new ObjectTree(this, value));
-    } catch (IOException e) {
-      throw unwritable(e);
-    }
-  }
-
-  /**
-   * Returns whether two stored requests are equal, apart from fields that only one has filled.
-   *
-   * @throws IncompatibleException if one of them cannot be read
-   */
-  public boolean isSameRequest(String one, String other) {
-    try {
-      return CommonFields.areEqual(this, one, other);
-    } catch (IOException e) {
-      throw unwritable(e);
-    }
-  }
-
-  /** Returns a hash of the names of a value's fields that are null or empty. */
-  int hashOfUnsetFields(T value) {
-    try {
-      return CommonFields.unsetPaths(new ObjectTree(this, value)).hashCode();
     } catch (IOException e) {
       throw unwritable(e);
     }

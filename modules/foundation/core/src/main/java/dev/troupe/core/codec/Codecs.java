@@ -22,7 +22,6 @@ public final class Codecs {
   private final ObjectMapper forScala;
   private final Map<String, Codec<?>> used = new ConcurrentSkipListMap<>();
   private final Map<String, Migrations> migrations = new ConcurrentSkipListMap<>();
-  private final Map<String, Integer> shapeHashes = new ConcurrentSkipListMap<>();
 
   private Codecs(ActorSystem<?> system) {
     this.system = system;
@@ -97,23 +96,8 @@ public final class Codecs {
                 system.settings().config(), system.dynamicAccess().classLoader(), mapper, type));
   }
 
-  /**
-   * Returns a hash of what a deploy can change in a request: the JSON form and version of its type,
-   * and which fields are filled.
-   */
-  public <T> int shapeHash(Codec<T> codec, T value) {
-    int ofType =
-        shapeHashes.computeIfAbsent(
-            codec.type().toCanonical(), any -> storedPaths(codec).hashCode());
-    return ofType + codec.hashOfUnsetFields(value);
-  }
-
-  private static List<String> storedPaths(Codec<?> codec) {
-    return new Shape(codec)
-        .paths().entrySet().stream()
-            .filter(it -> !it.getValue().equals(Shape.HELPER))
-            .map(it -> it.getKey() + " " + it.getValue())
-            .toList();
+  ActorSystem<?> system() {
+    return system;
   }
 
   /** Returns a codec for each type that was used so far. */

@@ -46,11 +46,27 @@ public interface DeadLetters {
             });
   }
 
-  /** Redrives a dead letter with all its attempts. Returns false if there is none with this id. */
+  /**
+   * Redrives a dead letter with all its attempts. Returns false if there is none with this id.
+   * Fails with {@link RejectedException} if the idempotency keys of its earlier attempts may have
+   * expired; see {@link #confirmed}.
+   */
   CompletionStage<Boolean> retry(String id);
 
-  /** Redrives all dead letters, each at most once, and returns their number. */
+  /**
+   * Redrives all dead letters, each at most once, and returns their number. If {@link #retry} would
+   * reject one of them, it fails likewise and redrives none.
+   */
   CompletionStage<Integer> retryAll();
+
+  /**
+   * Returns a view that also retries items older than {@code troupe.idempotency-ttl}. Their calls
+   * of {@code start}, {@code perform}, {@code enqueue} and {@code submit} can then take effect
+   * again.
+   */
+  default DeadLetters confirmed() {
+    return this;
+  }
 
   /**
    * Gives up a dead letter: deletes the job or message, abandons the saga, or skips the event.

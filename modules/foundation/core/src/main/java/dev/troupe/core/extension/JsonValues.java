@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.core.codec.Codec;
 import dev.troupe.core.codec.Codecs;
 import dev.troupe.core.codec.Decoded;
+import dev.troupe.core.codec.RequestDigest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -86,7 +87,7 @@ public record JsonValues<T>(Codec<T> codec, Class<T> type) {
 
   /** Returns whether stored JSON, which any build may have written, stands for this value. */
   public boolean isSame(String stored, T value) {
-    return read(stored).equals(value) || codec.isSameRequest(stored, write(value));
+    return read(stored).equals(value) || RequestDigest.areSame(codec, stored, write(value));
   }
 
   /** Like {@link #read}, for a value that may be {@linkplain #replace replaced}. */
@@ -129,7 +130,8 @@ public record JsonValues<T>(Codec<T> codec, Class<T> type) {
    * @throws UnreadableException as {@link #readOfAnyBuild} does
    */
   public boolean isSameOfAnyBuild(String one, String other) {
-    return readOfAnyBuild(one).equals(readOfAnyBuild(other)) || codec.isSameRequest(one, other);
+    return readOfAnyBuild(one).equals(readOfAnyBuild(other))
+        || RequestDigest.areSame(codec, one, other);
   }
 
   private static <T> Decoded<T> exactly(Decoded<T> read) {

@@ -13,6 +13,7 @@ import org.apiguardian.api.API;
 public final class RejectedException extends TroupeException {
   final boolean isByTroupe;
   private final boolean isConclusive;
+  private boolean needsConfirmation;
 
   public RejectedException(String message) {
     this(message, false, false);
@@ -45,5 +46,18 @@ public final class RejectedException extends TroupeException {
   @API(status = API.Status.INTERNAL)
   public static RejectedException byTroupe(String message) {
     return new RejectedException(message, true, false);
+  }
+
+  @API(status = API.Status.INTERNAL)
+  public static RejectedException unconfirmed(String message) {
+    var rejection = byTroupe(message);
+    rejection.needsConfirmation = true;
+    return rejection;
+  }
+
+  /** Returns whether it has rejected a retry that {@link DeadLetters#confirmed} would make. */
+  @API(status = API.Status.INTERNAL)
+  public boolean needsConfirmation() {
+    return needsConfirmation;
   }
 }

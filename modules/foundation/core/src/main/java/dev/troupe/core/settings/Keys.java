@@ -3,6 +3,7 @@ package dev.troupe.core.settings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
@@ -12,6 +13,15 @@ import org.apiguardian.api.API;
 public final class Keys {
 
   private static final String IDEMPOTENCY_TTL = "troupe.idempotency-ttl";
+  private static final String RETENTION = "troupe.coordination.jobs.dead-letter-retention";
+
+  /** The default retries take three days if each attempt hangs for two minutes. */
+  private static final Duration RETRIES = Duration.ofDays(4);
+
+  /** The default TTL of version 0.5. */
+  @API(status = API.Status.INTERNAL)
+  public static final Duration EARLIER_IDEMPOTENCY_TTL = Duration.ofHours(48);
+
   private final Config config;
 
   /**
@@ -82,10 +92,14 @@ public final class Keys {
     return !"reference.conf".equals(config.getValue(key).origin().resource());
   }
 
-  /** Returns {@code troupe.idempotency-ttl}. */
+  /** Returns {@code troupe.idempotency-ttl}. Unless it is set, it outlasts dead jobs. */
   @API(status = API.Status.INTERNAL)
   public Duration idempotencyTtl() {
-    return duration(IDEMPOTENCY_TTL, Duration.ofSeconds(1));
+    Duration ttl = duration(IDEMPOTENCY_TTL, Duration.ofSeconds(1));
+    if (isSet(IDEMPOTENCY_TTL) || !config.hasPath(RETENTION)) {
+      return ttl;
+    }
+    return Collections.max(List.of(ttl, read(RETENTION, config::getDuration).plus(RETRIES)));
   }
 
   /**

@@ -81,10 +81,10 @@ class FingerprintTest {
     String otherCount = codec.encode(Set.of(line(3, "fragile"), second)).json();
     String otherNote = codec.encode(Set.of(line(1, "heavy"), second)).json();
 
-    assertThat(codec.isSameRequest(earlier, retry)).isTrue();
-    assertThat(codec.isSameRequest(retry, earlier)).isTrue();
-    assertThat(codec.isSameRequest(earlier, otherCount)).isFalse();
-    assertThat(codec.isSameRequest(retry, otherNote)).isFalse();
+    assertThat(RequestDigest.areSame(codec, earlier, retry)).isTrue();
+    assertThat(RequestDigest.areSame(codec, retry, earlier)).isTrue();
+    assertThat(RequestDigest.areSame(codec, earlier, otherCount)).isFalse();
+    assertThat(RequestDigest.areSame(codec, retry, otherNote)).isFalse();
   }
 
   private static LaterLine line(int count, String note) {

@@ -328,18 +328,24 @@ final class RecordBatch<S extends Record> {
   }
 
   private Bytes encode(String name, Object value) {
-    byte[] reply =
-        codec.bytes(
-            call instanceof RecordCodec.Call
-                ? RecordCodec.Reply.of(value)
-                : new Answer(Kind.VALUE, codec.types.encodeReply(name, value), fingerprint()));
+    byte[] reply = encode(name, value, fingerprint());
     int max = writes() ? view.sizes().replyBytes() : view.sizes().readBytes();
+    if (reply.length > max) { // The digest must not take space from the application.
+      reply = encode(name, value, fingerprint().map(RecordCalls.Fingerprint::withoutDigest));
+    }
     if (reply.length > max) {
       throw new IllegalArgumentException(
           "the reply would exceed %s = %d: request less at a time"
               .formatted(writes() ? SizeLimits.MAX_REPLY_BYTES : SizeLimits.MAX_READ_BYTES, max));
     }
     return new Bytes(reply);
+  }
+
+  private byte[] encode(String name, Object value, Optional<RecordCalls.Fingerprint> command) {
+    return codec.bytes(
+        call instanceof RecordCodec.Call
+            ? RecordCodec.Reply.of(value)
+            : new Answer(Kind.VALUE, codec.types.encodeReply(name, value), command));
   }
 
   private S store(S next) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.core.Bytes;
+import dev.troupe.core.codec.RequestDigest;
 import dev.troupe.text.Texts;
 import java.util.Optional;
 
@@ -28,9 +29,23 @@ final class RecordCalls {
   /**
    * Identifies a command.
    *
-   * @param version see {@code Codecs.shapeHash}
+   * @param version with the hash, its {@code EarlierDigest}
+   * @param digest version 0.5 ignores and omits it
    */
-  record Fingerprint(int version, long hash) {}
+  record Fingerprint(
+      int version,
+      long hash,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<RequestDigest> digest) {
+    Fingerprint withoutDigest() {
+      return new Fingerprint(version, hash, Optional.empty());
+    }
+
+    boolean matches(Fingerprint other) {
+      return digest
+          .flatMap(it -> other.digest.map(it::matches))
+          .orElse(version != other.version || hash == other.hash);
+    }
+  }
 
   record Query(String name, String json) implements Ask<Answer> {}
 
@@ -43,9 +58,8 @@ final class RecordCalls {
       String text,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Fingerprint> command) {
 
-    /** A deploy can change the hash of a retry, so only equal versions prove a difference. */
     boolean isFor(Fingerprint other) {
-      return command.stream().allMatch(it -> it.version != other.version || it.hash == other.hash);
+      return command.stream().allMatch(other::matches);
     }
 
     static Answer failure(Kind kind, String reason) {

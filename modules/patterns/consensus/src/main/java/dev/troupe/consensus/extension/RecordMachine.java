@@ -92,8 +92,7 @@ public final class RecordMachine<S extends Record> {
   /**
    * Applies a command unless one of its class was applied with this key, and returns the first
    * reply. After {@link OutcomeUnknownException}, call it again with the same key, on any node. If
-   * the first command had other values, it fails with {@link RejectedException}, unless it filled
-   * other fields or its class has changed, as in a retry after a deploy.
+   * a field that both commands have filled differs, it fails with {@link RejectedException}.
    *
    * @param key 1 to 200 characters. It is kept for {@code troupe.idempotency-ttl}
    */
@@ -111,7 +110,7 @@ public final class RecordMachine<S extends Record> {
                 name,
                 json,
                 Optional.of(group.currentKey(key)),
-                Optional.of(codec.types.fingerprint(command))),
+                Optional.of(codec.types.fingerprint(command, json))),
         null);
   }
 

@@ -5,6 +5,8 @@ import dev.troupe.consensus.extension.RecordMachine.Request;
 import dev.troupe.consensus.state.PersistentMaps;
 import dev.troupe.core.codec.Codec;
 import dev.troupe.core.codec.Codecs;
+import dev.troupe.core.codec.EarlierDigest;
+import dev.troupe.core.codec.RequestDigest;
 import dev.troupe.core.codec.Shape;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,9 +59,11 @@ final class RecordTypes<S extends Record> {
     }
   }
 
-  RecordCalls.Fingerprint fingerprint(Request<?, ?> command) {
+  RecordCalls.Fingerprint fingerprint(Request<?, ?> command, String json) {
     Codec<Object> type = of(command).request;
-    return new RecordCalls.Fingerprint(codecs.shapeHash(type, command), type.fingerprint(command));
+    var earlier = EarlierDigest.of(codecs, type, command);
+    return new RecordCalls.Fingerprint(
+        earlier.shape(), earlier.value(), Optional.of(RequestDigest.of(type, command, json)));
   }
 
   /**

@@ -397,7 +397,7 @@ class RecordMachineTest {
 
   @Test
   void keyWithoutAFingerprintOrOfAnotherVersionStillAnswers() {
-    var first = new RecordCalls.Fingerprint(1, 7);
+    var first = new RecordCalls.Fingerprint(1, 7, Optional.empty());
     var answer = new RecordCalls.Answer(RecordCalls.Kind.VALUE, "1", Optional.of(first));
     var released =
         (RecordCalls.Answer)
@@ -405,8 +405,8 @@ class RecordMachineTest {
                 new CborRecords(Released.class).bytes(new Released.Answer("VALUE", "1")));
 
     assertThat(released.isFor(first)).isTrue();
-    assertThat(answer.isFor(new RecordCalls.Fingerprint(2, 8))).isTrue();
-    assertThat(answer.isFor(new RecordCalls.Fingerprint(1, 8))).isFalse();
+    assertThat(answer.isFor(new RecordCalls.Fingerprint(2, 8, Optional.empty()))).isTrue();
+    assertThat(answer.isFor(new RecordCalls.Fingerprint(1, 8, Optional.empty()))).isFalse();
     assertThat(new CborRecords(Released.class).message(RecordCodec.ENVELOPES.bytes(answer)))
         .isEqualTo(new Released.Answer("VALUE", "1"));
   }

@@ -4,7 +4,9 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.troupe.consensus.extension.Stages;
 import dev.troupe.consensus.state.Ask;
+import dev.troupe.coordination.Requests;
 import dev.troupe.coordination.jobs.Job;
+import dev.troupe.core.calendar.LateRetries;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.text.Texts;
@@ -18,7 +20,8 @@ import java.util.concurrent.Future;
 import java.util.function.LongFunction;
 
 /** The dead letters of one job queue, in the order of their job ids. */
-record JobDeadLetters(CoordinationService service, String queue, Optional<Duration> retention)
+record JobDeadLetters(
+    CoordinationService service, String queue, Optional<Duration> retention, boolean isConfirmed)
     implements DeadLetters {
   private static final int PAGE_SIZE = 500;
   private static final int MAX_PAYLOAD_LENGTH = 1_000;
@@ -57,16 +60,45 @@ record JobDeadLetters(CoordinationService service, String queue, Optional<Durati
 
   @Override
   public CompletionStage<Boolean> retry(String id) {
-    return change(id, Job.Revive::new);
+    return change(id, job -> checkAge(job).thenApply(any -> new Job.Revive(job)));
+  }
+
+  @Override
+  public DeadLetters confirmed() {
+    return new JobDeadLetters(service, queue, retention, true);
+  }
+
+  private CompletionStage<?> checkAge(long job) {
+    if (isConfirmed) {
+      return completedStage(job);
+    }
+    var retries = LateRetries.of(service.protocol().system(), service.protocol().node());
+    return service
+        .ask(new Requests.FindJob(job))
+        .thenAccept(found -> found.deadLetter().ifPresent(it -> it.check(job, retries)));
+  }
+
+  private CompletionStage<?> checkAgesFrom(Job.Page page) {
+    var checked =
+        CompletableFuture.allOf(
+            page.jobs().stream()
+                .map(it -> checkAge(it.job()).toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new));
+    return page.more() && !isConfirmed
+        ? checked
+            .thenCompose(any -> page(page.jobs().getLast().job(), PAGE_SIZE))
+            .thenCompose(this::checkAgesFrom)
+        : checked;
   }
 
   @Override
   public CompletionStage<Boolean> drop(String id) {
-    return change(id, Job.Discard::new);
+    return change(id, job -> completedStage(new Job.Discard(job)));
   }
 
   /** The commands take any job, so this first checks that it is a dead letter of this queue. */
-  private CompletionStage<Boolean> change(String id, LongFunction<Ask<Job.Reply>> command) {
+  private CompletionStage<Boolean> change(
+      String id, LongFunction<CompletionStage<Ask<Job.Reply>>> command) {
     long job = id != null && id.matches("\\d{1,18}") ? Long.parseLong(id) : 0;
     return Stages.cancellable(
         call ->
@@ -74,8 +106,9 @@ record JobDeadLetters(CoordinationService service, String queue, Optional<Durati
                 .thenCompose(
                     page ->
                         page.jobs().stream().anyMatch(it -> it.job() == job)
-                            ? service
-                                .ask(command.apply(job), call)
+                            ? command
+                                .apply(job)
+                                .thenCompose(it -> service.ask(it, call))
                                 .thenApply(Job.Done.class::isInstance)
                             : completedStage(false)));
   }
@@ -83,7 +116,10 @@ record JobDeadLetters(CoordinationService service, String queue, Optional<Durati
   @Override
   public CompletionStage<Integer> retryAll() {
     return Stages.cancellable(
-        call -> page(0, PAGE_SIZE).thenCompose(first -> Stages.work(() -> retryFrom(first, call))));
+        call ->
+            page(0, PAGE_SIZE)
+                .thenCompose(first -> checkAgesFrom(first).thenApply(any -> first))
+                .thenCompose(first -> Stages.work(() -> retryFrom(first, call))));
   }
 
   private CompletionStage<Integer> retryFrom(Job.Page page, Future<?> call) {

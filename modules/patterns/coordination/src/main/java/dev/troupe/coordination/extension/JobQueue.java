@@ -12,6 +12,8 @@ import dev.troupe.core.calendar.DueWork;
 import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.core.codec.Codecs;
+import dev.troupe.core.codec.EarlierDigest;
+import dev.troupe.core.codec.RequestDigest;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.Handles;
@@ -31,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -146,15 +149,13 @@ public final class JobQueue<T> {
   /**
    * Adds a job once per idempotency key, and returns its id. For {@code troupe.idempotency-ttl}, a
    * retry from any node returns the same id, even if the job is done. With another priority, delay
-   * or due time it fails with {@link RejectedException}. So it does with another payload, unless a
-   * deploy has changed that type. Each queue has its own keys.
+   * or due time it fails with {@link RejectedException}. So it does if a field that both payloads
+   * have filled differs. Each queue has its own keys.
    */
   public CompletionStage<Long> enqueue(String key, T payload) {
     return service.enqueues.run(
         call ->
-            traced(
-                    request(payload),
-                    it -> service.openEnqueues.track(service.ask(once(key, payload, it), call)))
+            enqueueOnce(key, payload, call)
                 .thenCompose(
                     reply ->
                         reply instanceof Job.Enqueued
@@ -164,6 +165,7 @@ public final class JobQueue<T> {
                                 once(
                                     key,
                                     payload,
+                                    payloads.write(payload),
                                     timed(requestOf(payloads.asInEarlierReleases(payload)))),
                                 call))
                 .thenApply(
@@ -224,7 +226,14 @@ public final class JobQueue<T> {
             .behavior());
   }
 
-  private Requests.Once once(String key, T payload, Ask.Change<Job.Enqueued> job) {
+  private CompletionStage<Object> enqueueOnce(String key, T payload, Future<?> call) {
+    Job.Enqueue job = request(payload);
+    return traced(
+        job,
+        it -> service.openEnqueues.track(service.ask(once(key, payload, job.payload(), it), call)));
+  }
+
+  private Requests.Once once(String key, T payload, String json, Ask.Change<Job.Enqueued> job) {
     if (name == null || key == null || key.isEmpty()) {
       throw RejectedException.byTroupe("The queue's name or the idempotency key is missing");
     }
@@ -238,8 +247,9 @@ public final class JobQueue<T> {
           .identifiedBy(
               // The attempts do not count, since a deploy during an outage may raise them.
               timed(new Job.Enqueue(name, "", priority, TimeUnit.MILLISECONDS.convert(delay), 1)),
-              Codecs.get(service.protocol().system()).shapeHash(payloads.json().codec(), payload),
-              payloads.json().fingerprint(payload));
+              RequestDigest.of(payloads.json().codec(), payload, json),
+              EarlierDigest.of(
+                  Codecs.get(service.protocol().system()), payloads.json().codec(), payload));
     } catch (IllegalArgumentException unencodable) {
       throw RejectedException.byTroupe(unencodable.getMessage());
     }
@@ -328,7 +338,7 @@ public final class JobQueue<T> {
   /** Returns the jobs that were rejected or have used up their attempts. An id is the job's id. */
   public DeadLetters deadLetterQueue() {
     return new JobDeadLetters(
-        service, name, Optional.of(worker.retention()).filter(Duration::isPositive));
+        service, name, Optional.of(worker.retention()).filter(Duration::isPositive), false);
   }
 
   /**

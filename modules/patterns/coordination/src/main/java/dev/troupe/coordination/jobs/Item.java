@@ -22,6 +22,7 @@ import org.apiguardian.api.API;
  * @param why the reason for the latest failure
  * @param history empty until a command of {@link Claims} changes the job, so older logs replay
  *     unchanged
+ * @param firstAttempt its date, which a redrive keeps; 0 before it, and below feature level 5
  */
 @API(status = API.Status.INTERNAL)
 public record Item(
@@ -36,7 +37,8 @@ public record Item(
     long until,
     String why,
     Optional<History> history,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> trace) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> trace,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) long firstAttempt) {
   /**
    * A job that crashes its worker's node must not do so for all of its attempts. Replay depends on
    * this value.
@@ -74,19 +76,49 @@ public record Item(
             0,
             "",
             Optional.empty(),
-            trace)
+            trace,
+            0)
         .waiting(from, "");
   }
 
   private Item with(State next, int tried, long whose, long newToken, long end, String reason) {
     return new Item(
-        queue, payload, priority, attempts, next, tried, whose, newToken, end, reason, history,
-        trace);
+        queue,
+        payload,
+        priority,
+        attempts,
+        next,
+        tried,
+        whose,
+        newToken,
+        end,
+        reason,
+        history,
+        trace,
+        firstAttempt);
   }
 
   private Item with(Optional<History> other) {
     return new Item(
-        queue, payload, priority, attempts, state, attempt, lease, token, until, why, other, trace);
+        queue,
+        payload,
+        priority,
+        attempts,
+        state,
+        attempt,
+        lease,
+        token,
+        until,
+        why,
+        other,
+        trace,
+        firstAttempt);
+  }
+
+  Item firstAttemptedAt(long date) {
+    return new Item(
+        queue, payload, priority, attempts, state, attempt, lease, token, until, why, history,
+        trace, date);
   }
 
   private Item with(Lane lane, int lostWorkers, long retention) {

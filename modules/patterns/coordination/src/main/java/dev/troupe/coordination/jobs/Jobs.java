@@ -120,6 +120,10 @@ public record Jobs(
     var claims = due;
     for (var it : items.entrySet()) {
       Item item = it.getValue();
+      if (item.firstAttempt() != 0) {
+        item = item.firstAttemptedAt(item.firstAttempt() + times.offset());
+        all = all.plus(it.getKey(), item);
+      }
       if (DueTimes.covers(item)) {
         claims = claims.minus(item.until(), it.getKey().toString());
         item = item.until() == 0 ? item : item.until(item.until() + times.offset());
@@ -276,6 +280,16 @@ public record Jobs(
         item.taken(take.lease(), last + 1, time + Math.clamp(take.millis(), 1, MAX_MILLIS));
     return continuingAfter(last + 1)
         .replaced(job, taken, new Taken(job, last + 1, taken.payload(), taken.attempt()));
+  }
+
+  /** Records the date of a claim, unless the job has run before. */
+  Jobs attempted(long job, long time) {
+    Item item = items.get(job);
+    if (item.firstAttempt() != 0 || !item.why().isEmpty()) {
+      return this;
+    }
+    var all = items.plus(job, item.firstAttemptedAt(Math.max(1, date(time))));
+    return new Jobs(all, ready, leases, due, last, bytes, usages, dueTimes, hasLevel5);
   }
 
   /** Applies a change only for the token of the current attempt. */

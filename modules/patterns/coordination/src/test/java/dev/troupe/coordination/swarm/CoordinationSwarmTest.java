@@ -35,7 +35,15 @@ class CoordinationSwarmTest {
   @SimulationTest(
       seeds = 12,
       also = 620162,
-      mustReach = {"leader-changed", "limit-reached", "compacted", "paged", "job-retried"})
+      mustReach = {
+        "leader-changed",
+        "limit-reached",
+        "compacted",
+        "paged",
+        "job-retried",
+        "retry-after-ten-days",
+        "retry-after-a-reverted-release"
+      })
   void survivesEverything(long seed) {
     var swarm = Swarm.of(seed);
     var cluster = new Cluster(Simulation.seeded(seed), swarm);
@@ -108,6 +116,7 @@ class CoordinationSwarmTest {
     add(workloads, swarm.enabled("jobs"), () -> new JobWorkload(cluster));
     add(workloads, swarm.enabled("rate-limit", 0.3), () -> new RateLimitWorkload(cluster));
     add(workloads, swarm.enabled("hostile", 0.4), () -> new HostileWorkload(cluster));
+    add(workloads, swarm.enabled("late-retry"), () -> new LateRetryWorkload(cluster));
     cluster.awaitHealth(RECOVERY);
 
     swarm.injectFaults(

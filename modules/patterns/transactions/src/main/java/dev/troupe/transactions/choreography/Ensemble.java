@@ -201,6 +201,8 @@ public final class Ensemble {
                                 policy ->
                                     policy.withMaxAttempts(
                                         Integer.MAX_VALUE)) // outlasts any outage
+                            .deadLetterQueue()
+                            .confirmed() // receivers deduplicate by sequence number
                             .retryAll(); // a deployment may have fixed what was refused
                         return Behaviors.same();
                       })

@@ -3,6 +3,7 @@ package dev.troupe.transactions.outbox;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.calendar.DueWork;
+import dev.troupe.core.calendar.LateRetries;
 import dev.troupe.core.calendar.Outlook;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.Handles;
@@ -262,6 +263,10 @@ public final class Outbox {
    */
   @API(status = API.Status.STABLE)
   public DeadLetters deadLetterQueue() {
+    return deadLetterQueue(false);
+  }
+
+  private DeadLetters deadLetterQueue(boolean isConfirmed) {
     var outbox = new Outbox(shared, actor, true);
     return new DeadLetters() {
       @Override
@@ -277,12 +282,17 @@ public final class Outbox {
 
       @Override
       public CompletionStage<Boolean> retry(String id) {
-        return outbox.retry(id);
+        return isConfirmed ? outbox.redrive(id) : outbox.retry(id);
       }
 
       @Override
       public CompletionStage<Integer> retryAll() {
-        return outbox.retryAll();
+        return isConfirmed ? outbox.redriveAll() : outbox.retryAll();
+      }
+
+      @Override
+      public DeadLetters confirmed() {
+        return deadLetterQueue(true);
       }
 
       @Override
@@ -298,11 +308,28 @@ public final class Outbox {
   }
 
   /**
-   * Redrives the dead letter of a key: sends it again, followed by the messages behind it.
+   * Redrives the dead letter of a key: sends it again, followed by the messages behind it. An old
+   * one needs a {@linkplain DeadLetters#confirmed confirmation}.
    *
    * @return false if the key has no dead letter
    */
   public CompletionStage<Boolean> retry(String key) {
+    String queue = QueuedMessage.keyOf(key);
+    return deadLetters(queue, 1, new ArrayList<>())
+        .thenApply(
+            page ->
+                page.stream().filter(it -> QueuedMessage.keyOf(it.message().key()).equals(queue)))
+        .thenAccept(found -> checkAges(found.toList()))
+        .thenCompose(any -> redrive(key));
+  }
+
+  /** A message's first attempt is not stored, but its event is at least as old. */
+  private void checkAges(List<DeadLetter> letters) {
+    var retries = LateRetries.at(shared.system(), shared.node().wall().now());
+    letters.forEach(it -> retries.check("the message " + it.message().id(), it.message().at()));
+  }
+
+  private CompletionStage<Boolean> redrive(String key) {
     return ask(replyTo -> new Redrive(key, replyTo), OutcomeUnknownException::new);
   }
 
@@ -312,6 +339,10 @@ public final class Outbox {
    * @return the number of dead letters redriven
    */
   public CompletionStage<Integer> retryAll() {
+    return deadLetters().thenAccept(this::checkAges).thenCompose(any -> redriveAll());
+  }
+
+  private CompletionStage<Integer> redriveAll() {
     return ask(RedriveAll::new, OutcomeUnknownException::new);
   }
 

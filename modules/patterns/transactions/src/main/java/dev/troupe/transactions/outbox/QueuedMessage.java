@@ -35,7 +35,11 @@ record QueuedMessage(
 
   /** Reverses {@link #id}. */
   static String keyOf(RequestKey id) {
-    return id.client().replaceFirst("#part-\\d+$", "");
+    return keyOf(id.client());
+  }
+
+  static String keyOf(String published) {
+    return published.replaceFirst("#part-\\d+$", "");
   }
 
   /** Returns the message that the application sees. */

@@ -14,8 +14,9 @@ final class EarlierOutcomes {
     long newest =
         snapshot.sagas().stream().mapToLong(it -> it.since().toEpochMilli()).max().orElse(0);
     var expired =
-        new Outcome(0, null, "", 0, newest - window.toMillis() - 1, null, DataDigest.NONE);
-    var recent = new Outcome(0, null, "", newest, newest, null, DataDigest.NONE);
+        new Outcome(
+            0, null, "", 0, newest - window.toMillis() - 1, null, EarlierDataDigest.NONE, null);
+    var recent = new Outcome(0, null, "", newest, newest, null, EarlierDataDigest.NONE, null);
     snapshot.startFloors().stream()
         .skip(snapshot.outcomes().size())
         .forEach(it -> to.accept(it, expired));

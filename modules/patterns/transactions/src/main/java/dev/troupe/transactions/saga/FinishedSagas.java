@@ -1,5 +1,6 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.core.codec.RequestDigest;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.idempotent.SessionSettings;
 import dev.troupe.core.idempotent.Sessions;
@@ -21,10 +22,17 @@ import java.util.function.BiConsumer;
  * RunningTime} counts towards the TTL.
  */
 final class FinishedSagas {
+  /** Each takes eight bytes of heap per saga. */
+  private static final int MAX_DIGEST_FIELDS = 12;
+
+  /** Entries outlive {@link SagaHost#crowdedTtl} only within this fraction of the capacity. */
+  private static final int UNCROWDED_DIVISOR = 10;
 
   private final Optional<SagaHost> host;
   private final int capacity;
   private final Duration window;
+  private final long ttlMillis;
+  private final long crowdedTtlMillis;
   private final RunningTime running;
 
   /** By client name, in the order in which the sagas finished. */
@@ -36,7 +44,11 @@ final class FinishedSagas {
     this.host = host;
     this.capacity = sessions.maxClients();
     this.window = sessions.window();
-    this.running = new RunningTime(ttlMillis(sessions, host));
+    this.ttlMillis = ttlMillis(sessions, host);
+    this.crowdedTtlMillis =
+        Math.max(
+            2 * window.toMillis(), host.map(SagaHost::crowdedTtl).orElse(Duration.ZERO).toMillis());
+    this.running = new RunningTime(ttlMillis);
   }
 
   /** Returns whether this class deduplicates the id. The sessions deduplicate all others. */
@@ -71,8 +83,8 @@ final class FinishedSagas {
   }
 
   private boolean isOldestExpired() {
-    return !outcomes.isEmpty()
-        && running.exceedsTtlSince(outcomes.firstEntry().getValue().finished());
+    long ttl = weight > capacity / UNCROWDED_DIVISOR ? crowdedTtlMillis : ttlMillis;
+    return !outcomes.isEmpty() && running.since(outcomes.firstEntry().getValue().finished()) > ttl;
   }
 
   static Outcome outcomeOf(Progress saga) {
@@ -85,7 +97,12 @@ final class FinishedSagas {
         saga.findStep(LocalStep.RESULT)
             .flatMap(it -> it.results().find(LocalStep.JSON))
             .orElse(null),
-        DataDigest.of(saga.facts()));
+        EarlierDataDigest.NONE,
+        digestOf(saga.facts()).orElse(null));
+  }
+
+  private static Optional<RequestDigest> digestOf(Facts data) {
+    return data.find(LocalStep.JSON).flatMap(it -> RequestDigest.ofUntyped(it, MAX_DIGEST_FIELDS));
   }
 
   /** Returns the entries by key, the oldest first. */
@@ -125,7 +142,13 @@ final class FinishedSagas {
   }
 
   boolean hadOtherData(RequestKey id, Facts data) {
-    return contains(id) && DataDigest.contradicts(outcomes.get(id.client()).data(), data);
+    if (!contains(id)) {
+      return false;
+    }
+    Outcome first = outcomes.get(id.client());
+    return first.digest() == null
+        ? EarlierDataDigest.contradicts(first.data(), data)
+        : !digestOf(data).stream().allMatch(first.digest()::matches);
   }
 
   /** Returns the saga without its data and steps; empty also if only its key is known. */

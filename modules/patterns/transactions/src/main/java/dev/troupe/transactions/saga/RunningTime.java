@@ -35,8 +35,8 @@ final class RunningTime {
     return periods.stream().skip(1).mapToLong(it -> it.last() - it.first()).sum();
   }
 
-  /** Returns whether the shard has run for longer than the TTL since a time. */
-  boolean exceedsTtlSince(long time) {
+  /** Returns the milliseconds that the shard has run since a time, at least up to the TTL. */
+  long since(long time) {
     long millis = 0;
     for (Period period : periods.reversed()) {
       millis += Math.max(0, period.last() - Math.max(period.first(), time));
@@ -44,7 +44,7 @@ final class RunningTime {
         break; // An earlier incarnation's clock may have been ahead.
       }
     }
-    return millis > ttlMillis;
+    return millis;
   }
 
   List<Period> snapshot() {

@@ -1,10 +1,13 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.core.Bytes;
+import dev.troupe.core.codec.RequestDigest;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.passivation.Passivation.Item;
 import dev.troupe.transactions.saga.SagaSnapshot.Outcome;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -61,6 +64,8 @@ final class SagaFormat {
         .number(saga.started())
         .optional(Optional.ofNullable(saga.result()), to::text)
         .number(saga.data());
+    Optional.ofNullable(saga.digest())
+        .ifPresent(it -> to.text(HexFormat.of().formatHex(it.bytes().array())));
     return new Item(key, to.toArray(), saga.finished());
   }
 
@@ -111,7 +116,8 @@ final class SagaFormat {
         from.number(),
         item.due(),
         from.optional(from::text).orElse(null),
-        from.number());
+        from.number(),
+        from.hasMore() ? new RequestDigest(new Bytes(HexFormat.of().parseHex(from.text()))) : null);
   }
 
   private static StepProgress step(CompactReader from, Facts data) {

@@ -23,6 +23,9 @@ public interface SagaHost extends NodeContext {
   /** Returns {@code troupe.saga.finished-ttl}. */
   Duration finishedTtl();
 
+  /** Returns the TTL of finished sagas while many of them are in the heap. */
+  Duration crowdedTtl();
+
   /** Returns {@code troupe.saga.max-failing}. */
   int maxFailing();
 

@@ -2,6 +2,7 @@ package dev.troupe.transactions.saga;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.core.Wire;
+import dev.troupe.core.codec.RequestDigest;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.idempotent.Sessions;
 import java.util.List;
@@ -32,7 +33,8 @@ public record SagaSnapshot(
    *
    * @param status null if an earlier build kept only the key
    * @param result the JSON of a flow's result, or null
-   * @param data a {@link DataDigest}; earlier builds ignore it
+   * @param data an {@link EarlierDataDigest}
+   * @param digest of its data, or null. Version 0.5 ignores and omits it
    */
   record Outcome(
       int version,
@@ -41,7 +43,8 @@ public record SagaSnapshot(
       long started,
       long finished,
       @JsonInclude(JsonInclude.Include.NON_NULL) String result,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long data) {
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long data,
+      @JsonInclude(JsonInclude.Include.NON_NULL) RequestDigest digest) {
     Outcome {
       note = note.isEmpty() ? "" : note; // one instance for all
     }

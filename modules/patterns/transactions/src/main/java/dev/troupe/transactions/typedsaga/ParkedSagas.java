@@ -1,7 +1,9 @@
 package dev.troupe.transactions.typedsaga;
 
+import dev.troupe.core.calendar.LateRetries;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.runner.StageTracker;
@@ -19,11 +21,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The dead letters of a definition, through the operator commands of {@link Saga}. */
-record ParkedSagas(Placement placement, String name, String operator) implements DeadLetters {
+record ParkedSagas(Placement placement, String name, String operator, boolean isConfirmed)
+    implements DeadLetters {
 
   private static final Set<StepStatus> FAILED =
       EnumSet.of(StepStatus.REFUSED, StepStatus.UNKNOWN, StepStatus.COMPENSATION_FAILED);
@@ -54,7 +58,39 @@ record ParkedSagas(Placement placement, String name, String operator) implements
 
   @Override
   public CompletionStage<Boolean> retry(String key) {
-    return change(key, this::resume);
+    return change(key, this::checkAge, this::resume);
+  }
+
+  @Override
+  public DeadLetters confirmed() {
+    return new ParkedSagas(placement, name, operator, true);
+  }
+
+  void checkAge(Saga.Standing saga) {
+    if (!isConfirmed) {
+      var system = placement.system();
+      ResumedSteps.check(saga, LateRetries.of(system, Troupe.get(system).node()));
+    }
+  }
+
+  /** Fails if {@link #retryAll} needs a confirmation. */
+  CompletionStage<?> checkAges() {
+    return isConfirmed
+        ? CompletableFuture.completedStage(List.of())
+        : call(
+            actor ->
+                forEach(
+                    actor,
+                    Integer.MAX_VALUE,
+                    saga ->
+                        Sagas.find(actor, saga.id())
+                            .thenApply(
+                                found -> {
+                                  found
+                                      .filter(it -> !StopNotes.isStopped(it.status(), it.note()))
+                                      .ifPresent(this::checkAge);
+                                  return Optional.empty();
+                                })));
   }
 
   private Saga.Command resume(RequestKey id, ActorRef<Saga.OperatorReply> replyTo) {
@@ -65,9 +101,13 @@ record ParkedSagas(Placement placement, String name, String operator) implements
   public CompletionStage<Integer> retryAll() {
     return call(
         actor ->
-            forEach(actor, Integer.MAX_VALUE, saga -> resumeOnce(actor, saga))
-                .thenApply(List::size)
-                .exceptionallyCompose(failure -> CompletableFuture.failedStage(unknown())));
+            checkAges()
+                .thenCompose(
+                    any ->
+                        forEach(actor, Integer.MAX_VALUE, saga -> resumeOnce(actor, saga))
+                            .thenApply(List::size)
+                            .exceptionallyCompose(
+                                failure -> CompletableFuture.failedStage(unknown()))));
   }
 
   /** Returns empty unless the saga was resumed. An operator may be repairing a stopped one. */
@@ -83,7 +123,8 @@ record ParkedSagas(Placement placement, String name, String operator) implements
 
   @Override
   public CompletionStage<Boolean> drop(String key) {
-    return change(key, (id, replyTo) -> new Saga.Abandon(id, operator, "dropped", replyTo));
+    return change(
+        key, any -> {}, (id, replyTo) -> new Saga.Abandon(id, operator, "dropped", replyTo));
   }
 
   /** A parked saga has effects that only an operator can repair. */
@@ -94,11 +135,14 @@ record ParkedSagas(Placement placement, String name, String operator) implements
 
   /** The commands are not idempotent, so each is sent once, after the orchestrator has replied. */
   private CompletionStage<Boolean> change(
-      String key, BiFunction<RequestKey, ActorRef<Saga.OperatorReply>, Saga.Command> command) {
+      String key,
+      Consumer<Saga.Standing> check,
+      BiFunction<RequestKey, ActorRef<Saga.OperatorReply>, Saga.Command> command) {
     return call(
         actor -> {
           var id = Sagas.checkedId(name + ":", key);
           return Sagas.find(actor, id)
+              .thenAccept(found -> found.ifPresent(check))
               .thenCompose(
                   any ->
                       actor.<Saga.OperatorReply>askOnce(it -> command.apply(id, it), this::unknown))

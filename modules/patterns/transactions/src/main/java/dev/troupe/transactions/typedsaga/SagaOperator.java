@@ -14,6 +14,7 @@ import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Remedies;
+import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.ShardSurvey;
 import java.time.Duration;
@@ -76,7 +77,17 @@ public final class SagaOperator {
 
   /** Resumes the parked sagas that no operator has stopped, and returns their number. */
   public CompletionStage<Integer> resumeAll(String operator) {
-    return new ParkedSagas(placement, name, operator).retryAll();
+    return new ParkedSagas(placement, name, operator, true).retryAll();
+  }
+
+  /** Fails with {@link RejectedException} if {@link #resumeAll} needs a confirmation. */
+  public CompletionStage<?> checkAges() {
+    return new ParkedSagas(placement, name, "", false).checkAges();
+  }
+
+  /** Throws {@link RejectedException} if resuming this saga needs a confirmation. */
+  public void checkAge(Saga.Standing saga) {
+    new ParkedSagas(placement, name, "", false).checkAge(saga);
   }
 
   /** Returns what would work now; empty if the saga's shard may run version 0.5. */

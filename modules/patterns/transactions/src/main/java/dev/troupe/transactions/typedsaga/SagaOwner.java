@@ -32,6 +32,7 @@ record SagaOwner(
     StepCalls calls,
     FailureReporter failures,
     Duration finishedTtl,
+    Duration crowdedTtl,
     int maxFailing,
     int maxResident,
     VersionCheck check,
@@ -49,6 +50,9 @@ record SagaOwner(
     var system = placement.system();
     var keys = new Keys(system.settings().config());
     var failures = FailureReporter.of(system, FailureReporter.Kind.SAGA, definition);
+    Duration ttl = Timers.bounded(keys.idempotencyTtl("troupe.saga.finished-ttl", Duration.ZERO));
+    boolean isChosen =
+        keys.isSet("troupe.saga.finished-ttl") || keys.isSet("troupe.idempotency-ttl");
     return new SagaOwner(
         Troupe.get(system).node(),
         new NodeId("saga-" + definition),
@@ -56,7 +60,8 @@ record SagaOwner(
         partitions,
         calls,
         failures,
-        Timers.bounded(keys.idempotencyTtl("troupe.saga.finished-ttl", Duration.ZERO)),
+        ttl,
+        isChosen ? ttl : Keys.EARLIER_IDEMPOTENCY_TTL,
         keys.integer("troupe.saga.max-failing", 0, 1_000_000),
         keys.integer("troupe.saga.max-resident-sagas", 2, MAX_RESIDENT),
         check,
@@ -73,6 +78,7 @@ record SagaOwner(
         calls,
         failures,
         finishedTtl,
+        crowdedTtl,
         shards * maxFailing,
         Math.clamp((long) shards * maxResident, 2, MAX_RESIDENT),
         check,

@@ -365,7 +365,7 @@ public final class Sagas<T> {
    * stopped} or settled, because an operator may be repairing them by hand.
    */
   public DeadLetters deadLetterQueue() {
-    return new ParkedSagas(placement, name, "the dead-letter queue");
+    return new ParkedSagas(placement, name, "the dead-letter queue", false);
   }
 
   /** Returns the orchestrator's actor, with which an operator lists, resumes and abandons sagas. */

@@ -77,6 +77,23 @@ class OutboxTest {
   }
 
   @Test
+  void messageThatHasOutlivedItsKeysNeedsAConfirmation() {
+    try (var books = new Books(1, "troupe.idempotency-ttl = 4s", event -> {})) {
+      refuse(books, "book|ada", "1");
+      books.fill("ada", 1);
+      books.sim.runFor(Duration.ofSeconds(5));
+      books.sink = world -> world;
+
+      String one = books.await(() -> books.outbox.retry("book|ada").handle((it, e) -> "" + e));
+      String all = books.await(() -> books.outbox.retryAll().handle((it, e) -> "" + e));
+      assertThat(one).contains("book|ada/1", "could take effect again");
+      assertThat(all).contains("could take effect again");
+      assertThat(books.await(() -> books.outbox.deadLetterQueue().confirmed().retryAll())).isOne();
+      books.check(new TreeMap<>(Map.of("ada", 1)));
+    }
+  }
+
+  @Test
   void failedMessageIsRetriedAndBlocksItsKey() {
     try (var books = new Books(2, "troupe.outbox.max-attempts = 8", event -> {})) {
       var tries = new ArrayList<String>();

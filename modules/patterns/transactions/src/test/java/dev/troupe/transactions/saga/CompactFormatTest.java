@@ -68,11 +68,13 @@ class CompactFormatTest {
     }
   }
 
-  /** The checksum is older than this component, whose bit it shows to be an extension. */
+  /** The checksum is older than these components, which it shows to be extensions. */
   private Object anyComponent(RecordComponent component) {
-    return component.getName().equals("hadSucceeded")
-        ? hadSucceeded
-        : any(component.getGenericType());
+    return switch (component.getName()) {
+      case "hadSucceeded" -> hadSucceeded;
+      case "digest" -> null;
+      default -> any(component.getGenericType());
+    };
   }
 
   private static byte[] bytes(List<Saga.Event> events) {

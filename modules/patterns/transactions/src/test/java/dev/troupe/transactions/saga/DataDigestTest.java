@@ -2,6 +2,7 @@ package dev.troupe.transactions.saga;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.core.codec.RequestDigest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,8 +22,11 @@ class DataDigestTest {
           no JSON                           | {"cents":1}                         | false
           """)
   void onlyOtherValuesOfTheSameFieldsContradict(String first, String second, boolean contradicts) {
-    long digest = DataDigest.of(Facts.of(LocalStep.JSON, first));
-    assertThat(DataDigest.contradicts(digest, Facts.of(LocalStep.JSON, second)))
+    long digest = EarlierDataDigest.of(Facts.of(LocalStep.JSON, first));
+    assertThat(EarlierDataDigest.contradicts(digest, Facts.of(LocalStep.JSON, second)))
         .isEqualTo(contradicts);
+    var later = RequestDigest.ofUntyped(second, 12).orElseThrow();
+    assertThat(RequestDigest.ofUntyped(first, 12).stream().allMatch(later::matches))
+        .isNotEqualTo(contradicts);
   }
 }

@@ -39,6 +39,11 @@ class FinishedSagasTest {
       StepCalls calls)
       implements Delegated, SagaHost {
     @Override
+    public Duration crowdedTtl() {
+      return ofDays(1);
+    }
+
+    @Override
     public NodeId id() {
       return new NodeId("saga-order");
     }
@@ -110,9 +115,13 @@ class FinishedSagasTest {
   }
 
   private static Saga.StartReply run(SagaState state, int number, Duration time) {
+    return run(state, number, time, Facts.NONE);
+  }
+
+  private static Saga.StartReply run(SagaState state, int number, Duration time, Facts data) {
     var id = RequestKey.of("order:" + new UUID(0, number));
     Instant now = ShardDriver.START.plus(time);
-    var start = state.start(new Saga.Start(id, "order", Facts.NONE, null), now);
+    var start = state.start(new Saga.Start(id, "order", data, null), now);
     start.events().forEach(state::apply);
     for (RequestKey request : state.table().awaited(id)) {
       var asked = state.table().asked(request).orElseThrow();
@@ -153,6 +162,35 @@ class FinishedSagasTest {
       snapshot = state.snapshot();
     }
     assertThat(snapshot.running()).hasSize(4);
+  }
+
+  @Test
+  void evictedSagaRejectsAnotherAmountWithANote() {
+    var state = empty("max-finished = 1", HOST);
+    IntStream.range(0, 3).forEach(i -> run(state, i, Duration.ZERO, payment(100, "null")));
+
+    assertThat(run(state, 0, Duration.ZERO, payment(999, "7"))).isInstanceOf(Saga.Conflict.class);
+    assertThat(run(state, 0, Duration.ZERO, payment(100, "7")))
+        .isInstanceOf(Saga.AlreadyStarted.class);
+    var outcome = state.snapshot().outcomes().getFirst();
+    assertThat(SagaFormat.outcome(SagaFormat.item("order:1", outcome))).isEqualTo(outcome);
+  }
+
+  private static Facts payment(int cents, String note) {
+    return Facts.of(LocalStep.JSON, "{\"cents\":%d,\"note\":%s}".formatted(cents, note));
+  }
+
+  @Test
+  void longTtlUsesOnlyATenthOfTheCapacity() {
+    var state =
+        empty(
+            "max-finished = 1, sessions.max-clients = 100",
+            Optional.of(new Host(null, null, ofDays(18), 0, null, 0, null, null)));
+    IntStream.range(0, 50).forEach(i -> run(state, i, ofMinutes(i)));
+    assertThat(state.snapshot().outcomes()).hasSize(49);
+
+    run(state, 50, ofDays(10));
+    assertThat(state.snapshot().outcomes()).hasSize(10);
   }
 
   @Test

@@ -34,6 +34,8 @@ public sealed class RequestFailed extends RuntimeException permits BadRequest {
   public static Response responseTo(Throwable failure) {
     return switch (Callbacks.cause(failure)) {
       case RequestFailed it -> it.answer();
+      case RejectedException it when it.needsConfirmation() ->
+          new Response(409, Response.object("error", it.getMessage(), "needs_confirmation", true));
       case RejectedException it -> Response.error(409, it.getMessage());
       case UnavailableException it -> Response.error(503, it.getMessage());
       case OutcomeUnknownException it -> Response.error(504, it.getMessage());

@@ -47,11 +47,11 @@ public final class DeadLetterEndpoints {
     return Stream.of(
         Endpoint.post(
             Changed.class,
-            path + "/redrive",
+            path + "/redrive?confirm=false",
             (system, params) -> retryAll(queue(system, kind.apply(params), params))),
         Endpoint.post(
             Changed.class,
-            path + "/{id}/redrive",
+            path + "/{id}/redrive?confirm=false",
             (system, params) -> change(params, queue(system, kind.apply(params), params)::retry)),
         Endpoint.delete(
             Changed.class,
@@ -71,22 +71,24 @@ public final class DeadLetterEndpoints {
   }
 
   private static DeadLetters queue(ActorSystem<?> system, String kind, RequestParams params) {
-    return switch (kind) {
-      case "outboxes" -> named(system, Outbox.class, params).deadLetterQueue();
-      case "views" -> named(system, ReadModel.class, params).deadLetterQueue();
-      case "jobs" -> {
-        if (!Coordination.of(system)
-            .toCompletableFuture()
-            .isDone()) { // a request must not start it
-          throw new RequestFailed(
-              409, "coordination is not running on this node, or not ready yet");
-        }
-        yield CoordinationService.get(system)
-            .jobQueue(params.part("name"), String.class)
-            .deadLetterQueue();
-      }
-      default -> throw new RequestFailed(404, "KIND: use jobs, outboxes or views");
-    };
+    DeadLetters queue =
+        switch (kind) {
+          case "outboxes" -> named(system, Outbox.class, params).deadLetterQueue();
+          case "views" -> named(system, ReadModel.class, params).deadLetterQueue();
+          case "jobs" -> {
+            if (!Coordination.of(system)
+                .toCompletableFuture()
+                .isDone()) { // a request must not start it
+              throw new RequestFailed(
+                  409, "coordination is not running on this node, or not ready yet");
+            }
+            yield CoordinationService.get(system)
+                .jobQueue(params.part("name"), String.class)
+                .deadLetterQueue();
+          }
+          default -> throw new RequestFailed(404, "KIND: use jobs, outboxes or views");
+        };
+    return params.flag("confirm") ? queue.confirmed() : queue;
   }
 
   private static CompletionStage<Response> list(ActorSystem<?> system, RequestParams params) {

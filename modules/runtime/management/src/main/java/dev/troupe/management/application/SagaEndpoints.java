@@ -67,7 +67,8 @@ public final class SagaEndpoints {
           Endpoint.get(Versions.class, "/sagas/versions", SagaEndpoints::versions),
           Endpoint.get(SagaHistory.class, ONE + "/history", SagaEndpoints::history),
           Endpoint.admin(
-              Endpoint.post(Resumed.class, "/sagas/resume?by=NAME", SagaEndpoints::resumeAll)),
+              Endpoint.post(
+                  Resumed.class, "/sagas/resume?by=NAME&confirm=false", SagaEndpoints::resumeAll)),
           Endpoint.admin(
               Endpoint.idempotent(
                   Endpoint.post(
@@ -77,7 +78,10 @@ public final class SagaEndpoints {
                       SagaEndpoints::signal))),
           Endpoint.admin(
               Endpoint.post(
-                  Changed.class, ONE + "/resume", ByOperator.class, SagaEndpoints::resume)),
+                  Changed.class,
+                  ONE + "/resume?confirm=false",
+                  ByOperator.class,
+                  SagaEndpoints::resume)),
           Endpoint.admin(
               Endpoint.post(Changed.class, ONE + "/stop", WithReason.class, SagaEndpoints::stop)),
           Endpoint.admin(
@@ -249,12 +253,31 @@ public final class SagaEndpoints {
   private CompletionStage<Response> resume(RequestParams params, ByOperator body) {
     RequestKey id = id(params);
     String by = operator(body.by());
-    return change(id, "resumed", to -> new Saga.Resume(id, by, to));
+    CompletionStage<?> checked =
+        params.flag("confirm") || sagas.operator(id).isEmpty() ? completedStage(id) : checkAge(id);
+    return checked.thenCompose(any -> change(id, "resumed", to -> new Saga.Resume(id, by, to)));
+  }
+
+  private CompletionStage<?> checkAge(RequestKey id) {
+    return get(id)
+        .thenAccept(
+            reply -> {
+              if (reply instanceof Standing saga) {
+                sagas.operator(id).ifPresent(it -> it.checkAge(saga));
+              }
+            });
   }
 
   private CompletionStage<Response> resumeAll(RequestParams params) {
     String by = operator(params.query("by").orElse("an operator"));
-    return sagas.resumeAll(by).thenApply(count -> Response.ok(new Resumed(count)));
+    boolean isConfirmed = params.flag("confirm");
+    var checks =
+        sagas.operators().values().stream()
+            .filter(any -> !isConfirmed)
+            .map(it -> it.checkAges().thenApply(any -> it));
+    return ActorClient.all(checks.toList())
+        .thenCompose(any -> sagas.resumeAll(by))
+        .thenApply(count -> Response.ok(new Resumed(count)));
   }
 
   private CompletionStage<Response> signal(RequestParams params, SignalValue body) {

@@ -14,6 +14,7 @@ import dev.troupe.coordination.lease.Lease;
 import dev.troupe.coordination.lock.Lock;
 import dev.troupe.coordination.ratelimit.Limit;
 import dev.troupe.coordination.ratelimit.RateLimiter;
+import dev.troupe.core.calendar.LateRetries;
 import dev.troupe.core.extension.Handles;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.management.api.BadRequest;
@@ -208,7 +209,7 @@ public final class CoordinationEndpoints {
           Endpoint.deduplicated(
               Endpoint.post(
                   Job.Done.class,
-                  "/jobs/{queue}/{job}/redrive",
+                  "/jobs/{queue}/{job}/redrive?confirm=false",
                   (endpoints, params) ->
                       endpoints.changeJob(params, new Job.Revive(params.number("job"))))),
           Endpoint.notIdempotent(
@@ -233,6 +234,7 @@ public final class CoordinationEndpoints {
   private final ActorSystem<?> system;
   private final boolean ringChanges;
   private final CoordinationClient group;
+  private final NodeContext node;
 
   /**
    * Creates the handler.
@@ -242,6 +244,7 @@ public final class CoordinationEndpoints {
   public CoordinationEndpoints(
       ActorSystem<?> system, NodeContext node, Duration timeout, boolean ringChanges) {
     this.system = system;
+    this.node = node;
     this.ringChanges = ringChanges;
     this.group = new CoordinationClient(system, node, timeout);
   }
@@ -312,18 +315,24 @@ public final class CoordinationEndpoints {
   /** A job never moves to another queue, so the check cannot become stale. */
   private CompletionStage<Response> changeJob(RequestParams params, Change<?> command) {
     long job = params.number("job");
+    boolean checksAge = command instanceof Job.Revive && !params.flag("confirm");
     return group
         .outcome(new Requests.FindJob(job), group.timeout())
         .thenCompose(
             found ->
                 switch (found) {
-                  case Answered<Requests.JobQueue>(Requests.JobQueue(var queue))
+                  case Answered<Requests.JobQueue>(Requests.JobQueue(var queue, var any))
                       when queue.isPresent() && !queue.get().equals(params.part("queue")) ->
                       CompletableFuture.completedFuture(
                           Response.error(
                               404,
                               "job %d is not in queue %s: nothing was changed"
                                   .formatted(job, params.part("queue"))));
+                  case Answered<Requests.JobQueue>(var it) when checksAge -> {
+                    it.deadLetter()
+                        .ifPresent(dead -> dead.check(job, LateRetries.of(system, node)));
+                    yield group.change(params, command);
+                  }
                   case NotDone<Requests.JobQueue> unavailable ->
                       CompletableFuture.completedFuture(CoordinationClient.response(found));
                   // Also during an upgrade, when an older leader rejects the query.

@@ -1,6 +1,7 @@
 package dev.troupe.management.endpoints;
 
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.RequestParams;
@@ -48,10 +49,15 @@ public record OutboxEndpoints(ActorSystem<?> system) {
           Endpoint.get(StatusBody.class, "/outboxes/{name}", OutboxEndpoints::status),
           Endpoint.get(DeadLetterPage.class, LETTERS, OutboxEndpoints::deadLetters),
           Endpoint.admin(
-              Endpoint.post(Resolved.class, LETTERS + "/{key}/redrive", OutboxEndpoints::redrive)),
+              Endpoint.post(
+                  Resolved.class,
+                  LETTERS + "/{key}/redrive?confirm=false",
+                  OutboxEndpoints::redrive)),
           Endpoint.admin(
               Endpoint.post(
-                  Redriven.class, "/outboxes/{name}/redrive", OutboxEndpoints::redriveAll)),
+                  Redriven.class,
+                  "/outboxes/{name}/redrive?confirm=false",
+                  OutboxEndpoints::redriveAll)),
           Endpoint.admin(
               Endpoint.post(Reset.class, "/outboxes/{name}/reset", OutboxEndpoints::resetOffset)),
           Endpoint.admin(
@@ -108,12 +114,17 @@ public record OutboxEndpoints(ActorSystem<?> system) {
         letter.behind());
   }
 
+  private DeadLetters queue(RequestParams params) {
+    DeadLetters queue = outbox(params).deadLetterQueue();
+    return params.flag("confirm") ? queue.confirmed() : queue;
+  }
+
   private CompletionStage<Response> redrive(RequestParams params) {
-    return decided(params, outbox(params).retry(params.part("key")), "it is sent again");
+    return decided(params, queue(params).retry(params.part("key")), "it is sent again");
   }
 
   private CompletionStage<Response> redriveAll(RequestParams params) {
-    return outbox(params).retryAll().thenApply(count -> Response.ok(new Redriven(count)));
+    return queue(params).retryAll().thenApply(count -> Response.ok(new Redriven(count)));
   }
 
   private CompletionStage<Response> resetOffset(RequestParams params) {

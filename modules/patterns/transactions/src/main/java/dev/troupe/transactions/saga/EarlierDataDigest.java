@@ -11,17 +11,18 @@ import java.util.TreeSet;
 import java.util.zip.CRC32;
 
 /**
- * Eight stored bytes by which a finished saga recognizes a start with other data. A shard has only
- * the JSON, so half of them describe its filled fields, and values are compared only if those are
- * equal. Otherwise the start may be a retry after a deploy. The order of elements does not count.
+ * Reads the eight bytes by which a saga that finished in version 0.5 recognizes other data. A shard
+ * has only the JSON, so half of them describe its filled fields, and values are compared only if
+ * those are equal. Otherwise the start may be a retry after a deploy. The order of elements does
+ * not count.
  */
-final class DataDigest {
+final class EarlierDataDigest {
   /** For data that is not known, or is no JSON. */
   static final long NONE = 0;
 
   private static final JsonFactory JSON = new JsonFactory();
 
-  private DataDigest() {}
+  private EarlierDataDigest() {}
 
   static long of(Facts data) {
     var fields = new TreeSet<String>();
