@@ -134,12 +134,15 @@ public final class KeyValues<T> {
    *
    * <p>A key that this build cannot read keeps its last readable value. If it has had none, the
    * source emits nothing until the key is corrected or deleted. The log and the journal's status
-   * name such a key.
+   * name such a key. A key that has only ever held another type, such as a text among records, is
+   * logged and left out.
    */
   public Source<SortedMap<String, T>, NotUsed> watch(String prefix) {
     return Source.<SortedMap<String, T>, NotUsed>fromMaterializer(
             (materializer, attributes) -> {
-              var values = new WatchedValues<T>(prefix, (key, text) -> decode(prefix + key, text));
+              var values =
+                  new WatchedValues<T>(
+                      prefix, (key, text) -> decode(prefix + key, text), payloads::isOfAnotherType);
               return Source.<Done>queue(1, OverflowStrategy.dropHead())
                   .mapMaterializedValue(updates -> feed(prefix, values, updates))
                   .mapConcat(update -> values.take());
@@ -179,8 +182,9 @@ public final class KeyValues<T> {
     } catch (RejectedException e) {
       var log = service.protocol().system().log();
       log.warn(
-          "A watch cannot read the key {}. It keeps the last readable value, or pauses if there is none. Correct or delete the key, or deploy a build that can read it: {}",
+          "A watch cannot read the key {}. It keeps the last readable value, or {} if there is none. Correct or delete the key, or deploy a build that can read it: {}",
           Texts.cut(key, 100),
+          payloads.isOfAnotherType(text) ? "omits the key" : "pauses",
           e.getMessage());
       throw e;
     }

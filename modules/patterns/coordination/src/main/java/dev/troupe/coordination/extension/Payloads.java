@@ -1,5 +1,9 @@
 package dev.troupe.coordination.extension;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.core.codec.Codec;
+import dev.troupe.core.codec.Shape;
 import dev.troupe.core.extension.JsonValues;
 import java.util.List;
 import java.util.Optional;
@@ -34,5 +38,32 @@ record Payloads<T>(JsonValues<T> json) {
 
   T readOfAnyBuild(String text) {
     return json.type() == String.class ? read(text) : json.readOfAnyBuild(text);
+  }
+
+  /**
+   * Returns whether an unreadable text is no version of this type at all. A class of the JDK has no
+   * other versions, and an object needs a field in common.
+   */
+  boolean isOfAnotherType(String text) {
+    if (json.type().getClassLoader() == null) {
+      return true;
+    }
+    JsonNode value;
+    try {
+      value = json.codec().mapper().readTree(text);
+    } catch (JsonProcessingException plainText) {
+      return true;
+    }
+
+    var shape = new Shape(json.codec());
+    if (value.has("@troupe")) {
+      return false; // A migration may have changed everything.
+    } else if (shape.rootKind().equals("object")) {
+      return value.properties().stream()
+          .noneMatch(it -> shape.paths().containsKey("." + it.getKey()));
+    }
+    return json.type().isEnum()
+        ? !value.isTextual()
+        : !text.endsWith(Codec.VERSION_1) && !value.isContainerNode();
   }
 }

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -22,6 +23,7 @@ import org.pcollections.TreePMap;
 final class WatchedValues<T> {
   private final String prefix;
   private final BiFunction<String, String, T> decode;
+  private final Predicate<String> isOfAnotherType;
 
   /** The reason for each key whose latest text is unreadable. */
   private final NavigableMap<String, String> unreadable = new ConcurrentSkipListMap<>();
@@ -38,9 +40,11 @@ final class WatchedValues<T> {
    * @param decode gets a key and its text, and throws {@link RejectedException} if that is
    *     unreadable
    */
-  WatchedValues(String prefix, BiFunction<String, String, T> decode) {
+  WatchedValues(
+      String prefix, BiFunction<String, String, T> decode, Predicate<String> isOfAnotherType) {
     this.prefix = prefix;
     this.decode = decode;
+    this.isOfAnotherType = isOfAnotherType;
   }
 
   /** Takes all texts, and the keys that have changed if those are known. */
@@ -81,7 +85,11 @@ final class WatchedValues<T> {
         values = text == null ? values.minus(key) : values.plus(key, decode.apply(key, text));
         unreadable.remove(key);
       } catch (RejectedException e) {
-        unreadable.put(key, String.valueOf(e.getMessage()));
+        if (!values.containsKey(key) && isOfAnotherType.test(text)) {
+          unreadable.remove(key);
+        } else {
+          unreadable.put(key, String.valueOf(e.getMessage()));
+        }
       }
     }
     boolean isComplete = unreadable.keySet().stream().allMatch(values::containsKey);

@@ -74,7 +74,7 @@ class CoordinationServiceTest {
   }
 
   @Test
-  void watchOutlastsAnInvalidValueAndCrashesAndCompletesAtShutdown() {
+  void watchOmitsInvalidValuesOutlastsCrashesAndCompletesAtShutdown() {
     var seen = new ArrayList<Map<String, Price>>();
     try (var sim = Nodes.of(1, 4).start()) {
       var watch =
@@ -85,7 +85,7 @@ class CoordinationServiceTest {
                   it.keys(Price.class)
                       .watch("price/")
                       .runForeach(seen::add, it.protocol().system()));
-      await(sim, "n4", it -> it.keys(String.class).put("price/tea", "cheap"));
+      await(sim, "n4", it -> it.keys(String.class).put("price/bad", "cheap"));
       for (int voter = 1; voter <= 3; voter++) {
         var price = new Price(voter);
         sim.node("n" + voter).crash();

@@ -33,7 +33,7 @@ class WatchCostTest {
   void watchEmitsNoMapWithoutAKeyThatItCouldNeverRead() {
     List<Map<String, Flag>> seen = new ArrayList<>();
     try (var sim = Nodes.of(1, 3).start()) {
-      put(sim, 1, "unreadable");
+      put(sim, 1, "{\"percent\":\"half\"}");
       var watch =
           call(
               sim,
@@ -41,7 +41,8 @@ class WatchCostTest {
               it ->
                   it.keys(Flag.class).watch("flag/").runForeach(seen::add, it.protocol().system()));
       sim.runFor(ofSeconds(1));
-      put(sim, 2, "unreadable");
+      put(sim, 2, "{\"percent\":\"all\"}");
+      put(sim, 3, "{\"ofAnotherType\":1}");
       put(sim, 1, "{\"percent\":50}");
       sim.runFor(ofSeconds(1));
       assertThat(seen).isEmpty();
