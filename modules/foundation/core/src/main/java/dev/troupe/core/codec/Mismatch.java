@@ -16,6 +16,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -176,10 +177,14 @@ final class Mismatch {
       String label = label(bean, field.name());
       boolean isAbsent = field.names().stream().noneMatch(stored::has);
       boolean isWritten = seen.has(field.name()); // An application may omit default values.
-      if (isAbsent && !numbers.isEmpty() && getsANumber(field, hasDefaults)) {
+      Optional<String> lost =
+          numbers.stream()
+              .filter(it -> isAbsent && wouldReset(field, stored.get(it), seen, hasDefaults))
+              .findFirst();
+      if (lost.isPresent()) {
         throw new IllegalArgumentException(
-            "%s would get a number that was never stored, while the stored number '%s' is unknown. If that was renamed, migrate it; if it was removed, name it in @JsonIgnoreProperties"
-                .formatted(label, Texts.cut(numbers.getFirst(), 100)));
+            "%s would get a value that was never stored, while the unknown field '%s' holds a number. If that was renamed, migrate it; if it was removed, name it in @JsonIgnoreProperties"
+                .formatted(label, Texts.cut(lost.get(), 100)));
       } else if (conversions == Conversions.NONE
           && isReadByIndex(field, stored.path(field.name()), seen.path(field.name()))) {
         throw hadAnotherType(new Place(label, field.ignorals()));
@@ -216,9 +221,13 @@ final class Mismatch {
         });
   }
 
-  private boolean getsANumber(Fields.Field absent, boolean hasDefaults) {
+  /** Whether a field gets a number, or an empty container of the kind that held these amounts. */
+  private boolean wouldReset(
+      Fields.Field absent, JsonNode amounts, JsonNode seen, boolean hasDefaults) {
+    JsonNode supplied = (hasDefaults ? codec.initialFields() : seen).path(absent.name());
     return (absent.type().isPrimitive() && !absent.type().hasRawClass(boolean.class))
-        || (hasDefaults && hasNumber(codec.initialFields().path(absent.name())));
+        || hasNumber(supplied)
+        || supplied.getNodeType() == amounts.getNodeType();
   }
 
   private static boolean hasNumber(JsonNode value) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.math.BigDecimal;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -21,6 +23,16 @@ class InitialValuesTest {
   record Noted(int sold, String note) {}
 
   record Counted(int sold, int returned) {}
+
+  record Bank(Map<String, Long> accounts) {}
+
+  record Wallet(BigDecimal total) {
+    Wallet {
+      total = Objects.requireNonNullElse(total, BigDecimal.ZERO);
+    }
+  }
+
+  record Customer(Wallet wallet) {}
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Validated(long cents, String coupon, String currency, int level) {
@@ -58,6 +70,23 @@ class InitialValuesTest {
     assertThatThrownBy(() -> read(stored, new Counted(0, 0)))
         .hasMessageContainingAll("Counted.returned", "'reserved'");
     assertThat(read(rolledBack, new Counted(0, 0))).isEqualTo(new Counted(6, 0));
+  }
+
+  @Test
+  void renamedMapOfAmountsDoesNotStartEmpty() {
+    var empty = new Bank(Map.of());
+
+    assertThatThrownBy(() -> read("{\"balances\":{\"ann\":50}}\t", empty))
+        .hasMessageContainingAll("Bank.accounts", "'balances'");
+    assertThat(read("{\"reserved\":2}\t", empty)).isEqualTo(empty);
+  }
+
+  @Test
+  void renamedAmountDoesNotGetTheDefaultOfItsClass() {
+    var initial = new Customer(new Wallet(BigDecimal.ZERO));
+
+    assertThatThrownBy(() -> read("{\"wallet\":{\"amount\":50}}\t", initial))
+        .hasMessageContainingAll("Wallet.total", "'amount'");
   }
 
   @Test
