@@ -178,7 +178,7 @@ public final class KeyValues<T> {
 
   private T decode(String key, String text) {
     try {
-      return payloads.read(text);
+      return payloads.readWatched(text);
     } catch (RejectedException e) {
       var log = service.protocol().system().log();
       log.warn(

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.core.codec.Codec;
 import dev.troupe.core.codec.Shape;
 import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.RejectedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -36,13 +37,26 @@ record Payloads<T>(JsonValues<T> json) {
     return json.type() == String.class ? json.type().cast(text) : json.read(text);
   }
 
+  /** Like {@link #read}, but rejects a record of another type, which would read as only nulls. */
+  T readWatched(String text) {
+    if (json.type() == String.class) {
+      return read(text);
+    }
+    var read = json.decode(text);
+    boolean isMigrated = read.version() != json.codec().version();
+    if (read.hasUnknownFields() && !isMigrated && isOfAnotherType(text)) {
+      throw RejectedException.byTroupe("It has no field of " + json.type().getName());
+    }
+    return read.value();
+  }
+
   T readOfAnyBuild(String text) {
     return json.type() == String.class ? read(text) : json.readOfAnyBuild(text);
   }
 
   /**
-   * Returns whether an unreadable text is no version of this type at all. A class of the JDK has no
-   * other versions, and an object needs a field in common.
+   * Returns whether a text is no version of this type at all. A class of the JDK has no other
+   * versions, and an object needs a field in common.
    */
   boolean isOfAnotherType(String text) {
     if (json.type().getClassLoader() == null) {

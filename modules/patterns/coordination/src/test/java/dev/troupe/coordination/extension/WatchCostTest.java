@@ -25,6 +25,8 @@ class WatchCostTest {
     }
   }
 
+  record Banner(String text) {}
+
   private static void put(Simulation sim, int key, String text) {
     await(sim, "n1", it -> it.keys(String.class).put("flag/" + key, text));
   }
@@ -52,6 +54,27 @@ class WatchCostTest {
 
       assertThat(watch).isNotDone();
       assertThat(seen).containsExactly(Map.of("1", new Flag(50)));
+    }
+  }
+
+  @Test
+  void watchDoesNotShowAKeyOfAnotherTypeAsARecordOfNulls() {
+    List<Map<String, Banner>> seen = new ArrayList<>();
+    try (var sim = Nodes.of(1, 3).start()) {
+      await(sim, "n1", it -> it.keys(Flag.class).put("flag/1", new Flag(50)));
+      put(sim, 2, "{\"text\":\"Sale\",\"ofANewerBuild\":1}");
+      var watch =
+          call(
+              sim,
+              "n1",
+              it ->
+                  it.keys(Banner.class)
+                      .watch("flag/")
+                      .runForeach(seen::add, it.protocol().system()));
+      sim.runFor(ofSeconds(1));
+
+      assertThat(watch).isNotDone();
+      assertThat(seen).containsExactly(Map.of("2", new Banner("Sale")));
     }
   }
 
