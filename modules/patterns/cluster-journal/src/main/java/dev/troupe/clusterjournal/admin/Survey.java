@@ -112,11 +112,11 @@ public record Survey(
 
   /**
    * Returns whether another node has started recently and after this one, as in a deploy that has
-   * yet to replace this one.
+   * yet to replace this one. A node of version 0.5 reports no uptime, and does not count.
    */
   public boolean mayAwaitDeploy(NodeInfo node) {
     long limit = Math.min(node.uptime(), DEPLOY_STEP.toMillis());
-    return nodes.values().stream().anyMatch(it -> it.uptime() < limit);
+    return nodes.values().stream().anyMatch(it -> it.uptime() > 0 && it.uptime() < limit);
   }
 
   private GroupSurvey group(int number) {
