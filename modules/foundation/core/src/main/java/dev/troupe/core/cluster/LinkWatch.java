@@ -5,9 +5,9 @@ import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.pekko.BrokenLink;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -88,12 +88,13 @@ public final class LinkWatch {
             .toList();
     var self = cluster.selfUniqueAddress();
     var lost =
-        survivors(members, links).stream()
+        members.stream()
             .filter(it -> isBroken(links, self, it))
             .map(it -> it.address().hostPort())
             .toList();
+    boolean mustExit = !lost.isEmpty() && commonEnd(members, links).equals(Optional.of(self));
     // The other end's report arrives by gossip, and so must this member's exit.
-    boolean isChosen = chosen.lasts(!lost.isEmpty(), stableAfter.dividedBy(2), now);
+    boolean isChosen = chosen.lasts(mustExit, stableAfter.dividedBy(2), now);
     boolean isDue = broken.lasts(!links.isEmpty(), stableAfter.multipliedBy(3).dividedBy(4), now);
     return isChosen && isDue
         ? Exit.because(
@@ -110,19 +111,18 @@ public final class LinkWatch {
         .toList();
   }
 
-  /** Prefers members that fewer others cannot reach, then voters, then older members. */
-  private List<UniqueAddress> survivors(List<UniqueAddress> byAge, List<BrokenLink> links) {
-    var preference =
-        Comparator.<UniqueAddress>comparingLong(
-                member -> links.stream().filter(it -> it.subject().equals(member)).count())
-            .thenComparing(member -> !voters.contains(member.address().toString()));
-    var kept = new ArrayList<UniqueAddress>();
-    for (UniqueAddress member : byAge.stream().sorted(preference).toList()) {
-      if (kept.stream().noneMatch(it -> isBroken(links, member, it))) {
-        kept.add(member);
-      }
-    }
-    return kept;
+  /**
+   * Returns the member whose exit leaves no link broken: of two, a non-voter, else the younger. Any
+   * other exit would restart the resolver's wait, until it downs all members as unstable.
+   */
+  private Optional<UniqueAddress> commonEnd(List<UniqueAddress> byAge, List<BrokenLink> links) {
+    return byAge.reversed().stream()
+        .filter(
+            end ->
+                links.stream()
+                    .allMatch(it -> end.equals(it.observer()) || end.equals(it.subject())))
+        .sorted(Comparator.comparing(end -> voters.contains(end.address().toString())))
+        .findFirst();
   }
 
   private static boolean isBroken(List<BrokenLink> links, UniqueAddress one, UniqueAddress other) {
