@@ -31,10 +31,19 @@ public final class FolderWatch {
 
   /** Watches the folder of a journal that has been opened, until the system shuts down. */
   public static void start(ActorSystem system, Path folder) {
+    if (belongsToJUnit(folder)) {
+      return;
+    }
     var files = Adapter.toTyped(system).dispatchers().lookup(OwnThreads.FILES);
     system
         .scheduler()
         .scheduleWithFixedDelay(INTERVAL, INTERVAL, new FolderWatch(system, folder)::check, files);
+  }
+
+  /** A system may outlive its test, as in a cached Spring context. An exit would end all tests. */
+  private static boolean belongsToJUnit(Path folder) {
+    Path prefix = Path.of(System.getProperty("java.io.tmpdir"), "junit").toAbsolutePath();
+    return folder.toAbsolutePath().toString().startsWith(prefix.toString());
   }
 
   private void check() {
