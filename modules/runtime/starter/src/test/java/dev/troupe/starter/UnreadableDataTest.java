@@ -163,6 +163,26 @@ class UnreadableDataTest {
     assertNothingIsReported();
   }
 
+  @Test
+  void keyOfAnotherTypeIsANoticeButANumberOutOfRangeIsAProblem() {
+    start(
+        (system, type) ->
+            CoordinationService.get(system).keys(Integer.class).watch("b/").run(system));
+
+    Calls.await(sim, "n1", it -> CoordinationService.get(it).keys(String.class).put("b/1", "text"));
+    sim.runFor(ofSeconds(2));
+    assertThat(notices())
+        .hasSize(4)
+        .allMatch(it -> it.contains("leaves out the watched key 'b/1'"));
+    assertThat(problems()).isEmpty();
+
+    Calls.await(sim, "n1", it -> CoordinationService.get(it).keys(Long.class).put("b/1", 1L << 40));
+    restart("n4");
+    sim.runFor(ofSeconds(10));
+    assertThat(problems()).anyMatch(it -> it.contains("n4 cannot read the watched key 'b/1'"));
+    assertThat(notices()).noneMatch(it -> it.contains("leaves out"));
+  }
+
   private static RecordMachine<NewBlock> machine(ActorSystem<?> system) {
     return Consensus.get(system).stateMachine("block", SANCTIONS, Pardon.class);
   }

@@ -17,6 +17,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class UnreadableData {
   private static final PerSystem<UnreadableData> INSTANCE = new PerSystem<>(UnreadableData::new);
+  private static final PerSystem<UnreadableData> OMITTED = new PerSystem<>(UnreadableData::new);
   private static final Duration TTL = Duration.ofSeconds(15);
   private static final int MAX_LISTED = 10;
   private static final int MAX_LENGTH = 800;
@@ -34,6 +35,11 @@ public final class UnreadableData {
 
   public static UnreadableData of(ActorSystem<?> system) {
     return INSTANCE.in(system);
+  }
+
+  /** Returns the data that readers leave out because it has another type, which may be intended. */
+  public static UnreadableData omitted(ActorSystem<?> system) {
+    return OMITTED.in(system);
   }
 
   /**

@@ -229,7 +229,16 @@ public final class StatusReport {
         survey.nodes().values().stream()
             .filter(survey::mayAwaitDeploy)
             .flatMap(it -> unreadable(it, "If a deploy has yet to replace that node, continue it"));
-    return Stream.of(partial, unused, outdated).flatMap(it -> it).toList();
+    var omitted = survey.nodes().values().stream().flatMap(StatusReport::omitted);
+    return Stream.of(partial, unused, outdated, omitted).flatMap(it -> it).toList();
+  }
+
+  private static Stream<String> omitted(NodeInfo info) {
+    return info.omitted().stream()
+        .map(
+            it ->
+                "%s leaves out %s. If that key has another type, give it another prefix"
+                    .formatted(info.node(), it));
   }
 
   private String whyAbsent(GroupSurvey group) {

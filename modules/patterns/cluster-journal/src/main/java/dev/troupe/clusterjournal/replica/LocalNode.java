@@ -192,6 +192,7 @@ public final class LocalNode {
         extensions.dormant(),
         heldEvents.values().stream().flatMap(it -> it.consumers().stream()).distinct().toList(),
         UnreadableData.of(system).list(),
+        UnreadableData.omitted(system).list(),
         Duration.ofNanos(node.monotonic().nanos() - startedAt).toMillis());
   }
 }

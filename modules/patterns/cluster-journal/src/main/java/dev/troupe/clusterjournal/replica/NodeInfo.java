@@ -26,6 +26,7 @@ import org.apiguardian.api.API;
  * @param dormant the groups of the extensions of which it runs a member only because they exist
  * @param idleConsumers see {@link HeldEvents}
  * @param unreadable the stored data that its build needs and cannot read
+ * @param omitted the data of another type that its watches leave out
  * @param uptime in milliseconds; 0 from version 0.5
  */
 @API(status = API.Status.INTERNAL)
@@ -48,6 +49,7 @@ public record NodeInfo(
     List<String> dormant,
     List<String> idleConsumers,
     List<String> unreadable,
+    List<String> omitted,
     long uptime)
     implements Wire {
 
@@ -55,6 +57,7 @@ public record NodeInfo(
     idleConsumers = idleConsumers == null ? List.of() : idleConsumers; // absent from version 0.4
     dormant = dormant == null ? List.of() : dormant;
     unreadable = unreadable == null ? List.of() : unreadable; // absent from version 0.5
+    omitted = omitted == null ? List.of() : omitted;
   }
 
   /**

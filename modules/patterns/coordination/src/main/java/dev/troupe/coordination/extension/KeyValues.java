@@ -135,7 +135,7 @@ public final class KeyValues<T> {
    * <p>A key that this build cannot read keeps its last readable value. If it has had none, the
    * source emits nothing until the key is corrected or deleted. The log and the journal's status
    * name such a key. A key that has only ever held another type, such as a text among records, is
-   * logged and left out.
+   * named there too, but left out.
    */
   public Source<SortedMap<String, T>, NotUsed> watch(String prefix) {
     return Source.<SortedMap<String, T>, NotUsed>fromMaterializer(
@@ -165,12 +165,16 @@ public final class KeyValues<T> {
               updates.complete();
               return CompletableFuture.completedFuture(null);
             });
-    Runnable unregister = UnreadableData.of(service.protocol().system()).register(values::problem);
+    var system = service.protocol().system();
+    List<Runnable> unregister =
+        List.of(
+            UnreadableData.of(system).register(values::problem),
+            UnreadableData.omitted(system).register(values::omission));
     updates
         .watchCompletion()
         .handle(
             (done, failure) -> {
-              unregister.run();
+              unregister.forEach(Runnable::run);
               return watcher.cancel();
             });
     return NotUsed.notUsed();

@@ -56,12 +56,10 @@ record Payloads<T>(JsonValues<T> json) {
 
   /**
    * Returns whether a text is no version of this type at all. A class of the JDK has no other
-   * versions, and an object needs a field in common.
+   * versions, except for a wider integer, and an object needs a field in common.
    */
   boolean isOfAnotherType(String text) {
-    if (json.type().getClassLoader() == null) {
-      return true;
-    }
+
     JsonNode value;
     try {
       value = json.codec().mapper().readTree(text);
@@ -69,6 +67,9 @@ record Payloads<T>(JsonValues<T> json) {
       return true;
     }
 
+    if (json.type().getClassLoader() == null) {
+      return !(value.isIntegralNumber() && Number.class.isAssignableFrom(json.type()));
+    }
     var shape = new Shape(json.codec());
     if (value.has("@troupe")) {
       return false; // A migration may have changed everything.

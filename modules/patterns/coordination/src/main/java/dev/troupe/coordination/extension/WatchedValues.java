@@ -28,6 +28,9 @@ final class WatchedValues<T> {
   /** The reason for each key whose latest text is unreadable. */
   private final NavigableMap<String, String> unreadable = new ConcurrentSkipListMap<>();
 
+  /** The same for the keys of another type. */
+  private final NavigableMap<String, String> omitted = new ConcurrentSkipListMap<>();
+
   private SortedMap<String, String> texts = Collections.emptySortedMap();
   private SortedMap<String, String> decoded = texts;
   private Set<String> changed = new TreeSet<>();
@@ -84,12 +87,11 @@ final class WatchedValues<T> {
       try {
         values = text == null ? values.minus(key) : values.plus(key, decode.apply(key, text));
         unreadable.remove(key);
+        omitted.remove(key);
       } catch (RejectedException e) {
-        if (!values.containsKey(key) && isOfAnotherType.test(text)) {
-          unreadable.remove(key);
-        } else {
-          unreadable.put(key, String.valueOf(e.getMessage()));
-        }
+        boolean isOmitted = !values.containsKey(key) && isOfAnotherType.test(text);
+        (isOmitted ? omitted : unreadable).put(key, String.valueOf(e.getMessage()));
+        (isOmitted ? unreadable : omitted).remove(key);
       }
     }
     boolean isComplete = unreadable.keySet().stream().allMatch(values::containsKey);
@@ -98,7 +100,16 @@ final class WatchedValues<T> {
 
   /** Describes the first unreadable key. Any thread may call this. */
   Optional<String> problem() {
-    return Optional.ofNullable(unreadable.firstEntry())
+    return first(unreadable);
+  }
+
+  /** Describes the first key that is left out. Any thread may call this. */
+  Optional<String> omission() {
+    return first(omitted);
+  }
+
+  private Optional<String> first(NavigableMap<String, String> reasons) {
+    return Optional.ofNullable(reasons.firstEntry())
         .map(
             it ->
                 "the watched key '%s': %s"
