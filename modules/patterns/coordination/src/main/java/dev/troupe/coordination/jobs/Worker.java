@@ -257,8 +257,12 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
         }
       }
       case ExtendReply(var attempt, long sentAt, Answered<?>(Job.Done done))
-          when attempt.isHeld() ->
-          extend(attempt, sentAt);
+          when running.containsKey(attempt.token()) -> {
+        if (!attempt.isHeld()) {
+          attempt.lose(); // For the application, a claim never becomes valid again.
+        }
+        extend(attempt, sentAt);
+      }
       case ExtendReply(var attempt, long sentAt, Answered<?>(Lost lost)) -> attempt.revoke();
       case Completed(var attempt, var outcome) -> {
         report(attempt, CompletableFuture.completedStage(outcome));
