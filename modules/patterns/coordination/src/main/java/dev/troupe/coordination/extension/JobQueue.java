@@ -349,7 +349,7 @@ public final class JobQueue<T> {
    *
    * <p>The function is interrupted at the timeout. The worker keeps its claim until the call has
    * ended, and a late success completes the job. It is also interrupted if the job is discarded or
-   * the claim is lost, and then does not complete the job.
+   * the claim has been lost for ten seconds, and then does not complete the job.
    *
    * <p>At shutdown the worker takes no further job, and waits for those that run: 45 seconds with
    * {@code troupe.conf}, and otherwise 5. It then interrupts and returns the rest, at no cost in

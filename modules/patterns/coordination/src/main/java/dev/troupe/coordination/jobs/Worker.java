@@ -62,6 +62,9 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
 
   private static final Duration RETURN_TIMEOUT = Duration.ofSeconds(2);
 
+  /** How long work whose claim is lost may still succeed, before it is interrupted. */
+  private static final Duration LOST_CLAIM_GRACE = Duration.ofSeconds(10);
+
   /** For this long, unreadable jobs are left to the other workers. */
   private static final Duration UNREADABLE_PAUSE = Duration.ofSeconds(5);
 
@@ -93,6 +96,8 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   private record Failed(RunningJob attempt, Throwable failure) implements Message {}
 
   private record Expired(long token) implements Message {}
+
+  private record GraceEnded(long token) implements Message {}
 
   private enum Signal implements Message {
     TICK,
@@ -243,7 +248,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
       case LeaseNews(LeaseHolder.Lost lost) -> {
         lease = Optional.empty();
         isClaiming = false;
-        running.values().forEach(RunningJob::revoke);
+        running.values().forEach(this::claimLost);
       }
       case ClaimReply reply when lease.equals(Optional.of(reply.lease())) -> onReply(reply);
       case AwaitReply(var lanes, var outcome) -> {
@@ -263,7 +268,13 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
         }
         extend(attempt, sentAt);
       }
-      case ExtendReply(var attempt, long sentAt, Answered<?>(Lost lost)) -> attempt.revoke();
+      case ExtendReply(var attempt, long sentAt, Answered<?>(Lost lost)) -> {
+        if (attempt.isHeld()) { // The claim has not expired, so the job was discarded.
+          attempt.revoke();
+        } else {
+          claimLost(attempt);
+        }
+      }
       case Completed(var attempt, var outcome) -> {
         report(attempt, CompletableFuture.completedStage(outcome));
         poll(false, false);
@@ -272,7 +283,8 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
         fail(attempt, failure);
         poll(true, false);
       }
-      case Expired(long token) -> running.get(token).revoke();
+      case Expired(long token) -> claimLost(running.get(token));
+      case GraceEnded(long token) -> running.get(token).revoke();
       case Signal.TICK -> tick();
       case Signal.RETRY -> poll(true, false);
       case Signal.RESUME, Signal.RETRY_UNREADABLE -> poll(false, false);
@@ -300,6 +312,14 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
     }
     boolean isBusy = !running.isEmpty() || isClaiming || reportsInFlight > 0;
     return message == Signal.STOP || isDraining && !isBusy ? Behaviors.stopped() : this;
+  }
+
+  private void claimLost(RunningJob attempt) {
+    attempt.lose();
+    var graceEnded = new GraceEnded(attempt.token());
+    if (running.containsKey(attempt.token()) && !timers.isTimerActive(graceEnded)) {
+      timers.startSingleTimer(graceEnded, LOST_CLAIM_GRACE);
+    }
   }
 
   private void drain() {
@@ -445,7 +465,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
 
   private void report(RunningJob attempt, CompletionStage<? extends Outcome<?>> reply) {
     running.remove(attempt.token());
-
+    timers.cancel(new GraceEnded(attempt.token()));
     timers.cancel(new Expired(attempt.token()));
     reportsInFlight++;
     pipe(

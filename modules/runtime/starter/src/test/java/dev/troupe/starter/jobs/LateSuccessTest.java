@@ -58,4 +58,14 @@ class LateSuccessTest {
       assertCompletedByReplyAfter(app, ofMinutes(1));
     }
   }
+
+  @Test
+  void successSoonAfterALostClaimCounts() {
+    try (var app = new Mailer(1, 1, "")) {
+      startJob(app, ofMinutes(5));
+      app.sim.node("n1").pause();
+      app.sim.runFor(ofSeconds(40)).node("n1").resume();
+      assertCompletedByReplyAfter(app, ofSeconds(5));
+    }
+  }
 }
