@@ -15,6 +15,7 @@ import org.apache.pekko.Done;
 /** One attempt of a {@link Worker}. The application sees it as its claim on the job. */
 final class RunningJob implements Ownership {
   final Job.Taken job;
+  final Claims.Lane lane;
   final Optional<String> trace;
 
   /** When the claim was requested, on the monotonic clock. */
@@ -37,6 +38,7 @@ final class RunningJob implements Ownership {
 
   RunningJob(Claims.Claimed claimed, long claimedAt, HeldLease lease, Coordination coordination) {
     this.job = claimed.job().orElseThrow();
+    this.lane = claimed.lane();
     this.trace = claimed.trace();
     this.claimedAt = claimedAt;
     this.lease = lease;

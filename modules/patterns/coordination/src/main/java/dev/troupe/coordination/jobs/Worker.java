@@ -359,10 +359,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
       return;
     }
     long now = now();
-    List<Lane> lanes =
-        Stream.of(Lane.values())
-            .filter(it -> it != Lane.UNREADABLE || !timers.isTimerActive(Signal.RETRY_UNREADABLE))
-            .toList();
+    List<Lane> lanes = Stream.of(Lane.values()).filter(this::isOpen).toList();
     if (isWoken || isEager) {
       HeldLease held = lease.get();
       isClaiming = true;
@@ -375,6 +372,17 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
       awaited.add(lanes);
       pipe(client.await(lanes), outcome -> new AwaitReply(lanes, outcome));
     }
+  }
+
+  /** A job that has timed out will probably hang again, so that lane gets half of the permits. */
+  private boolean isOpen(Lane lane) {
+    return switch (lane) {
+      case NEW, FAILED -> true;
+      case TIMED_OUT ->
+          2 * running.values().stream().filter(it -> it.lane == lane).count()
+              < client.settings().limit().permits();
+      case UNREADABLE -> !timers.isTimerActive(Signal.RETRY_UNREADABLE);
+    };
   }
 
   private void onReply(ClaimReply reply) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -56,6 +57,32 @@ class FailingJobsTest {
       startOutage(app, concurrency);
       app.enqueue(1, 51, ZERO);
       assertThat(app.sim.runUntil(ofSeconds(12), () -> app.sent.size() == 50)).isTrue();
+    }
+  }
+
+  @Test
+  void retriesThatHangLeaveHalfOfTheWorkerFree() {
+    try (var app = new Mailer(1, 1, "")) {
+      app.enqueue(-8, 0, ZERO);
+      app.sim
+          .node("n1")
+          .call(
+              "work",
+              system ->
+                  mails(system)
+                      .withConcurrency(4)
+                      .withTimeout(ofMinutes(1))
+                      .handle(
+                          job -> {
+                            if (job.payload() < 0) {
+                              failingRetries += job.number() > 1 ? 1 : 0;
+                              Thread.sleep(ofMinutes(60).toMillis());
+                            }
+                            app.sent.add(job.payload());
+                          }));
+      app.sim.eventually(ofMinutes(20), "retries", () -> failingRetries > 4).runFor(ofSeconds(5));
+      app.enqueue(1, 51, ZERO);
+      assertThat(app.sim.runUntil(ofSeconds(2), () -> app.sent.size() == 50)).isTrue();
     }
   }
 }
