@@ -13,7 +13,7 @@ import org.apiguardian.api.API;
 /**
  * Rejects a manual retry of an item that is older than the idempotency keys that it may have used.
  *
- * @param ttl the shortest of any kind of key
+ * @param ttl the age from which a retry is rejected
  */
 @API(status = API.Status.INTERNAL)
 public record LateRetries(Duration ttl, Instant now) {
@@ -35,7 +35,11 @@ public record LateRetries(Duration ttl, Instant now) {
     var keys = new Keys(config);
     var check = new LateRetries(keys.idempotencyTtl(), now);
     for (String own : OWN_TTLS) {
-      check = config.hasPath(own) ? check.within(keys.idempotencyTtl(own, Duration.ZERO)) : check;
+      if (config.hasPath(own)) {
+        // Most items use no key of this kind, so a short TTL must not reject their ordinary retry.
+        Duration ttl = keys.idempotencyTtl(own, Duration.ZERO);
+        check = check.within(Collections.max(List.of(ttl, Keys.EARLIER_IDEMPOTENCY_TTL)));
+      }
     }
     return check;
   }

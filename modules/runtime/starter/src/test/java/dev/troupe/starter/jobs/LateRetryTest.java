@@ -100,6 +100,19 @@ class LateRetryTest {
   }
 
   @Test
+  void shortTtlOfOneKindOfKeyAsksForAConfirmationOnlyAfter48Hours() {
+    try (var app = new Mailer(1, 1, Mailer.WORKERS + "troupe.saga.finished-ttl = 1h")) {
+      app.enqueue(-1, 0, ofSeconds(1));
+      app.sim.runFor(ofSeconds(10)).skip(ofHours(47));
+      assertThat(app.<Integer>await(it -> Mailer.mails(it).deadLetterQueue().retryAll())).isOne();
+      app.sim.runFor(ofSeconds(10)).skip(ofHours(2));
+
+      assertThatThrownBy(() -> app.await(it -> Mailer.mails(it).deadLetterQueue().retryAll()))
+          .hasMessageContaining("could take effect again");
+    }
+  }
+
+  @Test
   void keysOutlastALongerRetention() {
     try (var app = new Mailer(1, 1, "troupe.coordination.jobs.dead-letter-retention = 60d")) {
       var calls = KeyedCalls.start(app);
