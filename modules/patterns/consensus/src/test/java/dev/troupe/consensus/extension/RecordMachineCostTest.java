@@ -160,7 +160,7 @@ class RecordMachineCostTest {
   @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {100, 1_000, 10_000})
-  void stateIsConvertedOncePerCommandAndNotAgainForQueries(int size) {
+  void stateIsConvertedOncePerCommandAndOncePerSecondOfQueries(int size) {
     start(size);
 
     assertThat(costOf(() -> deposit("account-2"))).isEqualTo(new Cost(size, size));
@@ -172,6 +172,9 @@ class RecordMachineCostTest {
     }
 
     sim.runFor(ofSeconds(5));
+    // A query may have changed the cached state in place.
+    assertThat(costOf(() -> VOTERS.forEach(node -> statement(node, "account-2"))))
+        .isEqualTo(new Cost(3 * size, 3 * size));
     assertThat(costOf(() -> VOTERS.forEach(node -> statement(node, "account-2"))))
         .isEqualTo(new Cost(0, 0));
     assertThat(BANKS).hasValue(0);
