@@ -374,13 +374,16 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
     }
   }
 
-  /** A job that has timed out will probably hang again, so that lane gets half of the permits. */
+  /**
+   * A job that has timed out will probably hang again, so more than one runs only on a mostly idle
+   * worker.
+   */
   private boolean isOpen(Lane lane) {
     return switch (lane) {
       case NEW, FAILED -> true;
       case TIMED_OUT ->
-          2 * running.values().stream().filter(it -> it.lane == lane).count()
-              < client.settings().limit().permits();
+          running.values().stream().noneMatch(it -> it.lane == lane)
+              || 2 * running.size() < client.settings().limit().permits();
       case UNREADABLE -> !timers.isTimerActive(Signal.RETRY_UNREADABLE);
     };
   }
