@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
@@ -47,6 +48,16 @@ public record LateRetries(Duration ttl, Instant now) {
   /** Returns the check for keys that last at most this long. */
   public LateRetries within(Duration limit) {
     return new LateRetries(Collections.min(List.of(ttl, limit)), now);
+  }
+
+  /**
+   * Checks an item that version 0.5 may have run, whose keys were shorter-lived.
+   *
+   * @param longKeysSince from when no such version has run it; empty if one still may
+   */
+  public void check(String item, Instant began, Optional<Instant> longKeysSince) {
+    boolean isEarlier = longKeysSince.map(began::isBefore).orElse(true);
+    (isEarlier ? within(Keys.EARLIER_IDEMPOTENCY_TTL) : this).check(item, began);
   }
 
   /**

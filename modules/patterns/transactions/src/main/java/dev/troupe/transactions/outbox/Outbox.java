@@ -13,6 +13,7 @@ import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.transactions.outbox.OutboxProtocol.Blocked;
 import dev.troupe.transactions.outbox.OutboxProtocol.Command;
 import dev.troupe.transactions.outbox.OutboxProtocol.Drop;
 import dev.troupe.transactions.outbox.OutboxProtocol.GetMetrics;
@@ -240,16 +241,16 @@ public final class Outbox {
    * truncated to 1,000 characters.
    */
   public CompletionStage<List<DeadLetter>> deadLetters() {
-    return deadLetters("", Integer.MAX_VALUE, new ArrayList<>());
+    return deadLetters("", Integer.MAX_VALUE, new ArrayList<>())
+        .thenApply(all -> all.stream().map(Blocked::deadLetter).toList());
   }
 
-  private CompletionStage<List<DeadLetter>> deadLetters(
-      String from, int max, List<DeadLetter> all) {
+  private CompletionStage<List<Blocked>> deadLetters(String from, int max, List<Blocked> all) {
     return this.<OutboxProtocol.DeadLetters>ask(
             it -> new ListDeadLetters(from, it), UnavailableException::new)
         .thenCompose(
             page -> {
-              page.keys().forEach(it -> all.add(it.deadLetter()));
+              all.addAll(page.keys());
               return page.next()
                   .filter(next -> all.size() < max)
                   .map(next -> deadLetters(next, max, all))
@@ -276,7 +277,7 @@ public final class Outbox {
             .thenApply(all -> all.stream().limit(Math.max(0, max)).map(this::entry).toList());
       }
 
-      private Entry entry(DeadLetter it) {
+      private Entry entry(Blocked it) {
         return new Entry(it.message().key(), it.message().payload(), it.reason(), it.attempts());
       }
 
@@ -324,9 +325,12 @@ public final class Outbox {
   }
 
   /** A message's first attempt is not stored, but its event is at least as old. */
-  private void checkAges(List<DeadLetter> letters) {
+  private void checkAges(List<Blocked> letters) {
     var retries = LateRetries.at(shared.system(), shared.node().wall().now());
-    letters.forEach(it -> retries.check("the message " + it.message().id(), it.message().at()));
+    letters.forEach(
+        it ->
+            retries.check(
+                "the message " + it.message().id(), it.message().at(), it.longKeysSince()));
   }
 
   private CompletionStage<Boolean> redrive(String key) {
@@ -339,7 +343,9 @@ public final class Outbox {
    * @return the number of dead letters redriven
    */
   public CompletionStage<Integer> retryAll() {
-    return deadLetters().thenAccept(this::checkAges).thenCompose(any -> redriveAll());
+    return deadLetters("", Integer.MAX_VALUE, new ArrayList<>())
+        .thenAccept(this::checkAges)
+        .thenCompose(any -> redriveAll());
   }
 
   private CompletionStage<Integer> redriveAll() {

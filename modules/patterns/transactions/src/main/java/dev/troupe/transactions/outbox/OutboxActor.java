@@ -35,6 +35,7 @@ import dev.troupe.transactions.outbox.OutboxState.Died;
 import dev.troupe.transactions.outbox.OutboxState.Event;
 import dev.troupe.transactions.outbox.OutboxState.Revived;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -89,6 +90,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   private final NodeContext node;
   private final OutboxSettings settings;
   private final String name;
+  private final Instant startedAt;
   private final MessageMapper mapper;
   private final TaggedEvents events;
   private final Sender sender;
@@ -147,6 +149,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     this.node = outbox.node();
     this.settings = outbox.settings();
     this.name = outbox.name();
+    this.startedAt = node.wall().now();
     this.mapper = outbox.mapper();
     this.failures = outbox.failures();
     this.events = events;
@@ -273,7 +276,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
       // Even an empty offset is stored, or a restart would skip the events since this start.
       case StartFound(var offset) when lacksStart(state) ->
           Effect()
-              .persist(new Advanced(offset, 0, List.of(), Optional.of(offset)))
+              .persist(dated(state, new Advanced(offset, 0, List.of(), Optional.of(offset))))
               .thenRun(this::recovered);
       case StartFound afterAReset -> Effect().none();
       case Tick.RESTART_READER ->
@@ -305,7 +308,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
       case RedriveAll(var replyTo) -> redriveAll(state, replyTo);
       case ResetOffset(var replyTo) ->
           Effect()
-              .persist(intake.tracker.reset(state))
+              .persist(dated(state, intake.tracker.reset(state)))
               .thenRun(sender.unsaved::clear)
               .thenRun(this::recovered)
               .thenReply(replyTo, now -> Done.getInstance());
@@ -474,7 +477,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
 
   /** Persists the progress atomically with further events. */
   private EffectBuilder<Event, OutboxState> save(OutboxState state, List<? extends Event> further) {
-    Advanced progress = intake.takeProgress();
+    Advanced progress = dated(state, intake.takeProgress());
     // Its first read is stored, so that a build that starts from now skips no pending message.
     boolean isFirstRead = state.isNew() && !progress.readTo().equals(state.readTo());
     if (further.isEmpty()
@@ -494,6 +497,10 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
               measure(now);
               pump(now);
             });
+  }
+
+  private Advanced dated(OutboxState state, Advanced progress) {
+    return progress.withLongKeysSince(state.longKeysSince().orElse(startedAt));
   }
 
   private void release(OutboxState state) {

@@ -8,6 +8,7 @@ import dev.troupe.transactions.outbox.OutboxState.DeadLetterQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToIntFunction;
@@ -46,7 +47,7 @@ final class OutboxProtocol {
     static DeadLetters of(
         OutboxState state, ToIntFunction<String> unstored, String from, boolean isRemote) {
       var queues = state.blockedQueues(from, isRemote ? REMOTE_PAGE + 1 : Integer.MAX_VALUE);
-      var keys = queues.stream().map(it -> blocked(it, unstored, isRemote)).toList();
+      var keys = queues.stream().map(it -> blocked(state, it, unstored, isRemote)).toList();
       return isRemote && keys.size() > REMOTE_PAGE
           ? new DeadLetters(
               keys.subList(0, REMOTE_PAGE),
@@ -55,18 +56,36 @@ final class OutboxProtocol {
     }
 
     private static Blocked blocked(
-        DeadLetterQueue queue, ToIntFunction<String> unstored, boolean isRemote) {
+        OutboxState state,
+        DeadLetterQueue queue,
+        ToIntFunction<String> unstored,
+        boolean isRemote) {
       var failure = queue.failure().orElseThrow();
       var first = queue.messages().getFirst();
       var message = isRemote ? first.withPayload(Texts.cut(first.payload(), 1_000)) : first;
       int behind = queue.messages().size() - 1 + unstored.applyAsInt(first.key());
       return new Blocked(
-          message.published(), failure.reason(), failure.attempts(), failure.at(), behind);
+          message.published(),
+          failure.reason(),
+          failure.attempts(),
+          failure.at(),
+          behind,
+          state.longKeysSince());
     }
   }
 
-  /** The components of a public dead letter. */
-  record Blocked(Message message, String reason, int attempts, Instant at, int behind) {
+  /** The components of a public dead letter, and {@link OutboxState#longKeysSince}. */
+  record Blocked(
+      Message message,
+      String reason,
+      int attempts,
+      Instant at,
+      int behind,
+      Optional<Instant> longKeysSince) {
+    Blocked {
+      longKeysSince = Objects.requireNonNullElse(longKeysSince, Optional.empty());
+    }
+
     Outbox.DeadLetter deadLetter() {
       return new Outbox.DeadLetter(message, reason, attempts, at, behind);
     }

@@ -39,21 +39,29 @@ final class OutboxState {
    * @param sent the messages acknowledged since the last such event, in order
    * @param readTo no message after this offset is settled; absent before version 3
    * @param upgradedAt present once, when a state from before version 3 is first recovered
+   * @param longKeysSince release 0.5 has sent no message from this date on. It ignores and omits
+   *     the field, so a rollback clears it
    */
   record Advanced(
       String offset,
       @JsonProperty("unneeded") long evictTo,
       List<Sent> sent,
       Optional<String> readTo,
-      @JsonInclude(Include.NON_ABSENT) Optional<Instant> upgradedAt)
+      @JsonInclude(Include.NON_ABSENT) Optional<Instant> upgradedAt,
+      @JsonInclude(Include.NON_ABSENT) Optional<Instant> longKeysSince)
       implements Event {
     Advanced {
       readTo = Objects.requireNonNullElse(readTo, Optional.empty());
+      longKeysSince = Objects.requireNonNullElse(longKeysSince, Optional.empty());
       upgradedAt = Objects.requireNonNullElse(upgradedAt, Optional.empty());
     }
 
     Advanced(String offset, long evictTo, List<Sent> sent, Optional<String> readTo) {
-      this(offset, evictTo, sent, readTo, Optional.empty());
+      this(offset, evictTo, sent, readTo, Optional.empty(), Optional.empty());
+    }
+
+    Advanced withLongKeysSince(Instant date) {
+      return new Advanced(offset, evictTo, sent, readTo, upgradedAt, Optional.of(date));
     }
   }
 
@@ -121,9 +129,11 @@ final class OutboxState {
       @JsonProperty("lanes") SortedMap<String, DeadLetterQueue> queues,
       List<Unmapped> unmapped,
       Optional<String> readTo,
-      @JsonInclude(Include.NON_ABSENT) Optional<Instant> upgradedAt)
+      @JsonInclude(Include.NON_ABSENT) Optional<Instant> upgradedAt,
+      @JsonInclude(Include.NON_ABSENT) Optional<Instant> longKeysSince)
       implements Wire {
     Snapshot {
+      longKeysSince = Objects.requireNonNullElse(longKeysSince, Optional.empty());
       upgradedAt = Objects.requireNonNullElse(upgradedAt, Optional.empty());
       unmapped = Objects.requireNonNullElse(unmapped, List.of());
       readTo = Objects.requireNonNullElse(readTo, Optional.empty());
@@ -156,6 +166,7 @@ final class OutboxState {
   private String offset = "";
   private Optional<String> readTo = Optional.of("");
   private Optional<Instant> upgradedAt = Optional.empty();
+  private Optional<Instant> longKeysSince = Optional.of(Instant.EPOCH);
   private long settlements;
   private long sent;
   private int storedMessages;
@@ -175,6 +186,7 @@ final class OutboxState {
         progress.sent().forEach(this::acknowledge);
         offset = progress.offset();
         readTo = progress.readTo();
+        longKeysSince = progress.longKeysSince();
         upgradedAt = upgradedAt.or(progress::upgradedAt);
         while (!settled.isEmpty()
             && settled.firstEntry().getValue().number() <= progress.evictTo()) {
@@ -251,6 +263,11 @@ final class OutboxState {
     return offset;
   }
 
+  /** See {@link Advanced#longKeysSince}. */
+  Optional<Instant> longKeysSince() {
+    return longKeysSince;
+  }
+
   /** See {@link Advanced#readTo}. */
   Optional<String> readTo() {
     return readTo;
@@ -263,7 +280,7 @@ final class OutboxState {
 
   /** Returns the event that records the time of the upgrade, and changes nothing else. */
   Advanced upgrade(Instant now) {
-    return new Advanced(offset, 0, List.of(), readTo, Optional.of(now));
+    return new Advanced(offset, 0, List.of(), readTo, Optional.of(now), longKeysSince);
   }
 
   /** Returns whether version 0.2 may have sent this message. */
@@ -364,7 +381,8 @@ final class OutboxState {
         copy(queues),
         List.copyOf(unmapped.values()),
         readTo,
-        upgradedAt);
+        upgradedAt,
+        longKeysSince);
   }
 
   static OutboxState restore(Snapshot snapshot) {
@@ -372,6 +390,7 @@ final class OutboxState {
     state.isNew = false;
     state.offset = snapshot.offset();
     state.readTo = snapshot.readTo();
+    state.longKeysSince = snapshot.longKeysSince();
     state.upgradedAt = snapshot.upgradedAt();
     state.settlements = snapshot.settlements();
     state.sent = snapshot.sent();

@@ -1,17 +1,24 @@
 package dev.troupe.transactions.saga;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.core.Wire;
-import dev.troupe.core.node.NodeId;
+import dev.troupe.core.actor.Actors;
+import dev.troupe.core.calendar.LateRetries;
 import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.transactions.placement.Partitions;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
@@ -34,8 +41,14 @@ public final class DefinitionCatalog {
    * The records of those versions that have one.
    *
    * @param isInUse always true. A node of version 0.5 ignores the records otherwise
+   * @param longKeysSince when the definition reached feature level 5; see {@link LateRetries}
    */
-  public record Found(boolean isInUse, List<Outline> recorded) implements Wire {
+  public record Found(boolean isInUse, List<Outline> recorded, Optional<Instant> longKeysSince)
+      implements Wire {
+    public Found {
+      longKeysSince = Objects.requireNonNullElse(longKeysSince, Optional.empty());
+    }
+
     public Optional<Outline> version(int number) {
       return recorded.stream().filter(it -> it.version() == number).findFirst();
     }
@@ -43,54 +56,88 @@ public final class DefinitionCatalog {
 
   record Forwarded(Consult query) implements Partitions.ForCatalog {}
 
-  /** The persisted event. */
-  record VersionRecorded(Outline outline) implements Wire {}
+  /** The persisted event. To add only the date, it repeats an outline. */
+  record VersionRecorded(
+      Outline outline, @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Instant> longKeysSince)
+      implements Wire {
+    VersionRecorded {
+      longKeysSince = Objects.requireNonNullElse(longKeysSince, Optional.empty());
+    }
+  }
+
+  private record State(NavigableMap<Integer, Outline> outlines, Optional<Instant> longKeysSince) {
+    State with(VersionRecorded event) {
+      var all = new TreeMap<>(outlines);
+      all.put(event.outline().version(), event.outline());
+      return new State(all, longKeysSince.or(event::longKeysSince));
+    }
+
+    Found find(List<Integer> versions) {
+      var found = versions.stream().filter(outlines::containsKey).map(outlines::get).toList();
+      return new Found(true, found, longKeysSince);
+    }
+  }
 
   private DefinitionCatalog() {}
 
-  static Behavior<Partitions.ForCatalog> create(NodeId owner) {
-    return Behaviors.setup(context -> new Actor(owner, context));
+  static Behavior<Partitions.ForCatalog> create(SagaHost host) {
+    return Actors.withTimers((context, timers) -> new Actor(host, context, timers));
   }
 
   private static final class Actor
-      extends PersistentActor<
-          Partitions.ForCatalog, VersionRecorded, NavigableMap<Integer, Outline>> {
+      extends PersistentActor<Partitions.ForCatalog, VersionRecorded, State> {
+    private static final Duration LEVEL_POLL = Duration.ofSeconds(10);
 
-    Actor(NodeId owner, ActorContext<Partitions.ForCatalog> context) {
-      super(PersistenceId.of("saga-versions", owner.name()), context, NO_SNAPSHOTS);
+    private final SagaHost host;
+    private final ActorSystem<?> system;
+    private final TimerScheduler<Partitions.ForCatalog> timers;
+
+    Actor(
+        SagaHost host,
+        ActorContext<Partitions.ForCatalog> context,
+        TimerScheduler<Partitions.ForCatalog> timers) {
+      super(PersistenceId.of("saga-versions", host.id().name()), context, NO_SNAPSHOTS);
+      this.host = host;
+      this.system = context.getSystem();
+      this.timers = timers;
     }
 
     @Override
-    public NavigableMap<Integer, Outline> emptyState() {
-      return new TreeMap<>();
+    public State emptyState() {
+      return new State(new TreeMap<>(), Optional.empty());
     }
 
     @Override
-    protected EventHandler<NavigableMap<Integer, Outline>, VersionRecorded> applyEvent() {
-      return (before, event) -> {
-        var after = new TreeMap<>(before);
-        after.put(event.outline().version(), event.outline());
-        return after;
-      };
+    protected EventHandler<State, VersionRecorded> applyEvent() {
+      return State::with;
     }
 
     @Override
-    public CommandHandler<Partitions.ForCatalog, VersionRecorded, NavigableMap<Integer, Outline>>
-        commandHandler() {
+    public CommandHandler<Partitions.ForCatalog, VersionRecorded, State> commandHandler() {
       return (state, message) -> consult(state, ((Forwarded) message).query());
     }
 
-    private Effect<VersionRecorded, NavigableMap<Integer, Outline>> consult(
-        NavigableMap<Integer, Outline> state, Consult query) {
-      var added = query.proposal().filter(it -> !state.containsKey(it.version()));
+    private Effect<VersionRecorded, State> consult(State state, Consult query) {
+      Optional<Instant> date = state.longKeysSince().isEmpty() ? dateOrPoll() : Optional.empty();
+      var event =
+          query
+              .proposal()
+              .filter(it -> !state.outlines().containsKey(it.version()))
+              .or(() -> date.flatMap(any -> state.outlines().values().stream().findFirst()))
+              .map(it -> new VersionRecorded(it, date));
       return Effect()
-          .persist(added.map(VersionRecorded::new).stream().toList())
-          .thenReply(
-              query.replyTo(),
-              all ->
-                  new Found(
-                      true,
-                      query.versions().stream().filter(all::containsKey).map(all::get).toList()));
+          .persist(event.stream().toList())
+          .thenReply(query.replyTo(), it -> it.find(query.versions()));
+    }
+
+    /** Below level 5, a rollback can still let version 0.5 run the steps. */
+    private Optional<Instant> dateOrPoll() {
+      if (host.partitions().hasLevel5()) {
+        return Optional.of(LateRetries.of(system, host).now().truncatedTo(ChronoUnit.SECONDS));
+      }
+      var poll = new Consult(List.of(), Optional.empty(), system.ignoreRef());
+      timers.startSingleTimer(new Forwarded(poll), LEVEL_POLL);
+      return Optional.empty();
     }
   }
 }

@@ -88,7 +88,7 @@ public record SpreadOrchestrator(SagaHost host, SagaSettings settings, Definitio
 
   @Override
   public Behavior<Partitions.ForCatalog> catalog() {
-    return DefinitionCatalog.create(host.id());
+    return DefinitionCatalog.create(host);
   }
 
   /** A shard has timers. */

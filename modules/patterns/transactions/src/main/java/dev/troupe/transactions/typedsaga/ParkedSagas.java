@@ -8,6 +8,8 @@ import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.runner.StageTracker;
 import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.saga.DefinitionCatalog.Consult;
+import dev.troupe.transactions.saga.DefinitionCatalog.Found;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.StepStatus;
@@ -58,7 +60,7 @@ record ParkedSagas(Placement placement, String name, String operator, boolean is
 
   @Override
   public CompletionStage<Boolean> retry(String key) {
-    return change(key, this::checkAge, this::resume);
+    return change(key, /* checksAge= */ !isConfirmed, this::resume);
   }
 
   @Override
@@ -66,31 +68,40 @@ record ParkedSagas(Placement placement, String name, String operator, boolean is
     return new ParkedSagas(placement, name, operator, true);
   }
 
-  void checkAge(Saga.Standing saga) {
-    if (!isConfirmed) {
-      var system = placement.system();
-      ResumedSteps.check(saga, LateRetries.of(system, Troupe.get(system).node()));
-    }
+  /** Fails if resuming this saga needs a confirmation. */
+  CompletionStage<?> checkAge(Saga.Standing saga) {
+    return call(actor -> ageCheck(actor).thenAccept(it -> it.accept(saga)));
+  }
+
+  private CompletionStage<Consumer<Saga.Standing>> ageCheck(Resender actor) {
+    var system = placement.system();
+    var retries = LateRetries.of(system, Troupe.get(system).node());
+    return actor
+        .<Found>ask(
+            it -> new Consult(List.of(), Optional.empty(), it), Resender.TIMEOUT, this::noReply)
+        .thenApply(found -> saga -> ResumedSteps.check(saga, retries, found.longKeysSince()));
   }
 
   /** Fails if {@link #retryAll} needs a confirmation. */
   CompletionStage<?> checkAges() {
     return isConfirmed
         ? CompletableFuture.completedStage(List.of())
-        : call(
-            actor ->
-                forEach(
-                    actor,
-                    Integer.MAX_VALUE,
-                    saga ->
-                        Sagas.find(actor, saga.id())
-                            .thenApply(
-                                found -> {
-                                  found
-                                      .filter(it -> !StopNotes.isStopped(it.status(), it.note()))
-                                      .ifPresent(this::checkAge);
-                                  return Optional.empty();
-                                })));
+        : call(actor -> ageCheck(actor).thenCompose(check -> checkEach(actor, check)));
+  }
+
+  private CompletionStage<List<Object>> checkEach(Resender actor, Consumer<Saga.Standing> check) {
+    return forEach(
+        actor,
+        Integer.MAX_VALUE,
+        saga ->
+            Sagas.find(actor, saga.id())
+                .thenApply(
+                    found -> {
+                      found
+                          .filter(it -> !StopNotes.isStopped(it.status(), it.note()))
+                          .ifPresent(check);
+                      return Optional.empty();
+                    }));
   }
 
   private Saga.Command resume(RequestKey id, ActorRef<Saga.OperatorReply> replyTo) {
@@ -124,7 +135,9 @@ record ParkedSagas(Placement placement, String name, String operator, boolean is
   @Override
   public CompletionStage<Boolean> drop(String key) {
     return change(
-        key, any -> {}, (id, replyTo) -> new Saga.Abandon(id, operator, "dropped", replyTo));
+        key,
+        /* checksAge= */ false,
+        (id, replyTo) -> new Saga.Abandon(id, operator, "dropped", replyTo));
   }
 
   /** A parked saga has effects that only an operator can repair. */
@@ -136,13 +149,17 @@ record ParkedSagas(Placement placement, String name, String operator, boolean is
   /** The commands are not idempotent, so each is sent once, after the orchestrator has replied. */
   private CompletionStage<Boolean> change(
       String key,
-      Consumer<Saga.Standing> check,
+      boolean checksAge,
       BiFunction<RequestKey, ActorRef<Saga.OperatorReply>, Saga.Command> command) {
     return call(
         actor -> {
           var id = Sagas.checkedId(name + ":", key);
           return Sagas.find(actor, id)
-              .thenAccept(found -> found.ifPresent(check))
+              .thenCompose(
+                  found ->
+                      checksAge
+                          ? ageCheck(actor).thenAccept(found::ifPresent)
+                          : CompletableFuture.completedStage(null))
               .thenCompose(
                   any ->
                       actor.<Saga.OperatorReply>askOnce(it -> command.apply(id, it), this::unknown))
@@ -174,8 +191,7 @@ record ParkedSagas(Placement placement, String name, String operator, boolean is
         .<Saga.Page>ask(
             it -> new Saga.ListSagas(Optional.of(SagaStatus.PARKED), after, max, it),
             Resender.TIMEOUT,
-            () ->
-                new UnavailableException("The orchestrator of '%s' did not reply".formatted(name)))
+            this::noReply)
         .thenCompose(
             page -> {
               CompletionStage<List<R>> all = CompletableFuture.completedStage(results);
@@ -200,6 +216,10 @@ record ParkedSagas(Placement placement, String name, String operator, boolean is
 
   private <R> CompletionStage<R> call(Function<Resender, CompletionStage<R>> requests) {
     return StageTracker.track(() -> Resender.call(placement, "saga-" + name, requests));
+  }
+
+  private UnavailableException noReply() {
+    return new UnavailableException("The orchestrator of '%s' did not reply".formatted(name));
   }
 
   private OutcomeUnknownException unknown() {

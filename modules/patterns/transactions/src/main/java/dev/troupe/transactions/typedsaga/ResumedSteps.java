@@ -9,6 +9,7 @@ import dev.troupe.transactions.saga.StepStatus;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -21,7 +22,7 @@ final class ResumedSteps {
 
   private ResumedSteps() {}
 
-  static void check(Saga.Standing saga, LateRetries retries) {
+  static void check(Saga.Standing saga, LateRetries retries, Optional<Instant> longKeysSince) {
     if (saga.status() != SagaStatus.PARKED) {
       return;
     }
@@ -42,7 +43,8 @@ final class ResumedSteps {
                     isBackward ? "compensation of" : "step",
                     LocalStep.label(step.name()),
                     saga.id().client()),
-            began(saga, step, earlier));
+            began(saga, step, earlier),
+            longKeysSince);
       }
     }
   }

@@ -85,9 +85,9 @@ public final class SagaOperator {
     return new ParkedSagas(placement, name, "", false).checkAges();
   }
 
-  /** Throws {@link RejectedException} if resuming this saga needs a confirmation. */
-  public void checkAge(Saga.Standing saga) {
-    new ParkedSagas(placement, name, "", false).checkAge(saga);
+  /** Fails with {@link RejectedException} if resuming this saga needs a confirmation. */
+  public CompletionStage<?> checkAge(Saga.Standing saga) {
+    return new ParkedSagas(placement, name, "", false).checkAge(saga);
   }
 
   /** Returns what would work now; empty if the saga's shard may run version 0.5. */

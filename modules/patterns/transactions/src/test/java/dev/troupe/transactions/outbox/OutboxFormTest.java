@@ -33,10 +33,26 @@ class OutboxFormTest {
             new Followed(List.of(new QueuedMessage("order|17", 3, "{}", at, 1))),
             new Advanced("12", 7, sent, readTo),
             new Snapshot(
-                "12", 9, 8, List.of(), new TreeMap<>(), List.of(), readTo, Optional.empty()),
-            new Advanced("12", 7, sent, readTo, Optional.of(at)),
+                "12",
+                9,
+                8,
+                List.of(),
+                new TreeMap<>(),
+                List.of(),
+                readTo,
+                Optional.empty(),
+                Optional.empty()),
+            new Advanced("12", 7, sent, readTo, Optional.of(at), Optional.empty()),
             new Snapshot(
-                "12", 9, 8, List.of(), new TreeMap<>(), List.of(), readTo, Optional.of(at)));
+                "12",
+                9,
+                8,
+                List.of(),
+                new TreeMap<>(),
+                List.of(),
+                readTo,
+                Optional.of(at),
+                Optional.empty()));
     assertThat(StoredForms.read(getClass(), "version-3.txt", expected)).isEqualTo(expected);
   }
 
@@ -57,6 +73,7 @@ class OutboxFormTest {
                 List.of(),
                 new TreeMap<>(),
                 List.of(unmapped),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty()),
             new Topic.Last(
@@ -89,6 +106,7 @@ class OutboxFormTest {
                         new DeadLetterQueue(List.of(message), Optional.empty()))),
                 List.of(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty()),
             new Topic.Last(new TreeMap<>(Map.of("order|17", 3L)), new TreeMap<>()));
     assertThat(StoredForms.read(getClass(), "version-1.txt", expected)).isEqualTo(expected);
@@ -99,7 +117,16 @@ class OutboxFormTest {
   void snapshotsWithLongAndSimilarKeysReadBack() {
     var queues = DifficultKeys.to(new DeadLetterQueue(List.of(), Optional.empty()));
     DifficultKeys.assertReadBack(
-        new Snapshot("12", 9, 8, List.of(), queues, List.of(), Optional.empty(), Optional.empty()),
+        new Snapshot(
+            "12",
+            9,
+            8,
+            List.of(),
+            queues,
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()),
         new Topic.Last(DifficultKeys.to(3L), DifficultKeys.to(Instant.EPOCH)));
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.transactions.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.transactions.outbox.Books.Entry;
 import dev.troupe.transactions.outbox.Outbox.DeadLetter;
 import dev.troupe.transactions.outbox.OutboxState.Advanced;
@@ -131,6 +132,30 @@ class OutboxOffsetTest {
         .call(
             "forge",
             system -> system.systemActorOf(new Forger(), "forger", Props.empty()).tell(event));
+  }
+
+  @Test
+  void onlyAMessageThatAnEarlierReleaseMayHaveSentNeedsAConfirmationAfter48Hours() {
+    try (var books = new Books(5, "", event -> {})) {
+      books.sink =
+          topic ->
+              (message, deadline) -> CompletableFuture.completedStage(new Receipt.Refused("no"));
+      books.fill("ada", 1);
+      storeOffsetOfFirstRelease(books, "");
+      restart(books);
+      for (int entries = 1; entries <= 12; entries++) { // enough for a snapshot
+        books.fill("bob", entries);
+        books.sim.runFor(Duration.ofSeconds(1));
+      }
+      books.sim.nodes().forEach(SimulatedNode::crash);
+      books.sim.runFor(Duration.ofHours(64)).nodes().forEach(SimulatedNode::restart);
+      books.sim.runFor(Duration.ofSeconds(5));
+
+      String one = books.await(() -> books.outbox.retry("book|ada").handle((it, e) -> "" + e));
+      String all = books.await(() -> books.outbox.retryAll().handle((it, e) -> "" + e));
+      assertThat(List.of(one, all)).allMatch(it -> it.contains("keys last 48 hours"));
+      assertThat(books.await(() -> books.outbox.retry("book|bob"))).isTrue();
+    }
   }
 
   @Test

@@ -260,12 +260,11 @@ public final class SagaEndpoints {
 
   private CompletionStage<?> checkAge(RequestKey id) {
     return get(id)
-        .thenAccept(
-            reply -> {
-              if (reply instanceof Standing saga) {
-                sagas.operator(id).ifPresent(it -> it.checkAge(saga));
-              }
-            });
+        .thenCompose(
+            reply ->
+                reply instanceof Standing saga
+                    ? sagas.operator(id).orElseThrow().checkAge(saga).thenApply(any -> id)
+                    : completedStage(id));
   }
 
   private CompletionStage<Response> resumeAll(RequestParams params) {

@@ -14,8 +14,10 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.starter.jobs.KeyedCalls.Pay;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.typedsaga.SagaFlow;
+import dev.troupe.transactions.typedsaga.Sagas;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -135,6 +137,50 @@ class LateRetryTest {
       assertThatThrownBy(() -> app.await(it -> Mailer.mails(it).deadLetterQueue().retryAll()))
           .hasMessageContaining("keys last 48 hours");
     }
+  }
+
+  @Test
+  void onlyASagaFromBeforeTheUpgradeNeedsAConfirmationAfter48Hours() {
+    try (var app = new Mailer(1, 1, "troupe.replicated-log.max-feature-level = 4")) {
+      app.await(it -> refusedOrders(it).start("old", 1));
+      app.sim.runFor(ofSeconds(10));
+      app.restartAfter(ofHours(1), "troupe.replicated-log.max-feature-level = 5");
+      var sagas = app.await(it -> completedStage(refusedOrders(it)));
+      app.sim.runFor(ofSeconds(20));
+      app.await(any -> sagas.start("new", 1));
+      assertThat(app.<Boolean>await(any -> sagas.deadLetterQueue().retry("old"))).isTrue();
+      app.sim.runFor(ofSeconds(10));
+      app.restartAfter(ofHours(64), "");
+      var parked = app.await(it -> completedStage(refusedOrders(it).deadLetterQueue()));
+
+      assertThatThrownBy(() -> app.await(any -> parked.retry("old")))
+          .hasMessageContaining("keys last 48 hours");
+      assertThatThrownBy(() -> app.await(any -> parked.retryAll()))
+          .hasMessageContaining("order:old");
+      assertThat(app.<Boolean>await(any -> parked.retry("new"))).isTrue();
+      assertThat(app.<Boolean>await(any -> parked.confirmed().retry("old"))).isTrue();
+    }
+  }
+
+  @Test
+  void firstSagaOfANewClusterNeedsNoConfirmationAfter48Hours() {
+    try (var app = new Mailer(1, 3, "")) {
+      DeadLetters parked = start(app, refusedOrder());
+      app.sim.runFor(ofSeconds(10)).skip(ofDays(3));
+
+      assertThat(app.<Integer>await(any -> parked.retryAll())).isOne();
+    }
+  }
+
+  private static Sagas<Integer> refusedOrders(ActorSystem<?> system) {
+    return Transactions.get(system).sagas(refusedOrder());
+  }
+
+  private static SagaFlow<Integer> refusedOrder() {
+    var flow = new SagaFlow<>("order", 1, Integer.class);
+    flow.step("accept", it -> {}).asPivot();
+    flow.run("settle", it -> failedStage(new RejectedException("the partner refuses")));
+    return flow;
   }
 
   private static void retryAfter10And20Days(Mailer app, KeyedCalls calls, DeadLetters dead) {
