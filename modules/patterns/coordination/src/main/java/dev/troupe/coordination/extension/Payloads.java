@@ -59,7 +59,6 @@ record Payloads<T>(JsonValues<T> json) {
    * versions, except for a wider integer, and an object needs a field in common.
    */
   boolean isOfAnotherType(String text) {
-
     JsonNode value;
     try {
       value = json.codec().mapper().readTree(text);
