@@ -225,6 +225,9 @@ final class Mismatch {
   private boolean wouldReset(
       Fields.Field absent, JsonNode amounts, JsonNode seen, boolean hasDefaults) {
     JsonNode supplied = (hasDefaults ? codec.initialFields() : seen).path(absent.name());
+    if (supplied.toString().equals(amounts.toString())) {
+      return false; // Even a renaming would change nothing.
+    }
     return (absent.type().isPrimitive() && !absent.type().hasRawClass(boolean.class))
         || hasNumber(supplied)
         || supplied.getNodeType() == amounts.getNodeType();

@@ -73,6 +73,13 @@ class InitialValuesTest {
   }
 
   @Test
+  void revertedNumberThatEqualsTheNewDefaultStopsNothing() {
+    assertThat(read("{\"sold\":5,\"bonus\":0}\t", new Counted(0, 0))).isEqualTo(new Counted(5, 0));
+    assertThatThrownBy(() -> read("{\"sold\":5,\"bonus\":0}\t", new Counted(0, 9)))
+        .hasMessageContaining("'bonus'");
+  }
+
+  @Test
   void renamedMapOfAmountsDoesNotStartEmpty() {
     var empty = new Bank(Map.of());
 
