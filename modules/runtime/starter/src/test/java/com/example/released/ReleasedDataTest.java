@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.example.released.Order.Line;
 import dev.troupe.clusterjournal.JournalAdmin;
 import dev.troupe.coordination.jobs.Job;
+import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.journal.rows.Rows;
 import dev.troupe.transactions.saga.Saga;
@@ -32,6 +33,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -71,7 +73,7 @@ class ReleasedDataTest {
         .allMatch(it -> it.orElseThrow().status() == SagaStatus.RUNNING);
 
     node.each(Order.at(WAITING), it -> shop.orders.signal(it.id(), Shop.APPROVAL, true));
-    retryDeadLetters();
+    retryDeadLetters(it -> it);
     startWorker("delayed");
     runJobs("ready", "dead", "claimed");
     Order.at(SHIPPED, PARKED, WAITING, INSURING, CHARGING).forEach(this::assertShipped);
@@ -99,7 +101,8 @@ class ReleasedDataTest {
     shop = node.startShop();
 
     Order.at(WAITING, UNANSWERED, REMINDING).forEach(this::assertTimedOut);
-    retryDeadLetters();
+    assertThatThrownBy(() -> retryDeadLetters(it -> it)).hasMessageContaining("--confirm");
+    retryDeadLetters(DeadLetters::confirmed);
     runJobs("ready", "dead", "claimed", "delayed");
 
     Order.at(PARKED, INSURING, CHARGING).forEach(this::assertShipped);
@@ -198,11 +201,11 @@ class ReleasedDataTest {
         .contains(new Shop.Mail(7));
   }
 
-  private void retryDeadLetters() {
+  private void retryDeadLetters(UnaryOperator<DeadLetters> how) {
     assertThat(
             node.each(
                 List.of(shop.orders.deadLetterQueue(), shop.queue("dead").deadLetterQueue()),
-                it -> it.retryAll()))
+                it -> how.apply(it).retryAll()))
         .containsExactly(Order.at(PARKED).size(), NUMBERS.size());
   }
 
