@@ -125,6 +125,11 @@ public final class Admission {
     return overload.open();
   }
 
+  /** Returns whether new requests with this timeout are being rejected just now. */
+  public synchronized boolean isShedding(Duration timeout) {
+    return overload.isShedding(TimeUnit.NANOSECONDS.convert(timeout), clock.nanos());
+  }
+
   private UnavailableException count(String message) {
     if (unreported.getAndIncrement() == 0) {
       Callbacks.call(

@@ -16,6 +16,7 @@ final class Overload {
   private final int minOpen;
   private long periodStart;
   private long lastActive;
+  private long sheddingUntil = Long.MIN_VALUE;
   private int arrived;
   private int answered;
   private double answersPerNano;
@@ -56,6 +57,7 @@ final class Overload {
     // A full queue would also reject the requests of those who share it.
     double capacity = Math.min(fullAt / 2.0, answersPerNano * Math.min(MAX_WAIT, timeout / 3));
     if (timeout <= shedUpTo && open >= Math.max(minOpen, capacity)) {
+      sheddingUntil = now + QUIET;
       return false;
     }
     open++;
@@ -74,6 +76,11 @@ final class Overload {
       lastActive = now; // A queue that has expired in a stall is not quiet.
     }
     open--;
+  }
+
+  /** Returns whether new requests with this timeout are being rejected just now. */
+  boolean isShedding(long timeout, long now) {
+    return timeout <= shedUpTo && now < sheddingUntil;
   }
 
   int open() {

@@ -14,6 +14,7 @@ import java.util.SequencedSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -33,6 +34,7 @@ public final class SendWindow {
   private final ActorSystem<?> system;
   private final MonotonicClock clock;
   private final Supplier<UnavailableException> tooLate;
+  private final Predicate<Duration> isShedding;
   private final int minSize;
   private final SequencedSet<Request<?>> waiting = new LinkedHashSet<>();
   private final RoundTrip roundTrip = new RoundTrip();
@@ -42,6 +44,16 @@ public final class SendWindow {
   private boolean isSending;
 
   public SendWindow(ActorSystem<?> system, int minSize, Supplier<UnavailableException> tooLate) {
+    this(system, minSize, tooLate, timeout -> false);
+  }
+
+  /** For requests whose callers await more than the reply; see {@link Admission#isShedding}. */
+  public SendWindow(
+      ActorSystem<?> system,
+      int minSize,
+      Supplier<UnavailableException> tooLate,
+      Predicate<Duration> isShedding) {
+    this.isShedding = isShedding;
     this.system = system;
     this.clock = Troupe.get(system).node().monotonic();
     this.tooLate = tooLate;
@@ -139,6 +151,9 @@ public final class SendWindow {
    */
   private boolean isFirstTooLate() {
     Request<?> first = waiting.getFirst();
+    if (first.timeLeft() < first.timeout.toNanos() / 3 * 2 && isShedding.test(first.timeout)) {
+      return true; // It would take the place of a new request, which has better chances.
+    }
     long latency = roundTrip.nanos();
     boolean canSendAll = first.timeLeft() > 2 * latency + latency * waiting.size() / size;
     long margin = Math.min(first.timeout.toNanos() / 2, ROUND_TRIPS * latency);

@@ -31,8 +31,10 @@ final class ShardQueues {
   private static final PerSystem<Map<String, ShardQueues>> BY_DEFINITION =
       new PerSystem<>(system -> new ConcurrentSkipListMap<>());
 
-  /** For all shards together. */
-  private static final int MIN_IN_FLIGHT = 64;
+  private static final int MIN_RUNS_IN_FLIGHT = 64;
+
+  /** For all shards together. It is half as many, because a queued run needs a second request. */
+  private static final int MIN_QUEUED_IN_FLIGHT = MIN_RUNS_IN_FLIGHT / 2;
 
   private static final int MAX_READS = 10_000;
 
@@ -59,7 +61,9 @@ final class ShardQueues {
     this.configuredShards = Math.max(1, system.settings().config().getInt("troupe.saga.shards"));
     this.runs =
         newLane(
-            MIN_IN_FLIGHT, open -> false, Resends.ofHeld("saga-" + definition + "/run", system));
+            MIN_RUNS_IN_FLIGHT,
+            open -> false,
+            Resends.ofHeld("saga-" + definition + "/run", system));
   }
 
   static ShardQueues of(String definition, Placement placement) {
@@ -159,7 +163,9 @@ final class ShardQueues {
         SagaOrchestrator.shard(id, shards) + "/" + shards + "/" + kind,
         any ->
             newLane(
-                Math.max(4, MIN_IN_FLIGHT / shards), isFull, Resends.ofPrompt(placement.system())));
+                Math.max(2, MIN_QUEUED_IN_FLIGHT / shards),
+                isFull,
+                Resends.ofPrompt(placement.system())));
   }
 
   private Lane newLane(int minInFlight, IntPredicate isFull, Resends resends) {
@@ -169,7 +175,8 @@ final class ShardQueues {
         new SendWindow(
             placement.system(),
             minInFlight,
-            () -> admission.reject("its shard has not answered the earlier ones in time"));
+            () -> admission.reject("its shard has not answered the earlier ones in time"),
+            admission::isShedding);
     return new Lane(admission, window, resends);
   }
 }
