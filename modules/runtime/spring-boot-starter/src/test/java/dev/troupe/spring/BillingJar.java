@@ -37,7 +37,9 @@ record BillingJar(Path folder) {
         libraries -> {
           for (int i = 0; i < classPath.length; i++) {
             Path entry = Path.of(classPath[i]);
-            if (!classPath[i].isEmpty() && !entry.endsWith("test-classes")) {
+            // This application shows that the starter works without Spring's transactions.
+            boolean isOmitted = entry.getFileName().toString().matches("spring-(tx|jdbc)-.*");
+            if (!isOmitted && !classPath[i].isEmpty() && !entry.endsWith("test-classes")) {
               Path file =
                   Files.isDirectory(entry) ? pack(entry, "", folder.resolve(i + ".jar")) : entry;
               libraries.library(new Library(file.toFile(), LibraryScope.COMPILE));

@@ -24,6 +24,7 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.runner.DroppedStageCheck;
+import dev.troupe.core.runner.TransactionCheck;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.text.Texts;
 import java.time.Duration;
@@ -140,6 +141,7 @@ public final class JobQueue<T> {
    * CoordinationService}.
    */
   public CompletionStage<Long> enqueue(T payload) {
+    checkTransaction();
     return service.enqueues.run(
         call ->
             traced(request(payload), it -> service.openEnqueues.track(service.ask(it, call)))
@@ -153,6 +155,7 @@ public final class JobQueue<T> {
    * have filled differs. Each queue has its own keys.
    */
   public CompletionStage<Long> enqueue(String key, T payload) {
+    checkTransaction();
     return service.enqueues.run(
         call ->
             enqueueOnce(key, payload, call)
@@ -224,6 +227,10 @@ public final class JobQueue<T> {
     return service.workers.start(
         new Ticker(service, name, id, schedule, payload.andThen(this::request), overlaps)
             .behavior());
+  }
+
+  private void checkTransaction() {
+    TransactionCheck.of(service.protocol().system()).check("JobQueue.enqueue", name);
   }
 
   private CompletionStage<Object> enqueueOnce(String key, T payload, Future<?> call) {

@@ -30,6 +30,9 @@ public record SqlInbox(String consumer) {
    * Records a message in the current transaction. It waits up to a minute for another transaction
    * that has recorded the same id.
    *
+   * <p>Roll the transaction back on any exception. The Spring Boot starter does that for a
+   * {@code @Transactional} method.
+   *
    * @param id such as {@code Message.uniqueId()} or an {@code Idempotency-Key} header
    * @return false for a duplicate: skip its effects, and acknowledge it
    * @throws IllegalStateException if the connection auto-commits
@@ -39,6 +42,14 @@ public record SqlInbox(String consumer) {
       throw new IllegalStateException(
           "The connection auto-commits, so a crash would lose the message. Call setAutoCommit(false) first");
     }
+    boolean isNew = insert(connection, id);
+    if (isNew) {
+      InboxListener.added(consumer, id);
+    }
+    return isNew;
+  }
+
+  private boolean insert(Connection connection, String id) throws SQLException {
     String insert = "INSERT INTO troupe_inbox (consumer, id) VALUES (?, ?)";
     // On PostgreSQL, a failed statement would abort the caller's transaction.
     String onConflict = Sql.isPostgres(connection) ? " ON CONFLICT DO NOTHING" : "";

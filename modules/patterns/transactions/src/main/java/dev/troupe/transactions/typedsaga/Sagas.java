@@ -10,6 +10,7 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.runner.StageTracker;
+import dev.troupe.core.runner.TransactionCheck;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.placement.Placement;
@@ -38,6 +39,8 @@ import org.apiguardian.api.API;
  * so every method is safe to retry with the same key and data; a signal to a repeated wait also
  * needs an {@linkplain Signal.Identified id}. Cancelling a stage withdraws a request that has not
  * been sent, but stops no saga. Thread-safe.
+ *
+ * <p>No method joins a database transaction: see {@code troupe.calls.in-transaction}.
  */
 @API(status = API.Status.STABLE)
 public final class Sagas<T> {
@@ -74,6 +77,10 @@ public final class Sagas<T> {
     this.repairs = repairs;
   }
 
+  private void checkTransaction(String method) {
+    TransactionCheck.of(placement.system()).check(method, name);
+  }
+
   private <R> CompletionStage<R> call(Function<Resender, CompletionStage<R>> requests) {
     return StageTracker.track(() -> Resender.call(placement, "saga-" + name, requests));
   }
@@ -86,6 +93,7 @@ public final class Sagas<T> {
    *     miss the timeout only because of a backlog is not started
    */
   public CompletionStage<Saga.Standing> run(String key, T data, Duration timeout) {
+    checkTransaction("Sagas.run");
     // A step that drops this stage awaits only the start, which therefore needs its own reply.
     boolean needsOutcome = StageTracker.currentItem().isEmpty();
     boolean awaits = needsOutcome && starts.mayAwait();
@@ -119,6 +127,7 @@ public final class Sagas<T> {
    *     {@link OutcomeUnknownException} after a minute
    */
   public CompletionStage<Done> start(String key, T data) {
+    checkTransaction("Sagas.start");
     return call(it -> start(it, key, data, Optional.empty()).thenApply(reply -> Done.done()));
   }
 
@@ -145,6 +154,7 @@ public final class Sagas<T> {
 
   private <V> CompletionStage<Signal.Delivery> startAndSend(
       String key, T data, Signal<V> signal, V value, Optional<Signal.Identified> id) {
+    checkTransaction("Sagas.startWithSignal");
     return call(
         actor -> {
           var sender = sender(actor, key, signal, value, id);
@@ -250,6 +260,7 @@ public final class Sagas<T> {
 
   private <V> CompletionStage<Signal.Delivery> send(
       String key, Signal<V> signal, V value, Optional<Signal.Identified> id) {
+    checkTransaction("Sagas.signal");
     return callUntrackedInOwnStep(
         key,
         actor -> {
