@@ -32,7 +32,6 @@ final class CallEnvironment {
 
   private CallEnvironment(ActorSystem<?> system) {
     var keys = new Keys(system.settings().config());
-    String kind = keys.choice("troupe.calls.threads", "auto", "virtual", "platform");
     this.system = system;
     this.threads =
         system
@@ -40,7 +39,7 @@ final class CallEnvironment {
             .setup()
             .get(CallThreads.Replacement.class)
             .map(it -> it.threads)
-            .orElseGet(() -> new LiveThreads(kind, system.dynamicAccess().classLoader()));
+            .orElseGet(() -> new LiveThreads(system.dynamicAccess().classLoader()));
     this.clock = ClockSetup.clock(system);
     this.monitoring = Monitoring.get(system);
     this.gauges = new Gauges(monitoring);

@@ -1,26 +1,33 @@
 package dev.troupe.core.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What only the JVM's own threads can show. */
 class RunnerThreadsTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
-  private static final int MORE_THAN_CARRIERS = Runtime.getRuntime().availableProcessors() + 2;
 
   private final ActorTestKit kit = ActorTestKit.create();
   private final Runner runner = new Runner(kit.system(), "job", "test", CallLimit.NONE);
-  private final CountDownLatch allStarted = new CountDownLatch(MORE_THAN_CARRIERS);
 
   @AfterEach
   void stop() {
@@ -29,13 +36,6 @@ class RunnerThreadsTest {
 
   private Call<Boolean> call(int item, Callable<Boolean> code) {
     return runner.call(new Attempt("" + item, "run", 1, TIMEOUT), code);
-  }
-
-  private void assertAllSucceed(Callable<Boolean> code) {
-    for (var call :
-        IntStream.range(0, MORE_THAN_CARRIERS).mapToObj(it -> call(it, code)).toList()) {
-      assertThat(call.result()).succeedsWithin(TIMEOUT).isEqualTo(true);
-    }
   }
 
   @Test
@@ -51,38 +51,39 @@ class RunnerThreadsTest {
     assertThat(refund.result()).succeedsWithin(TIMEOUT);
   }
 
-  @Test
-  void threadsAreVirtualUnlessTheJdkPinsThem() {
-    assertAllSucceed(
-        () -> Thread.currentThread().isVirtual() == (Runtime.version().feature() >= 24));
-  }
+  /** On a virtual thread, the interrupt would close the socket while the server goes on working. */
+  @ParameterizedTest
+  @ValueSource(strings = {"auto", "virtual", "platform"})
+  void interruptedCallStillAwaitsTheReplyOfItsServer(String threads) throws IOException {
+    var node = ActorTestKit.create(ConfigFactory.parseString("troupe.calls.threads = " + threads));
+    try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        var client = new Socket(server.getInetAddress(), server.getLocalPort());
+        var session = server.accept()) {
+      client.setSoTimeout(50);
+      var queries = new Runner(node.system(), "job", "query", CallLimit.strict(1));
+      var call =
+          queries.call(
+              new Attempt("1", "run", 1, Duration.ofMillis(1)),
+              () -> {
+                while (!Thread.currentThread().isInterrupted()) {
+                  LockSupport.park();
+                }
+                assertThatThrownBy(client.getInputStream()::read)
+                    .isInstanceOf(SocketTimeoutException.class);
+                client.setSoTimeout(0);
+                session.getOutputStream().write(42);
+                return client.getInputStream().read();
+              });
 
-  @Test
-  void callsThatBlockInSynchronizedMethodsDoNotStopOthers() {
-    class Client {
-      synchronized boolean send() throws InterruptedException {
-        allStarted.countDown();
-        return allStarted.await(30, TimeUnit.SECONDS);
-      }
+      assertThat(call.result()).succeedsWithin(TIMEOUT).isEqualTo(42);
+    } finally {
+      node.shutdownTestKit();
     }
-    assertAllSucceed(() -> new Client().send());
-  }
-
-  @Test
-  void callsThatComputeDoNotStopOthers() {
-    assertAllSucceed(
-        () -> {
-          allStarted.countDown();
-          while (allStarted.getCount() > 0 && !Thread.currentThread().isInterrupted()) {
-            Thread.onSpinWait();
-          }
-          return allStarted.getCount() == 0;
-        });
   }
 
   @Test
   void terminationInterruptsOpenCallsAndWithdrawsWaitingOnes() {
-    var open = call(1, () -> allStarted.await(1, TimeUnit.HOURS));
+    var open = call(1, () -> new CountDownLatch(1).await(1, TimeUnit.HOURS));
     var waiting = call(1, () -> true);
     kit.shutdownTestKit();
     assertThat(open.result())
