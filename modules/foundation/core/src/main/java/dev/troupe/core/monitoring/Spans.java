@@ -2,7 +2,8 @@ package dev.troupe.core.monitoring;
 
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.apiguardian.api.API;
 
 /** Distributed tracing, without a dependency on its library. {@link TroupeTracing} installs it. */
@@ -16,8 +17,9 @@ public interface Spans {
         }
 
         @Override
-        public <T> CompletionStage<T> around(Subject call, Supplier<CompletionStage<T>> code) {
-          return code.get();
+        public <T> CompletionStage<T> around(
+            Subject call, Function<Executor, CompletionStage<T>> code) {
+          return code.apply(Runnable::run);
         }
       };
 
@@ -30,13 +32,13 @@ public interface Spans {
   record Subject(
       String kind, String name, String item, String step, int attempt, Optional<String> trace) {}
 
-  /** Returns the context of this thread's span, as text to store. */
+  /** Returns this thread's span and baggage, as a {@link StoredContext}. */
   Optional<String> current();
 
   /**
    * Runs code in a span, which ends with its stage.
    *
-   * @param code must not throw
+   * @param code must not throw. It gets an executor that runs a task at once in the span's context
    */
-  <T> CompletionStage<T> around(Subject call, Supplier<CompletionStage<T>> code);
+  <T> CompletionStage<T> around(Subject call, Function<Executor, CompletionStage<T>> code);
 }

@@ -7,14 +7,16 @@ import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
-import io.opentelemetry.context.Scope;
 import io.opentelemetry.context.propagation.TextMapGetter;
+import io.opentelemetry.context.propagation.TextMapPropagator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -22,46 +24,44 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes each attempt of a saga's step or of a job an OpenTelemetry span. The trace context of the
  * code that starts the saga or enqueues the job is stored with it, so its attempts belong to that
- * trace on any node and after any restart. This is the only class that needs {@code
- * opentelemetry-api}, which is an optional dependency.
+ * trace on any node and after any restart. So is what the application's propagators add, such as
+ * baggage, up to 1,024 bytes in all. This is the only class that needs {@code opentelemetry-api},
+ * which is an optional dependency.
  */
 @API(status = API.Status.STABLE)
 public final class TroupeTracing {
-  private static final String PARENT = "traceparent";
-  private static final String STATE = "tracestate";
-
-  /** The state comes from the client's header, and would be stored with every saga. */
-  private static final int MAX_STATE_LENGTH = 128;
-
   private static final List<String> TRACED_KINDS = List.of("saga", "service", "job");
 
   private TroupeTracing() {}
 
   /** Call it on every node, before the node starts its sagas and workers. */
   public static void install(ActorSystem<?> system, OpenTelemetry telemetry) {
-    Monitoring.get(system).use(new OpenTelemetrySpans(telemetry.getTracer("dev.troupe")));
+    // The W3C context is always stored, so that nodes with other propagators continue the trace.
+    var propagator =
+        TextMapPropagator.composite(
+            telemetry.getPropagators().getTextMapPropagator(),
+            W3CTraceContextPropagator.getInstance());
+    Monitoring.get(system)
+        .use(new OpenTelemetrySpans(telemetry.getTracer("dev.troupe"), propagator));
   }
 
-  private record OpenTelemetrySpans(Tracer tracer) implements Spans {
+  private record OpenTelemetrySpans(Tracer tracer, TextMapPropagator propagator) implements Spans {
     @Override
     public Optional<String> current() {
       var headers = new TreeMap<String, String>();
-      W3CTraceContextPropagator.getInstance()
-          .inject(Context.current(), headers, (any, name, value) -> headers.put(name, value));
-      String state = headers.getOrDefault(STATE, "");
-      return Optional.ofNullable(headers.get(PARENT))
-          .map(it -> state.isEmpty() || state.length() > MAX_STATE_LENGTH ? it : it + " " + state);
+      propagator.inject(Context.current(), headers, (any, name, value) -> headers.put(name, value));
+      return StoredContext.write(headers);
     }
 
     @Override
-    @SuppressWarnings("try") // the scope is only closed
-    public <T> CompletionStage<T> around(Subject call, Supplier<CompletionStage<T>> code) {
+    public <T> CompletionStage<T> around(
+        Subject call, Function<Executor, CompletionStage<T>> code) {
       if (!TRACED_KINDS.contains(call.kind())) {
-        return code.get();
+        return Spans.NONE.around(call, code);
       }
       Context parent =
-          W3CTraceContextPropagator.getInstance()
-              .extract(Context.root(), call.trace().orElse(""), new Stored());
+          propagator.extract(
+              Context.root(), StoredContext.read(call.trace().orElse("")), new Headers());
       Span span =
           tracer
               .spanBuilder(call.kind() + " " + call.name())
@@ -71,10 +71,8 @@ public final class TroupeTracing {
               .setAttribute("troupe.step", call.step())
               .setAttribute("troupe.attempt", call.attempt())
               .startSpan();
-      CompletionStage<T> stage;
-      try (Scope scope = span.makeCurrent()) {
-        stage = code.get();
-      }
+      Context context = parent.with(span);
+      CompletionStage<T> stage = context.wrapFunction(code).apply(task -> context.wrap(task).run());
       // The call's outcome does not depend on this listener.
       stage.whenComplete((value, failure) -> end(span, failure));
       return stage;
@@ -89,18 +87,15 @@ public final class TroupeTracing {
     }
   }
 
-  /** Reads the two headers from their stored form. */
-  private static final class Stored implements TextMapGetter<String> {
+  private static final class Headers implements TextMapGetter<Map<String, String>> {
     @Override
-    public Iterable<String> keys(String stored) {
-      return List.of(PARENT, STATE);
+    public Iterable<String> keys(Map<String, String> headers) {
+      return headers.keySet();
     }
 
     @Override
-    public @Nullable String get(@Nullable String stored, String header) {
-      String[] parts = stored == null || stored.isEmpty() ? new String[0] : stored.split(" ", 2);
-      int index = header.equals(PARENT) ? 0 : 1;
-      return index < parts.length ? parts[index] : null;
+    public @Nullable String get(@Nullable Map<String, String> headers, String name) {
+      return headers == null ? null : headers.get(name);
     }
   }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
@@ -51,6 +52,7 @@ public final class Call<T extends @Nullable Object> {
   private boolean isInterrupted;
   private int stepNumber;
   private volatile Consumer<Runnable> interceptor = Runnable::run;
+  private volatile Executor span = Runnable::run;
 
   Call(
       Runner runner,
@@ -102,6 +104,11 @@ public final class Call<T extends @Nullable Object> {
   public void onSuccessAfterAbandonment(Consumer<T> listener) {
     CompletionStage<T> stage = successAfterAbandonment;
     stage.thenAccept(listener);
+  }
+
+  /** Runs a task now, so that its log lines have the ids of the call's span, even an ended one. */
+  public void inSpan(Runnable task) {
+    span.execute(task);
   }
 
   /** Prevents the call unless it has started, and returns whether it did. */
@@ -199,7 +206,8 @@ public final class Call<T extends @Nullable Object> {
     return environment.monitoring.spans().around(subject, this::callCode);
   }
 
-  private CompletionStage<T> callCode() {
+  private CompletionStage<T> callCode(Executor startedSpan) {
+    span = startedSpan;
     Callable<CompletionStage<T>> body = () -> code.apply(this::beginStep);
     return runner.isUnattended() ? stages.run(body) : Callbacks.stage(body);
   }
@@ -300,28 +308,17 @@ public final class Call<T extends @Nullable Object> {
   }
 
   private void report(String event) {
-    environment.monitoring.emit(
-        event,
-        "kind",
-        runner.kind,
-        "name",
-        runner.name,
-        "item",
-        attempt.item(),
-        "timeout",
-        timeoutMillis());
+    report(event, "timeout", timeoutMillis());
+  }
+
+  private void report(String event, String detail, Object value) {
+    Object[] details = {
+      "kind", runner.kind, "name", runner.name, "item", attempt.item(), detail, value
+    };
+    inSpan(() -> environment.monitoring.emit(event, details));
   }
 
   private void reportSkipped(Throwable failure) {
-    environment.monitoring.emit(
-        "skipped-stage-failed",
-        "kind",
-        runner.kind,
-        "name",
-        runner.name,
-        "item",
-        attempt.item(),
-        "reason",
-        failure.toString());
+    report("skipped-stage-failed", "reason", failure.toString());
   }
 }

@@ -459,7 +459,8 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
 
   private void fail(RunningJob attempt, Cause cause, Throwable failure) {
     trace.measure("job-finished", "outcome", "failed");
-    failures.attemptFailed(attempt.job.job(), failure);
+    Runnable log = () -> failures.attemptFailed(attempt.job.job(), failure);
+    attempt.call.ifPresentOrElse(it -> it.inSpan(log), log);
     if (cause == Cause.UNREADABLE) {
       timers.startSingleTimer(Signal.RETRY_UNREADABLE, UNREADABLE_PAUSE);
     }

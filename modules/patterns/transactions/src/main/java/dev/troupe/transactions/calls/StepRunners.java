@@ -160,7 +160,7 @@ final class StepRunners {
         .whenComplete(
             (outcome, failure) -> {
               if (failure != null && !call.isWithdrawn()) {
-                log(saga, request, failure);
+                call.inSpan(() -> log(saga, request, failure));
               }
             });
     return call;

@@ -8,6 +8,7 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.monitoring.Monitoring;
+import dev.troupe.core.monitoring.StoredContext;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Choice;
@@ -193,7 +194,13 @@ final class SagaStarts<T> {
   /** A retry from another trace is a conflict with the same data, which counts as a repetition. */
   private Facts withTrace(Facts data) {
     Optional<String> trace = Monitoring.get(placement.system()).spans().current();
-    return trace.map(it -> SagaSize.withIfSpace(data, LocalStep.TRACE, it)).orElse(data);
+    if (trace.isEmpty()) {
+      return data;
+    }
+    Facts whole = SagaSize.withIfSpace(data, LocalStep.TRACE, trace.get());
+    return whole.has(LocalStep.TRACE)
+        ? whole
+        : SagaSize.withIfSpace(data, LocalStep.TRACE, StoredContext.withoutBaggage(trace.get()));
   }
 
   private OutcomeUnknownException unknown(Request<T> request, String what) {
