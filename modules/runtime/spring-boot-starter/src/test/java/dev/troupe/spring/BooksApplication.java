@@ -1,5 +1,6 @@
 package dev.troupe.spring;
 
+import dev.troupe.spring.example.Books;
 import java.nio.file.Path;
 import javax.sql.DataSource;
 import org.springframework.boot.WebApplicationType;

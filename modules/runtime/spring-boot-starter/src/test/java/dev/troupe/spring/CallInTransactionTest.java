@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.coordination.extension.JobQueue;
+import dev.troupe.spring.example.Books;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Sagas;

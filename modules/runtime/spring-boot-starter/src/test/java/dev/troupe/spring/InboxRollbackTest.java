@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.spring.example.Books;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.typedsaga.SagaFlow;

@@ -1,4 +1,4 @@
-package dev.troupe.spring;
+package dev.troupe.spring.example;
 
 import dev.troupe.transactions.jdbc.SqlInbox;
 import java.io.IOException;
@@ -11,12 +11,12 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /** A bean with transactional methods, into which a test injects its own code. */
-class Books {
+public class Books {
   private static final SqlInbox INBOX = new SqlInbox("books");
 
   private final JdbcTemplate jdbc;
 
-  Books(JdbcTemplate jdbc) {
+  public Books(JdbcTemplate jdbc) {
     this.jdbc = jdbc;
     jdbc.execute(SqlInbox.CREATE_TABLE);
     jdbc.execute("CREATE TABLE entry (id VARCHAR, side VARCHAR)");
