@@ -6,7 +6,7 @@ import org.apiguardian.api.API;
 /** Supplies the threads of a node's calls. The simulation passes its own. Thread-safe. */
 @API(status = API.Status.INTERNAL)
 public interface CallThreads {
-  /** Runs the body on a new thread. */
+  /** Runs the body on a thread of its own. */
   void start(String name, Runnable body);
 
   /** Returns what interrupts the calling thread, which {@link #start} has created. */
