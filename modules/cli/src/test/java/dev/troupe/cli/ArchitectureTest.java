@@ -85,8 +85,8 @@ class ArchitectureTest {
             "core",
             "text",
             "time"));
-    ARROWS.put("starter", List.of());
-    ARROWS.put("testkit", List.of("transactions", "core"));
+    ARROWS.put("starter", List.of("transactions", "core"));
+    ARROWS.put("testkit", List.of("starter", "transactions", "core"));
     ARROWS.put(
         "node",
         List.of(

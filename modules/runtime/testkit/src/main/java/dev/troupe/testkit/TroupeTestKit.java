@@ -2,30 +2,19 @@ package dev.troupe.testkit;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.core.calendar.DueWork;
-import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.monitoring.LogSetup;
+import dev.troupe.starter.testnode.TestNode;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
-import dev.troupe.transactions.saga.StepStatus;
 import dev.troupe.transactions.typedsaga.Sagas;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.BootstrapSetup;
-import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -43,17 +32,18 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = API.Status.STABLE)
 public final class TroupeTestKit implements AutoCloseable {
-  private final Path folder;
+  private final TestNode node;
   private final Config config;
-  private final SkippedTime skipped = new SkippedTime();
   private final AtomicReference<@Nullable Throwable> failedAssertion = new AtomicReference<>();
   private ActorTestKit actors;
 
-  private TroupeTestKit(Path folder, Config settings) {
-    this.folder = folder;
+  private TroupeTestKit(TestNode node, Config settings) {
+    this.node = node;
     Config overrides =
-        ConfigFactory.parseMap(Map.of("troupe.data-directory", folder.toString()))
-            .withFallback(ConfigFactory.parseResources(TroupeTestKit.class, "overrides.conf"));
+        ConfigFactory.parseResources(TroupeTestKit.class, "overrides.conf")
+            .withFallback(TestNode.noExit())
+            .withFallback(TestNode.singleVoter())
+            .withFallback(node.privateStorage());
     this.config =
         overrides
             .withFallback(ConfigFactory.defaultOverrides())
@@ -75,23 +65,18 @@ public final class TroupeTestKit implements AutoCloseable {
    * concerns the cluster, its ports, its folders and its journal.
    */
   public static TroupeTestKit create(Config settings) {
+    var node = new TestNode(Thread.currentThread().getContextClassLoader());
     try {
-      Path folder = Files.createTempDirectory("troupe-test");
-      try {
-        return new TroupeTestKit(folder, settings);
-      } catch (RuntimeException invalidSettings) {
-        delete(folder);
-        throw invalidSettings;
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      return new TroupeTestKit(node, settings);
+    } catch (RuntimeException invalidSettings) {
+      node.deleteFolder();
+      throw invalidSettings;
     }
   }
 
   private ActorTestKit start() {
     var setup =
-        ActorSystemSetup.create(
-            BootstrapSetup.create(config), skipped, LogSetup.reporting(this::noteFailure));
+        node.setup().and(BootstrapSetup.create(config)).and(LogSetup.reporting(this::noteFailure));
     return ActorTestKit.create(ActorSystem.create(Behaviors.empty(), "troupe-test", setup));
   }
 
@@ -115,7 +100,7 @@ public final class TroupeTestKit implements AutoCloseable {
 
   /** Returns the time that sagas, jobs and schedules see: the real one, plus all skips. */
   public Instant now() {
-    return Instant.now().plus(skipped.total());
+    return node.now();
   }
 
   /**
@@ -125,12 +110,13 @@ public final class TroupeTestKit implements AutoCloseable {
    * running.
    *
    * <p>Leases, the timeouts of calls, the retries of outboxes and views, and the timers of your own
-   * actors follow real time.
+   * actors follow real time. A call that computes, does I/O or sleeps extends the wait. One that
+   * only awaits a latch or a future does not.
    *
    * @throws IllegalArgumentException if the time is negative
    */
   public void skip(Duration time) {
-    skipped.skip(time, () -> await(DueWork.survey(system())), new Wait(system()));
+    node.skip(system(), time);
   }
 
   /**
@@ -139,34 +125,12 @@ public final class TroupeTestKit implements AutoCloseable {
    * @throws RuntimeException the stage's own, if it fails with one
    */
   public <T> T await(CompletionStage<T> stage) {
-    return new Wait(system()).result(stage);
+    return node.await(system(), stage);
   }
 
   /** Waits until a saga has this status. It fails at once if the saga finishes with another. */
   public Saga.Standing awaitStatus(Sagas<?> sagas, String key, SagaStatus status) {
-    var wait = new Wait(system());
-    String expected = "the saga '%s' to be %s".formatted(key, status);
-    Optional<List<StepStatus>> before = Optional.empty();
-    while (true) {
-      Optional<Saga.Standing> found = wait.result(sagas.find(key));
-      var steps = found.map(saga -> saga.steps().stream().map(Saga.StepStanding::status).toList());
-      if (!steps.equals(before)) {
-        wait.progressed();
-        before = steps;
-      }
-      if (found.filter(it -> it.status() == status).isPresent()) {
-        return found.get();
-      } else if (found.filter(it -> it.status().ended()).isPresent() || wait.isOver()) {
-        throw new AssertionError(
-            "Expected %s, but %s"
-                .formatted(
-                    expected,
-                    found
-                        .map(it -> SagaStory.of(sagas, it))
-                        .orElse("it was never started, or has expired")));
-      }
-      wait.sleep();
-    }
+    return node.awaitStatus(system(), sagas, key, status);
   }
 
   /**
@@ -186,13 +150,13 @@ public final class TroupeTestKit implements AutoCloseable {
    */
   @Override
   public void close() {
-    if (!Files.exists(folder)) {
+    if (!node.hasFolder()) {
       return;
     }
     try {
       stop();
     } finally {
-      delete(folder);
+      node.deleteFolder();
     }
     Throwable hidden = failedAssertion.get();
     if (hidden != null) {
@@ -203,15 +167,5 @@ public final class TroupeTestKit implements AutoCloseable {
 
   private void stop() {
     ActorTestKit.shutdown(system(), Duration.ofMinutes(1), true);
-  }
-
-  private static void delete(Path folder) {
-    try (var files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

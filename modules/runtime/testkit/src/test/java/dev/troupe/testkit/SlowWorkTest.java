@@ -3,6 +3,7 @@ package dev.troupe.testkit;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.coordination.extension.CoordinationService;
@@ -11,10 +12,12 @@ import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The kit's waits follow real time, so the work in these tests takes some. */
 @Tag("slow")
@@ -48,6 +51,44 @@ class SlowWorkTest {
       troupe.skip(Duration.ZERO);
 
       assertThat(calls).hasValue(CALLS);
+    }
+  }
+
+  @Test
+  void skipOutlastsItsTimeoutWhileOneSlowStepRuns() {
+    try (var troupe = withTimeoutOfFourSeconds()) {
+      var flow = new SagaFlow<>("order", 1, String.class);
+      flow.step(
+              "charge",
+              it -> {
+                TimeUnit.SECONDS.sleep(7);
+                calls.incrementAndGet();
+              })
+          .asPivot();
+      Transactions.get(troupe.system()).sagas(flow).start("o1", "").toCompletableFuture().join();
+
+      troupe.skip(ofMinutes(3));
+
+      assertThat(calls).hasValue(1);
+    }
+  }
+
+  /** It has the default timeout, which no periodic message may extend. */
+  @Test
+  @Timeout(60)
+  void skipOverABlockedStepFailsSoonAndShowsWhereItWaits() {
+    try (var troupe = TroupeTestKit.create()) {
+      var reply = new CountDownLatch(1);
+      var flow = new SagaFlow<>("order", 1, String.class);
+      flow.step("charge", it -> reply.await()).asPivot();
+      troupe.await(Transactions.get(troupe.system()).sagas(flow).start("o1", ""));
+
+      Throwable failure = catchThrowable(() -> troupe.skip(ofMinutes(3)));
+      reply.countDown();
+
+      assertThat(failure)
+          .hasMessageContaining("for the step 'charge' of the saga order:o1.")
+          .hasStackTraceContaining("CountDownLatch.await");
     }
   }
 

@@ -2,7 +2,6 @@ package dev.troupe.transactions.saga;
 
 import dev.troupe.core.calendar.Outlook;
 import dev.troupe.transactions.passivation.ItemStore;
-import dev.troupe.transactions.saga.SagaShard.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -13,15 +12,16 @@ final class DueSagas {
 
   private final ItemStore<SagaState> store;
 
-  private long messages;
+  private long events;
 
   DueSagas(ItemStore<SagaState> store) {
 
     this.store = store;
   }
 
-  void count(Message message) {
-    messages += message instanceof ShardReports.Request ? 0 : 1;
+  /** Only events are progress. Periodic messages also arrive while a step is blocked. */
+  void count(Output output) {
+    events += output.events().size();
   }
 
   Outlook outlook(SagaState state, SagaMachine machine, Instant now) {
@@ -32,7 +32,7 @@ final class DueSagas {
         Stream.concat(machine.nextDueTime().stream(), store.nextDue(state, now).stream())
             .map(it -> Outlook.due("the sagas that are due", Duration.between(now, it)))
             .reduce(Outlook.IDLE, Outlook::plus);
-    return openStep(state, machine).map(Outlook::busyWith).orElse(due).plusProgress(messages);
+    return openStep(state, machine).map(Outlook::busyWith).orElse(due).plusProgress(events);
   }
 
   /** Describes a step that will end, or be sent again, without any time being skipped. */

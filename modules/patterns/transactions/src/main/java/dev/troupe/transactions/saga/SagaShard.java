@@ -317,7 +317,6 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   private Effect<Wire, SagaState> handle(SagaState state, Message message) {
     clock.catchUp().ifPresent(it -> clockJumped(state, it));
-    due.count(message);
     return switch (message) {
       case ShardReports.Request it -> reports.orElseThrow().answer(state, it);
       case Routed(var command) -> handleCommand(state, command, Optional.empty());
@@ -450,6 +449,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   /** Nothing is sent before its decision is persisted. */
   private EffectBuilder<Wire, SagaState> run(SagaState state, Input input) {
     Output output = machineOf(state).handle(input, now());
+    due.count(output);
     return Effect()
         .persist(List.<Wire>copyOf(output.events()))
         .thenRun(later -> actions.run(later, output))

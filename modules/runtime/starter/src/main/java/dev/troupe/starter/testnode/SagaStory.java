@@ -1,4 +1,4 @@
-package dev.troupe.testkit;
+package dev.troupe.starter.testnode;
 
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaHistory;

@@ -1,4 +1,4 @@
-package dev.troupe.testkit;
+package dev.troupe.starter.testnode;
 
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.calendar.SkippedTime;
@@ -14,8 +14,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.pekko.actor.testkit.typed.TestKitSettings;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.slf4j.LoggerFactory;
 
 /** One wait of a test, in real time. Its failure shows the unfinished sagas. */
 final class Wait implements SkippedTime.Waiter {
@@ -23,26 +23,33 @@ final class Wait implements SkippedTime.Waiter {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
   private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(3);
   private static final int MAX_SAGAS_PER_STATUS = 3;
+  private static final String TIME_FACTOR = "pekko.actor.testkit.typed.timefactor";
 
   private final ActorSystem<?> system;
+  private final WatchedThreads calls;
   private final Duration timeout;
   private final long began = System.nanoTime();
   private long progressedAt = began;
+  private long activeAt = began;
+  private boolean hasWarned;
 
-  Wait(ActorSystem<?> system) {
+  Wait(ActorSystem<?> system, WatchedThreads calls) {
     this.system = system;
-    this.timeout = TestKitSettings.create(system).dilated(TIMEOUT);
+    this.calls = calls;
+    var config = system.settings().config();
+    double factor = config.hasPath(TIME_FACTOR) ? config.getDouble(TIME_FACTOR) : 1;
+    this.timeout = Duration.ofNanos(Math.round(TIMEOUT.toNanos() * factor));
   }
 
   boolean isOver() {
     long now = System.nanoTime();
-    return now - progressedAt >= timeout.toNanos()
-        || now - began >= MAX_TIMEOUTS * timeout.toNanos();
+    return now - activeAt >= timeout.toNanos() || now - began >= MAX_TIMEOUTS * timeout.toNanos();
   }
 
   @Override
   public void progressed() {
     progressedAt = System.nanoTime();
+    activeAt = progressedAt;
   }
 
   void sleep() {
@@ -54,13 +61,23 @@ final class Wait implements SkippedTime.Waiter {
 
   @Override
   public void pause(String work) {
-    if (isOver()) {
-      boolean hasProgress = System.nanoTime() - progressedAt < timeout.toNanos();
+    if (calls.isAnyActive()) {
+      activeAt = System.nanoTime();
+    }
+    boolean isOver = isOver();
+    boolean hasProgress = System.nanoTime() - progressedAt < timeout.toNanos();
+    if (isOver) {
       throw failure(
           hasProgress
               ? work
                   + ", while work kept falling due. Skip less time, or fix what keeps being retried"
               : work);
+    } else if (!hasProgress && !hasWarned) {
+      hasWarned = true;
+      LoggerFactory.getLogger(Wait.class)
+          .warn(
+              "A skip is still waiting for {}. A running call and its timeout follow real time",
+              work);
     }
     sleep();
   }
@@ -90,7 +107,9 @@ final class Wait implements SkippedTime.Waiter {
         unfinished(sagas, status).forEach(it -> text.append("\nUnfinished: ").append(it));
       }
     }
-    return new AssertionError(text.toString());
+    var failure = new AssertionError(text.toString());
+    calls.stackTraces().forEach(failure::addSuppressed);
+    return failure;
   }
 
   private List<String> unfinished(Sagas<?> sagas, SagaStatus status) {

@@ -1,0 +1,55 @@
+package dev.troupe.starter.testnode;
+
+import dev.troupe.core.node.CallThreads;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Tracks the threads of steps and jobs, to distinguish a slow call from a blocked one. */
+final class WatchedThreads implements CallThreads {
+  private static final int MAX_STACK_TRACES = 3;
+
+  private final CallThreads threads;
+  private final Set<Thread> open = ConcurrentHashMap.newKeySet();
+
+  WatchedThreads(CallThreads threads) {
+    this.threads = threads;
+  }
+
+  @Override
+  public void start(String name, Runnable body) {
+    threads.start(
+        name,
+        () -> {
+          open.add(Thread.currentThread());
+          try {
+            body.run();
+          } finally {
+            open.remove(Thread.currentThread());
+          }
+        });
+  }
+
+  @Override
+  public Runnable interrupter() {
+    return threads.interrupter();
+  }
+
+  /** Returns whether a call computes, does I/O, sleeps or waits with a timeout. */
+  boolean isAnyActive() {
+    return open.stream()
+        .map(Thread::getState)
+        .anyMatch(it -> it == Thread.State.RUNNABLE || it == Thread.State.TIMED_WAITING);
+  }
+
+  List<Throwable> stackTraces() {
+    return open.stream().limit(MAX_STACK_TRACES).map(WatchedThreads::stackTrace).toList();
+  }
+
+  private static Throwable stackTrace(Thread thread) {
+    var trace =
+        new Throwable("The thread '%s' is %s".formatted(thread.getName(), thread.getState()));
+    trace.setStackTrace(thread.getStackTrace());
+    return trace;
+  }
+}
