@@ -24,11 +24,13 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Offers the actor system and Troupe's extensions as beans. */
 @AutoConfiguration
+@Import(TestNodeConfiguration.class)
 @API(status = API.Status.INTERNAL)
 public class TroupeAutoConfiguration {
 
@@ -37,12 +39,20 @@ public class TroupeAutoConfiguration {
 
   @Bean
   @Lazy(false) // Other nodes depend on this node's replicas.
-  TroupeLifecycle troupeLifecycle(ConfigurableEnvironment environment, ApplicationContext context) {
+  TroupeLifecycle troupeLifecycle(
+      ConfigurableEnvironment environment,
+      ApplicationContext context,
+      ObjectProvider<TestSetup> tests) {
+    // A test's setup adds properties, so it comes before the settings.
+    TestSetup test = tests.getIfAvailable();
     ClassLoader loader = Objects.requireNonNull(context.getClassLoader());
     var setup =
         BootstrapSetup.create(new SpringSettings(environment, loader).load())
             .withClassloader(loader);
-    return new TroupeLifecycle(ActorSystem.create(Behaviors.empty(), SYSTEM_NAME, setup));
+    return new TroupeLifecycle(
+        test == null
+            ? ActorSystem.create(Behaviors.empty(), SYSTEM_NAME, setup)
+            : test.start(SYSTEM_NAME, setup));
   }
 
   @Bean(destroyMethod = "")
