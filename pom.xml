@@ -1032,10 +1032,12 @@
       </build>
     </profile>
     <profile>
-      <!-- A standalone project. This profile builds it against the checkout, without installing Troupe. -->
+      <!-- The standalone projects. This profile builds them against the checkout, without installing Troupe. -->
       <id>examples</id>
       <modules>
         <module>modules/examples</module>
+        <module>modules/spring-example</module>
+        <module>modules/quality/spring-cluster</module>
       </modules>
     </profile>
     <profile>

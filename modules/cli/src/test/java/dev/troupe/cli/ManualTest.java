@@ -30,6 +30,8 @@ class ManualTest {
 
   private static final Path HOME = Path.of("../..").toAbsolutePath().normalize();
   private static final Path DOCS = HOME.resolve("modules/docs");
+  private static final List<Path> EXAMPLE_PROJECTS =
+      List.of(HOME.resolve("modules/examples"), HOME.resolve("modules/spring-example"));
   private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
@@ -133,7 +135,7 @@ class ManualTest {
         Pattern.compile(
             "(?:troupe-[a-z-]+(?::|\" % \"|</artifactId><version>)|<troupe\\.version>)(\\d[\\w.-]*)");
     var files = new TreeMap<>(PAGES);
-    files.put(Path.of("../examples/pom.xml"), read(Path.of("../examples/pom.xml")));
+    EXAMPLE_PROJECTS.forEach(it -> files.put(it.resolve("pom.xml"), read(it.resolve("pom.xml"))));
     var found =
         files.entrySet().stream()
             .flatMap(
@@ -219,7 +221,8 @@ class ManualTest {
   }
 
   private static boolean isExample(Path file) {
-    return file.toString().matches(".*/(src/test/java/.*/example|modules/examples/src)/.*");
+    return file.toString()
+        .matches(".*/(src/test/java/.*/example|modules/(examples|spring-example)/src)/.*");
   }
 
   @Test
@@ -264,10 +267,12 @@ class ManualTest {
 
   @Test
   void exampleProjectUsesNoInternalType() {
-    texts(
-        HOME.resolve("modules/examples/src"),
-        ".java",
-        (file, source) -> assertThat(internalTypes(source, source)).as("%s", file).isEmpty());
+    for (Path project : EXAMPLE_PROJECTS) {
+      texts(
+          project.resolve("src"),
+          ".java",
+          (file, source) -> assertThat(internalTypes(source, source)).as("%s", file).isEmpty());
+    }
   }
 
   @Test
@@ -289,8 +294,16 @@ class ManualTest {
                     .matcher(code)
                     .find())
         .map(it -> it.group(1) + it.group(2).replace('.', '$'))
-        .filter(name -> !Signatures.isOffered(Signatures.load(name)))
+        .filter(name -> !isPublicApi(name))
         .toList();
+  }
+
+  /** The Spring Boot starter is not on this class path, so this reads its sources. */
+  private static boolean isPublicApi(String type) {
+    Path spring = HOME.resolve("modules/runtime/spring-boot-starter/src/main/java");
+    return type.startsWith("dev.troupe.spring.")
+        ? read(spring.resolve(type.replace('.', '/') + ".java")).contains("API.Status.STABLE")
+        : Signatures.isOffered(Signatures.load(type));
   }
 
   /** The code may be indented less in the page than in the source. */

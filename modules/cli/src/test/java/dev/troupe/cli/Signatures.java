@@ -40,6 +40,8 @@ final class Signatures {
           "benchmarks",
           "benchmarks-peers",
           "examples",
+          "spring-example",
+          "spring-cluster",
           "spring-boot-starter",
           "bom");
 

@@ -52,6 +52,9 @@ class TestPartsTest {
         test("--list", part).out().lines().map(HOME::resolve).forEach(inParts::add);
       } else if (part.equals("example")) {
         inParts.addAll(testClasses(modules.get("examples")));
+        inParts.addAll(testClasses(modules.get("spring-example")));
+      } else if (part.equals("spring-cluster")) {
+        inParts.addAll(testClasses(modules.get("spring-cluster")));
       } else if (part.equals("benchmarks")) {
         inParts.addAll(testClasses(modules.get("benchmarks")));
         inParts.addAll(testClasses(modules.get("benchmarks-peers")));

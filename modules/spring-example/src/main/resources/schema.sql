@@ -1,0 +1,12 @@
+CREATE TABLE IF NOT EXISTS booking (id VARCHAR PRIMARY KEY, seats INT NOT NULL, state VARCHAR NOT NULL);
+
+-- One row for each change of a booking.
+CREATE TABLE IF NOT EXISTS booking_history (booking VARCHAR NOT NULL REFERENCES booking, state VARCHAR NOT NULL);
+
+-- SqlInbox.CREATE_TABLE
+CREATE TABLE IF NOT EXISTS troupe_inbox (
+  consumer VARCHAR NOT NULL,
+  id VARCHAR NOT NULL,
+  received TIMESTAMP WITH TIME ZONE DEFAULT CURRENT_TIMESTAMP,
+  PRIMARY KEY (consumer, id)
+);
