@@ -95,7 +95,7 @@ class TestContextTest {
   @TestPropertySource("classpath:own.properties")
   static class OwnFile extends Plain {}
 
-  record Broken() {
+  static class Broken {
     @Bean
     String broken(ActorSystem<Void> system) {
       throw new IllegalStateException(
