@@ -92,6 +92,7 @@
     <asm.version>9.10.1</asm.version>
     <byte-buddy.version>1.18.14</byte-buddy.version>
     <jackson.version>2.21.6</jackson.version>
+    <jackson-3.version>3.1.8</jackson-3.version>
     <spring.version>7.0.11</spring.version>
     <pcollections.version>4.0.2</pcollections.version>
     <pekko.projection.version>1.0.0</pekko.projection.version>

@@ -313,6 +313,12 @@ final class RoundTrip {
   }
 
   private void changesClass(Object written, Object read) {
+    if (Jackson3Trees.isTree(written.getClass())) {
+      differs(
+          "reads back as another class: "
+              + Jackson3Trees.REJECTION.formatted(written.getClass().getName()));
+      return;
+    }
     TypeHints.ofClass(written).ifPresent(this::addHint);
     differs(
         "has a %s that reads back as a %s: declare its type, or add @JsonTypeInfo"

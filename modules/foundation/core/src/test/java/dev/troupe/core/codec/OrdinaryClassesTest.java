@@ -151,13 +151,4 @@ class OrdinaryClassesTest {
     assertThat(of(Address.class).readOfAnyBuild(order).city()).isEqualTo("Oslo");
     assertThat(of(Address.class).updateOfAnyBuild(order, it -> it)).startsWith(order);
   }
-
-  @Test
-  void treeOfJackson3IsWrittenAsItsJson() {
-    var payload = Map.of("body", new tools.jackson.databind.JsonNode("{\"amount\":5.10}") {});
-
-    assertThat(of(Map.class).write(payload))
-        .isEqualTo("{\"body\":{\"amount\":5.10}}")
-        .isEqualTo(JsonValues.plain(KIT.system(), Map.class).write(payload));
-  }
 }
