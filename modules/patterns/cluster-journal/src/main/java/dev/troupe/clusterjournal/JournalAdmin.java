@@ -19,6 +19,7 @@ import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.StoppedNode;
 import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.runner.Pause;
@@ -125,7 +126,8 @@ public final class JournalAdmin implements Extension {
 
   /** Returns the journal's status within about a second. It needs no quorum, and does not fail. */
   public CompletionStage<JournalStatus> status() {
-    return groups.survey().thenApply(it -> StatusReport.of(it, groups).status());
+    return StoppedNode.guard(
+        system, () -> groups.survey().thenApply(it -> StatusReport.of(it, groups).status()));
   }
 
   /** Returns what the log says about backups and restores, as far as this node has learned it. */
@@ -148,7 +150,7 @@ public final class JournalAdmin implements Extension {
    * a deploy may be about to replace that node. It needs no quorum, and does not fail.
    */
   public CompletionStage<List<String>> notices() {
-    return groups.survey().thenApply(StatusReport::notices);
+    return StoppedNode.guard(system, () -> groups.survey().thenApply(StatusReport::notices));
   }
 
   /**
@@ -165,6 +167,8 @@ public final class JournalAdmin implements Extension {
       return completedStage(new Health(false, "this node is shutting down"));
     } else if (Pause.of(system).isOn(Pause.Reason.STARTUP)) {
       return completedStage(new Health(false, "the application is still starting"));
+    } else if (Pause.of(system).isOn(Pause.Reason.STOPPED)) {
+      return completedStage(new Health(false, "the application is stopped"));
     }
     return groups
         .restore()
@@ -220,7 +224,8 @@ public final class JournalAdmin implements Extension {
 
   private CompletionStage<JournalStatus> move(
       List<String> nodes, Function<Plans, Plan> request, Duration timeout) {
-    return groups.resizer().run(nodes, request, timeout).thenCompose(done -> status());
+    return StoppedNode.guard(
+        system, () -> groups.resizer().run(nodes, request, timeout).thenCompose(done -> status()));
   }
 
   /**
@@ -239,7 +244,8 @@ public final class JournalAdmin implements Extension {
    * @param dryRun whether to report what would be done, and change nothing
    */
   public CompletionStage<Recovery> forceNewCluster(List<String> lostNodes, boolean dryRun) {
-    return new ForcedRecovery(system, groups).run(List.copyOf(lostNodes), dryRun);
+    return StoppedNode.guard(
+        system, () -> new ForcedRecovery(system, groups).run(List.copyOf(lostNodes), dryRun));
   }
 
   /**
@@ -251,7 +257,7 @@ public final class JournalAdmin implements Extension {
    *     client, and with {@link UnavailableException} while a member of the cluster does not reply
    */
   public CompletionStage<Done> deleteGroup(String name) {
-    return new GroupDeletion(groups, name).run();
+    return StoppedNode.guard(system, () -> new GroupDeletion(groups, name).run());
   }
 
   /**
@@ -261,16 +267,20 @@ public final class JournalAdmin implements Extension {
    * @param file a path on this node that does not exist yet, in a folder that does
    */
   public CompletionStage<Backup> backup(Path file) {
-    long reserve = BackupSettings.from(system.settings().config()).reserve();
-    // Without a quorum this fails after one timeout, whereas a backup retries for minutes.
-    var target = new BackupFile(file, system);
-    var written =
-        groups
-            .catalog()
-            .thenCompose(any -> JournalBackup.write(target, reserve, progress -> {}))
-            .thenCompose(content -> target.verifyOrDelete());
-    return classified(
-        written.thenApply(it -> described(file, it).backup()), UnavailableException::new);
+    return StoppedNode.guard(
+        system,
+        () -> {
+          long reserve = BackupSettings.from(system.settings().config()).reserve();
+          // Without a quorum this fails after one timeout, whereas a backup retries for minutes.
+          var target = new BackupFile(file, system);
+          var written =
+              groups
+                  .catalog()
+                  .thenCompose(any -> JournalBackup.write(target, reserve, progress -> {}))
+                  .thenCompose(content -> target.verifyOrDelete());
+          return classified(
+              written.thenApply(it -> described(file, it).backup()), UnavailableException::new);
+        });
   }
 
   /** Verifies a backup as {@link #backupCoverage} does. */
@@ -287,9 +297,13 @@ public final class JournalAdmin implements Extension {
    * @return fails with {@link RejectedException} if a file is missing, damaged or incomplete
    */
   public CompletionStage<Coverage> backupCoverage(Path path) {
-    return classified(
-        Blocking.call(system, () -> described(path, Verification.of(path, step -> {}).intact())),
-        UnavailableException::new);
+    return StoppedNode.guard(
+        system,
+        () ->
+            classified(
+                Blocking.call(
+                    system, () -> described(path, Verification.of(path, step -> {}).intact())),
+                UnavailableException::new));
   }
 
   /**
@@ -312,10 +326,15 @@ public final class JournalAdmin implements Extension {
   }
 
   private CompletionStage<Backup> restore(Path path, Optional<Instant> until) {
-    var restored = JournalRestore.of(system, path, until).thenCompose(this::run);
-    return classified(
-        restored,
-        reason -> new OutcomeUnknownException("the restore is incomplete: repeat it. " + reason));
+    return StoppedNode.guard(
+        system,
+        () -> {
+          var restored = JournalRestore.of(system, path, until).thenCompose(this::run);
+          return classified(
+              restored,
+              reason ->
+                  new OutcomeUnknownException("the restore is incomplete: repeat it. " + reason));
+        });
   }
 
   private CompletionStage<Backup> run(JournalRestore restore) {
@@ -334,7 +353,8 @@ public final class JournalAdmin implements Extension {
    * @return fails with {@link RejectedException} if the journal was not restored, or not completely
    */
   public CompletionStage<Done> promote() {
-    return classified(groups.promotion().promote(), OutcomeUnknownException::new);
+    return StoppedNode.guard(
+        system, () -> classified(groups.promotion().promote(), OutcomeUnknownException::new));
   }
 
   /**
@@ -343,12 +363,14 @@ public final class JournalAdmin implements Extension {
    * If no node has a folder, the status no longer expects backups.
    */
   public CompletionStage<Done> resetBackups() {
-    return classified(groups.repository().reset(), OutcomeUnknownException::new);
+    return StoppedNode.guard(
+        system, () -> classified(groups.repository().reset(), OutcomeUnknownException::new));
   }
 
   /** Evicts a consumer that is gone, as {@link ClusterJournalMaintenance#evict} does. */
   public CompletionStage<Done> evictConsumer(String name) {
-    return classified(maintenance().evict(name), OutcomeUnknownException::new);
+    return StoppedNode.guard(
+        system, () -> classified(maintenance().evict(name), OutcomeUnknownException::new));
   }
 
   /** Returns the operations that erase entities and manage consumers. */
@@ -358,7 +380,8 @@ public final class JournalAdmin implements Extension {
 
   /** Rewrites the files of all replicas, as {@link ClusterJournalMaintenance#compact} does. */
   public CompletionStage<Done> compact() {
-    return classified(maintenance().compact(), UnavailableException::new);
+    return StoppedNode.guard(
+        system, () -> classified(maintenance().compact(), UnavailableException::new));
   }
 
   private static Coverage described(Path path, Verification.Result it) {

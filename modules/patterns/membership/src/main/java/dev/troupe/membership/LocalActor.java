@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.failedStage;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.StoppedNode;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.ProtocolKey;
@@ -61,17 +62,20 @@ final class LocalActor<M> {
   }
 
   <R> CompletionStage<R> ask(Function<ActorRef<R>, M> request) {
-    return actor
-        .map(
-            it ->
-                Asks.get(system)
-                    .ask(it, request, TIMEOUT)
-                    .exceptionally(
-                        timeout -> {
-                          throw new UnavailableException(
-                              it.path().name()
-                                  + " did not reply: this node is stopping or stalled");
-                        }))
-        .orElseGet(() -> failedStage(RejectedException.byTroupe(absence)));
+    return StoppedNode.guard(
+        system,
+        () ->
+            actor
+                .map(
+                    it ->
+                        Asks.get(system)
+                            .ask(it, request, TIMEOUT)
+                            .exceptionally(
+                                timeout -> {
+                                  throw new UnavailableException(
+                                      it.path().name()
+                                          + " did not reply: this node is stopping or stalled");
+                                }))
+                .orElseGet(() -> failedStage(RejectedException.byTroupe(absence))));
   }
 }

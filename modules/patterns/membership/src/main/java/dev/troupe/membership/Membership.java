@@ -7,6 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.StoppedNode;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
@@ -100,6 +101,7 @@ public final class Membership implements Extension {
     }
   }
 
+  private final ActorSystem<?> system;
   private final NodeContext node;
   private final LocalActor<Heartbeat.Command> heartbeat;
   private final LocalActor<Gossip.Command> gossip;
@@ -107,6 +109,7 @@ public final class Membership implements Extension {
   private final int maxBytes;
 
   private Membership(ActorSystem<?> system) {
+    this.system = system;
     var troupe = Troupe.get(system);
     Config given = system.settings().config();
     Config config = isConfigured(given) ? given : troupe.configWithVoters(CONTACTS, MONITORED);
@@ -185,7 +188,7 @@ public final class Membership implements Extension {
   private CompletionStage<Done> change(Consumer<SortedMap<String, String>> change) {
     return StageTracker.track(
         () ->
-            completedStage(change)
+            StoppedNode.guard(system, () -> completedStage(change))
                 .thenAccept(this::describe)
                 .thenCompose(sent -> current())
                 .thenApply(shown -> Done.done()));

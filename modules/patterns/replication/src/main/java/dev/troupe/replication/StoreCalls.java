@@ -1,6 +1,7 @@
 package dev.troupe.replication;
 
 import dev.troupe.core.admission.Admission;
+import dev.troupe.core.extension.StoppedNode;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.runner.StageTracker;
 import dev.troupe.replication.store.Level;
@@ -33,10 +34,12 @@ final class StoreCalls {
     }
   }
 
+  private final ActorSystem<?> system;
   private final Map<Level, Admission> admissions = new EnumMap<>(Level.class);
   private final Duration timeout;
 
   StoreCalls(ActorSystem<?> system, StoreSettings settings) {
+    this.system = system;
     this.timeout = settings.timeout();
     for (Level level : Level.values()) {
       admissions.put(level, new Admission(system, "store", open -> open >= settings.maxRequests()));
@@ -47,7 +50,9 @@ final class StoreCalls {
   <T> CompletionStage<T> run(Level level, Callable<CompletionStage<T>> call) {
     Admission admission = Objects.requireNonNull(admissions.get(level));
     return StageTracker.track(
-        () -> admission.run(timeout, call).exceptionallyCompose(StoreCalls::wrapped));
+        () ->
+            StoppedNode.guard(system, () -> admission.run(timeout, call))
+                .exceptionallyCompose(StoreCalls::wrapped));
   }
 
   private static <T> CompletionStage<T> wrapped(Throwable failure) {

@@ -4,6 +4,7 @@ import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.extension.FailureKind;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.StoppedNode;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.runner.StageTracker;
@@ -51,7 +52,8 @@ public final class Resilience implements Extension {
    */
   public <T> CompletionStage<T> call(String dependency, Duration timeout, Guard.Call<T> call) {
     Function<Deadline, CompletionStage<T>> tracked = StageTracker.inCurrentAttempt(call::begin);
-    return StageTracker.track(() -> callGuarded(dependency, timeout, tracked::apply));
+    return StageTracker.track(
+        () -> StoppedNode.guard(system, () -> callGuarded(dependency, timeout, tracked::apply)));
   }
 
   private <T> CompletionStage<T> callGuarded(

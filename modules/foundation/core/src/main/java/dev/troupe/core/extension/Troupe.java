@@ -22,7 +22,6 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.Terminated;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
 
@@ -191,17 +190,10 @@ public final class Troupe implements Extension {
   @API(status = API.Status.INTERNAL)
   public void shutDown(String error) {
     var shutdown = CoordinatedShutdown.get(system);
-    if (shutdown.getShutdownReason().isEmpty() && !hasGuardianStopped()) {
+    if (shutdown.getShutdownReason().isEmpty() && !StoppedNode.hasStopped(system)) {
       system.log().error(error);
       shutdown.runAll(Reason.ESSENTIAL_ACTOR_STOPPED);
     }
-  }
-
-  /** After the guardian's failure, Pekko stops all actors without a coordinated shutdown. */
-  @SuppressWarnings("deprecation") // deprecated in favor of death watch, which is too late here
-  private boolean hasGuardianStopped() {
-    ActorRef<?> guardian = system;
-    return Adapter.toClassic(guardian).isTerminated();
   }
 
   private NodeId name(Keys keys) {

@@ -24,7 +24,9 @@ public final class Pause {
     /** The journal may be a restored copy. */
     COPY,
     /** The application's framework has not finished its start. */
-    STARTUP
+    STARTUP,
+    /** That framework has stopped the application, and may start it again. */
+    STOPPED
   }
 
   private final Set<Reason> reasons = EnumSet.noneOf(Reason.class);

@@ -27,6 +27,7 @@ import dev.troupe.core.ask.Asks;
 import dev.troupe.core.calendar.SkippedTime;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.StoppedNode;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.live.transport.RaftStream;
@@ -230,6 +231,10 @@ public final class RaftGroup {
   }
 
   private <R> CompletionStage<R> fail(String reason, Function<String, RuntimeException> exception) {
+    if (StoppedNode.hasStopped(system)) {
+      return CompletableFuture.failedFuture(
+          exception.apply("group '%s': this node has stopped before the reply".formatted(name)));
+    }
     return diagnose()
         .thenApply(cause -> exception.apply("group '%s': %s".formatted(name, cause.orElse(reason))))
         .thenCompose(CompletableFuture::failedFuture);

@@ -21,6 +21,7 @@ import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.OpenedQueues;
 import dev.troupe.core.extension.RecordedUses;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.StoppedNode;
 import dev.troupe.core.runner.ShutdownDrain;
 import dev.troupe.core.runner.StageTracker;
 import java.time.Duration;
@@ -176,7 +177,9 @@ public final class CoordinationService implements Extension {
     var trackedWork = StageTracker.inCurrentAttempt(work);
     return StageTracker.track(
         () -> {
-          CompletionStage<T> result = Stages.call(() -> call.run(timeout, trackedWork));
+          CompletionStage<T> result =
+              Stages.call(
+                  () -> StoppedNode.guard(protocol.system(), () -> call.run(timeout, trackedWork)));
           result.whenComplete((value, failure) -> call.withdraw());
           return result;
         });
@@ -227,10 +230,14 @@ public final class CoordinationService implements Extension {
   }
 
   <R> CompletionStage<R> ask(Ask<R> request, Future<?> call) {
-    if (request == null) {
-      throw RejectedException.byTroupe("The request must not be null");
-    }
-    return ask(StateClient.Withdrawable.of(request, call), settings.timeout());
+    return StoppedNode.guard(
+        protocol.system(),
+        () -> {
+          if (request == null) {
+            throw RejectedException.byTroupe("The request must not be null");
+          }
+          return ask(StateClient.Withdrawable.of(request, call), settings.timeout());
+        });
   }
 
   <R> CompletionStage<R> read(Ask<R> query, CompletionStage<?> call) {
@@ -239,14 +246,17 @@ public final class CoordinationService implements Extension {
 
   /** This group runs none of the application's code, so each rejection is Troupe's own. */
   <R> CompletionStage<R> ask(Ask<R> request, Duration timeout) {
-    return group
-        .ask(inbox, request, timeout)
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedStage(
-                    Callbacks.cause(failure) instanceof RejectedException it
-                        ? RejectedException.byTroupe(it.getMessage())
-                        : failure));
+    return StoppedNode.guard(
+        protocol.system(),
+        () ->
+            group
+                .ask(inbox, request, timeout)
+                .exceptionallyCompose(
+                    failure ->
+                        CompletableFuture.failedStage(
+                            Callbacks.cause(failure) instanceof RejectedException it
+                                ? RejectedException.byTroupe(it.getMessage())
+                                : failure)));
   }
 
   Behavior<?> exclusive(

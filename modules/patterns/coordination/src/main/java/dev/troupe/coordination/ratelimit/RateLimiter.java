@@ -2,6 +2,7 @@ package dev.troupe.coordination.ratelimit;
 
 import dev.troupe.consensus.extension.Stages;
 import dev.troupe.coordination.Coordination;
+import dev.troupe.core.extension.StoppedNode;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.runner.Runner;
 import dev.troupe.text.Texts;
@@ -66,9 +67,12 @@ public final class RateLimiter {
   }
 
   private CompletionStage<Boolean> acquire(Future<?> call) {
-    return buckets.tryAcquire(name, perSecond, true)
-        ? CompletableFuture.completedFuture(measured(true))
-        : retryWhileWarmingUp(call).thenApply(this::measured);
+    return StoppedNode.guard(
+        coordination.system(),
+        () ->
+            buckets.tryAcquire(name, perSecond, true)
+                ? CompletableFuture.completedFuture(measured(true))
+                : retryWhileWarmingUp(call).thenApply(this::measured));
   }
 
   /** The limiter's name is no tag, because an application may have one limiter per client. */

@@ -8,6 +8,7 @@ import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.Handles;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.StoppedNode;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
@@ -148,7 +149,7 @@ public final class ReadModel {
    *     rejects a statement or the query throws. The cause is the original exception
    */
   public <T> CompletionStage<T> query(Query<T> query) {
-    return view.requests().query(query);
+    return StoppedNode.guard(view.system(), () -> view.requests().query(query));
   }
 
   /**
@@ -161,13 +162,17 @@ public final class ReadModel {
    */
   @API(status = API.Status.STABLE)
   public <T> CompletionStage<T> queryAfter(PersistenceId entity, long sequenceNr, Query<T> query) {
-    var applied = new CompletableFuture<Done>();
-    var result =
-        view.requests()
-            .inTime(applied.thenCompose(done -> query(query)), UnavailableException::new);
-    result.whenComplete((value, failure) -> applied.cancel(false));
-    new AwaitedWrite(view, entity.id(), sequenceNr, applied).start();
-    return result;
+    return StoppedNode.guard(
+        view.system(),
+        () -> {
+          var applied = new CompletableFuture<Done>();
+          var result =
+              view.requests()
+                  .inTime(applied.thenCompose(done -> query(query)), UnavailableException::new);
+          result.whenComplete((value, failure) -> applied.cancel(false));
+          new AwaitedWrite(view, entity.id(), sequenceNr, applied).start();
+          return result;
+        });
   }
 
   /** Returns whether this node is the view's writer, and makes no progress. */
@@ -182,13 +187,18 @@ public final class ReadModel {
    */
   @API(status = API.Status.STABLE)
   public CompletionStage<Status> status() {
-    var status =
-        view.status(SystemMaterializer.get(view.system()).materializer())
-            .exceptionally(
-                e -> {
-                  throw view.requests().failure(Callbacks.cause(e), UnavailableException::new);
-                });
-    return view.requests().inTime(status, UnavailableException::new);
+    return StoppedNode.guard(
+        view.system(),
+        () -> {
+          var status =
+              view.status(SystemMaterializer.get(view.system()).materializer())
+                  .exceptionally(
+                      e -> {
+                        throw view.requests()
+                            .failure(Callbacks.cause(e), UnavailableException::new);
+                      });
+          return view.requests().inTime(status, UnavailableException::new);
+        });
   }
 
   /**
@@ -207,7 +217,7 @@ public final class ReadModel {
    * @return completes when the rebuild is recorded, so that it resumes after a crash
    */
   public CompletionStage<Done> rebuild() {
-    return rebuilder.apply(false);
+    return StoppedNode.guard(view.system(), () -> rebuilder.apply(false));
   }
 
   /**
@@ -219,13 +229,19 @@ public final class ReadModel {
    * @return completes when the reset is recorded, so that it resumes after a crash
    */
   public CompletionStage<Done> reset() {
-    return rebuilder.apply(true);
+    return StoppedNode.guard(view.system(), () -> rebuilder.apply(true));
   }
 
   /** Returns the generations of the view, oldest first. */
   public CompletionStage<List<Generation>> generations() {
-    CompletionStage<List<Generation>> all =
-        view.runners().sql(view.runners().operators, view.database()::all);
-    return view.isOfExtension() ? view.requests().inTime(all, UnavailableException::new) : all;
+    return StoppedNode.guard(
+        view.system(),
+        () -> {
+          CompletionStage<List<Generation>> all =
+              view.runners().sql(view.runners().operators, view.database()::all);
+          return view.isOfExtension()
+              ? view.requests().inTime(all, UnavailableException::new)
+              : all;
+        });
   }
 }

@@ -3,6 +3,7 @@ package dev.troupe.transactions.cqrs;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.StoppedNode;
 import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.text.Texts;
@@ -96,7 +97,10 @@ record ViewDeadLetters(View view) implements DeadLetters {
           }
           return combine.apply(results.stream());
         };
-    var call = view.runners().sql(view.runners().operators, () -> view.database().transact(work));
-    return view.requests().inTime(call, onOutage);
+    var runners = view.runners();
+    Callable<R> transaction = () -> view.database().transact(work);
+    return StoppedNode.guard(
+        view.system(),
+        () -> view.requests().inTime(runners.sql(runners.operators, transaction), onOutage));
   }
 }

@@ -9,6 +9,7 @@ import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.Handles;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.core.extension.StoppedNode;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.extension.UnavailableException;
@@ -32,6 +33,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -220,10 +222,13 @@ public final class Outbox {
 
   private <R> CompletionStage<R> ask(
       Function<ActorRef<R>, Command> request, Function<String, TroupeException> onTimeout) {
-    var reply = Asks.get(shared.system()).ask(actor, request, TIMEOUT);
+    Supplier<CompletionStage<R>> send =
+        () -> Asks.get(shared.system()).ask(actor, request, TIMEOUT);
     return isOfExtension
-        ? Placement.orFail(reply, "outbox '" + shared.name() + "'", onTimeout)
-        : reply;
+        ? StoppedNode.guard(
+            shared.system(),
+            () -> Placement.orFail(send.get(), "outbox '" + shared.name() + "'", onTimeout))
+        : send.get();
   }
 
   /** Returns the outboxes that were started in an actor system, by name. */

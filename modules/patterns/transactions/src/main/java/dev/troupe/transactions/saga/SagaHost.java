@@ -37,7 +37,9 @@ public interface SagaHost extends NodeContext {
 
   /** Returns whether the shards send no request and start no wait, as in a restored copy. */
   default boolean isPaused() {
-    return Pause.of(placement().system()).isOn();
+    // In a stopped application the shards stay open, and only their calls wait.
+    var pause = Pause.of(placement().system());
+    return pause.isOn(Pause.Reason.COPY) || pause.isOn(Pause.Reason.STARTUP);
   }
 
   default boolean allowsLargeValues() {

@@ -3,6 +3,7 @@ package dev.troupe.transactions.typedsaga;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.StoppedNode;
 import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.transactions.placement.Placement;
@@ -45,15 +46,16 @@ record Resender(
   static <R> CompletionStage<R> call(
       Placement placement, String target, Function<Resender, CompletionStage<R>> requests) {
     var call = new CompletableFuture<R>();
-    Callbacks.stage(
-            () ->
-                requests.apply(
-                    new Resender(
-                        placement,
-                        target,
-                        call,
-                        Resends.ofHeld(target, placement.system()),
-                        new CompletableFuture<>())))
+    Supplier<CompletionStage<R>> send =
+        () ->
+            requests.apply(
+                new Resender(
+                    placement,
+                    target,
+                    call,
+                    Resends.ofHeld(target, placement.system()),
+                    new CompletableFuture<>()));
+    Callbacks.stage(() -> StoppedNode.guard(placement.system(), send))
         .handle(
             (result, failure) ->
                 failure == null

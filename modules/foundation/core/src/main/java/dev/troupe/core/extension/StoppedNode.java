@@ -1,0 +1,30 @@
+package dev.troupe.core.extension;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apiguardian.api.API;
+
+/** Fails the requests to a node that has stopped, which would otherwise look like an outage. */
+@API(status = API.Status.INTERNAL)
+public final class StoppedNode {
+  private StoppedNode() {}
+
+  /** Makes the request, or fails at once with an {@link UnavailableException}. */
+  public static <T> CompletionStage<T> guard(
+      ActorSystem<?> system, Supplier<? extends CompletionStage<T>> request) {
+    return hasStopped(system)
+        ? CompletableFuture.failedFuture(
+            new UnavailableException(
+                "This node has stopped, so the request was not sent. Retry it on another node, or after a restart"))
+        : request.get();
+  }
+
+  /** The guardian stops first, with or without a coordinated shutdown. */
+  @SuppressWarnings("deprecation") // deprecated in favor of death watch, which is too late here
+  public static boolean hasStopped(ActorSystem<?> system) {
+    return ((ExtendedActorSystem) system.classicSystem()).guardian().isTerminated();
+  }
+}
