@@ -11,8 +11,9 @@ data:
     networkaddress.cache.ttl=2
     networkaddress.cache.negative.ttl=1
   kubernetes.conf: |
-    # The application's own settings, which include troupe-production.conf.
-    include required(classpath("application.conf"))
+    include required(classpath("troupe-production.conf"))
+    # The application's own settings, if it has such a file.
+    include classpath("application.conf")
     troupe.cluster.tls.directory = /etc/app-tls
     troupe.node-name = ${NODE_NAME}
     troupe.voters = [journal-0.journal, journal-1.journal, journal-2.journal]

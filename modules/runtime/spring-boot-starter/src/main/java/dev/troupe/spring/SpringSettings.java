@@ -2,13 +2,10 @@ package dev.troupe.spring;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigUtil;
-import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +33,7 @@ record SpringSettings(ConfigurableEnvironment environment, ClassLoader loader) {
               "pekko.coordinated-shutdown.run-by-jvm-shutdown-hook",
               false));
 
-  private record Setting(String path, boolean isList) {}
+  private static final String PHASES = "pekko.coordinated-shutdown.phases";
 
   Config load() {
     boolean isProduction =
@@ -67,20 +64,29 @@ record SpringSettings(ConfigurableEnvironment environment, ClassLoader loader) {
             : fallback.withFallback(ConfigFactory.systemProperties()).resolve();
     // A name that no file has may be an entry of a map, or a typo that Troupe then rejects.
     for (String written : spelledOutNames()) {
-      var name = ConfigurationPropertyName.adapt(written.replaceFirst("\\[\\d+]$", ""), '.');
-      settings.put(name, new Setting(pathOf(name, known), written.matches(".*\\[\\d+]")));
+      String name = written.replaceFirst("\\[\\d+]$", "");
+      Setting setting = Setting.named(name, known);
+      settings.put(
+          ConfigurationPropertyName.adapt(name, '.'),
+          name.equals(written) ? setting : new Setting(setting.path(), Setting.Kind.LIST));
+    }
+    // Most phases have no timeout in any file, so its environment variable would be missed.
+    for (String phase : known.getObject(PHASES).keySet()) {
+      String path = PHASES + "." + ConfigUtil.joinPath(phase, "timeout");
+      settings.put(
+          ConfigurationPropertyName.adapt(path, '.'), new Setting(path, Setting.Kind.QUANTITY));
     }
     for (var it : known.entrySet()) {
       if (isOurs(it.getKey()) && !it.getKey().contains("\"")) {
         settings.put(
             ConfigurationPropertyName.adapt(it.getKey(), '.'),
-            new Setting(it.getKey(), it.getValue() instanceof ConfigList));
+            Setting.of(it.getKey(), it.getValue()));
       }
     }
     var binder = Binder.get(environment);
     Config all = ConfigFactory.empty();
     for (var it : settings.entrySet()) {
-      Optional<?> value = bind(binder, it.getKey(), it.getValue().isList());
+      Optional<?> value = bind(binder, it.getKey(), it.getValue());
       // YAML gives a section without entries an empty value.
       if (value.isPresent()
           && !(value.get().equals("") && isSection(known, it.getValue().path()))) {
@@ -93,49 +99,25 @@ record SpringSettings(ConfigurableEnvironment environment, ClassLoader loader) {
     return all;
   }
 
-  /** Spells each part as the files do, as far as they know it. */
-  private static String pathOf(ConfigurationPropertyName name, Config known) {
-    var parts = new ArrayList<String>();
-    Map<String, ConfigValue> section = known.root();
-    for (int i = 0; i < name.getNumberOfElements(); i++) {
-      String written = name.getElement(i, ConfigurationPropertyName.Form.ORIGINAL);
-      String part =
-          section.containsKey(written)
-              ? written
-              : section.keySet().stream()
-                  .filter(
-                      it -> it.replace("-", "").equalsIgnoreCase(written.replaceAll("[-_]", "")))
-                  .findAny()
-                  .orElse(written);
-      parts.add(part);
-      section = section.get(part) instanceof ConfigObject inner ? inner : Map.of();
-    }
-    return ConfigUtil.joinPath(parts);
-  }
-
   private static boolean isSection(Config known, String path) {
     return known.hasPath(path) && known.getValue(path) instanceof ConfigObject;
   }
 
   /** The binder also finds a setting under the name of an environment variable. */
-  private Optional<?> bind(Binder binder, ConfigurationPropertyName name, boolean isList) {
-    if (isList) {
+  private Optional<?> bind(Binder binder, ConfigurationPropertyName name, Setting setting) {
+    if (setting.kind() == Setting.Kind.LIST) {
       var list = binder.bind(name, Bindable.listOf(String.class));
       return list.isBound()
-          ? Optional.of(list.get().stream().map(this::text).toList())
+          ? Optional.of(list.get().stream().map(it -> text(setting, it)).toList())
           : Optional.empty();
     }
     var one = binder.bind(name, Bindable.of(String.class));
-    return one.isBound() ? Optional.of(text(one.get())) : Optional.empty();
+    return one.isBound() ? Optional.of(text(setting, one.get())) : Optional.empty();
   }
 
-  /**
-   * The binder keeps a placeholder that it cannot resolve, which would become a folder's name. And
-   * YAML turns {@code off} into {@code false}, which Pekko accepts only for a boolean.
-   */
-  private String text(String bound) {
-    String value = environment.resolveRequiredPlaceholders(bound);
-    return value.equals("false") ? "off" : value;
+  /** The binder keeps a placeholder that it cannot resolve, which would become a folder's name. */
+  private String text(Setting setting, String bound) {
+    return setting.toHocon(environment.resolveRequiredPlaceholders(bound));
   }
 
   private TreeSet<String> spelledOutNames() {

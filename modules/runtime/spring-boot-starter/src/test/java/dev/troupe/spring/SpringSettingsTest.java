@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.settings.KnownKeys;
 import dev.troupe.core.settings.ProductionSettings;
 import java.io.IOException;
@@ -11,15 +12,20 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.DefaultResourceLoader;
+import org.yaml.snakeyaml.Yaml;
 
 @Tag("slow")
 class SpringSettingsTest {
@@ -129,6 +135,93 @@ class SpringSettingsTest {
 
       assertThat(config.getString("pekko.coordinated-shutdown.phases.troupe-drain.timeout"))
           .isEqualTo("100s");
+    }
+  }
+
+  @Test
+  void variableSetsAPhaseTimeoutThatHasNoDefault() {
+    Config config =
+        load(Map.of("PEKKO_COORDINATED_SHUTDOWN_PHASES_SERVICE_STOP_TIMEOUT", "PT9S"), Map.of());
+
+    assertThat(config.getDuration("pekko.coordinated-shutdown.phases.service-stop.timeout"))
+        .hasSeconds(9);
+  }
+
+  @Test
+  void classNamesNeedNoBrackets() {
+    Config config =
+        load(
+            Map.of(),
+            Map.of(
+                "pekko.serialization.jackson.migrations.com.acme.Shop$Order", "com.acme.ToCents",
+                "pekko.actor.serializationBindings.com.acme.Message", "jackson-cbor",
+                "troupe.codec.unmarked-versions.com.acme.Cart", 2));
+
+    assertThat(config.getObject("pekko.serialization.jackson.migrations").unwrapped())
+        .isEqualTo(Map.of("com.acme.Shop$Order", "com.acme.ToCents"));
+    assertThat(config.getObject("pekko.actor.serialization-bindings"))
+        .containsKey("com.acme.Message");
+    assertThat(config.getInt("troupe.codec.unmarked-versions.\"com.acme.Cart\"")).isEqualTo(2);
+  }
+
+  @Test
+  void durationsAndSizesOfSpringAreConvertedButNamesAreNot() {
+    Config config =
+        load(
+            Map.of(),
+            Map.of(
+                "troupe.idempotency-ttl", "P7D",
+                "troupe.calls.abandon-after", "90S",
+                "troupe.resilience.cards.bulkhead.maxWaitDuration", "PT0.5S",
+                "pekko.remote.artery.advanced.maximum-frame-size", "512KB",
+                "pekko.remote.artery.advanced.maximum-large-frame-size", "4M",
+                "troupe.node-name", "P1D",
+                "troupe.saga.owners.cards", "P2D"));
+
+    assertThat(config.getDuration("troupe.idempotency-ttl")).hasDays(7);
+    assertThat(config.getDuration("troupe.calls.abandon-after")).hasSeconds(90);
+    assertThat(config.getDuration("troupe.resilience.cards.bulkhead.max-wait-duration"))
+        .hasMillis(500);
+    Config artery = config.getConfig("pekko.remote.artery.advanced");
+    assertThat(artery.getBytes("maximum-frame-size")).isEqualTo(512 << 10);
+    assertThat(artery.getBytes("maximum-large-frame-size")).isEqualTo(4 << 20);
+    assertThat(config.getString("troupe.node-name")).isEqualTo("P1D");
+    assertThat(config.getString("troupe.saga.owners.cards")).isEqualTo("P2D");
+    KnownKeys.check(config);
+  }
+
+  @Test
+  void listsOfGroupsAndZonesMayBeSeparatedByCommas() {
+    for (String path :
+        List.of("troupe.replicated-log.groups.stock.voters", "troupe.store.zones.east")) {
+      assertThat(load(Map.of(), Map.of(path, "a,b,c")).getStringList(path))
+          .containsExactly("a", "b", "c");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"statefulset.yaml", "journal-and-entities.yaml"})
+  void manifestSelectsProductionWithoutAnApplicationConf(String file, @TempDir Path folder)
+      throws IOException {
+    String yaml = Files.readString(Path.of("../../../conf/profiles/kubernetes", file));
+    Map<String, Map<String, String>> configMap = new Yaml().load(yaml.split("\n---", -1)[0]);
+    String text =
+        Objects.requireNonNull(configMap.get("data"))
+            .getOrDefault("kubernetes.conf", "")
+            .replaceAll("\\$\\{[A-Z_]+}", "app-0"); // the pod's variables
+    System.setProperty(
+        "config.file", Files.writeString(folder.resolve("kubernetes.conf"), text).toString());
+    try {
+      Config config = load(Map.of(), Map.of());
+
+      assertThat(config.getBoolean("troupe.production")).isTrue();
+      assertThat(config.getString("troupe.node-name")).isEqualTo("app-0");
+      assertThat(config.getString("pekko.remote.artery.transport")).isEqualTo("tls-tcp");
+      assertThat(config.getBoolean("pekko.coordinated-shutdown.run-by-jvm-shutdown-hook"))
+          .isFalse();
+    } finally {
+      System.clearProperty("config.file");
+      ConfigFactory.invalidateCaches();
     }
   }
 
