@@ -112,7 +112,7 @@
         <version>${project.version}</version>
       </dependency>
 
-      <!-- Pekko refuses to start with mixed versions, and Troupe with an old Jackson. -->
+      <!-- Pekko refuses to start with mixed versions, and Troupe with an old Jackson. Its patch is at least Spring Boot's. -->
       <dependency>
         <groupId>org.apache.pekko</groupId>
         <artifactId>pekko-bom_2.13</artifactId>
@@ -123,7 +123,7 @@
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
-        <version>2.21.6</version>
+        <version>2.21.8</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -17,6 +17,9 @@
     <module.name>dev.troupe.spring</module.name>
     <!-- That of this version of Spring Boot. -->
     <spring.version>7.1.0</spring.version>
+    <!-- The oldest supported Spring Boot, and its Spring. -->
+    <boot-3.version>3.5.16</boot-3.version>
+    <spring-6.version>6.2.19</spring-6.version>
     <tests.forks>1</tests.forks>
   </properties>
 
@@ -58,6 +61,19 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- For the health indicator of Spring Boot 3. -->
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-actuator</artifactId>
+      <version>${boot-3.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
       <optional>true</optional>
@@ -97,4 +113,89 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.6.4</version>
+        <executions>
+          <execution>
+            <id>settings-metadata</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>java</executable>
+              <arguments>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>dev.troupe.spring.SettingsMetadata</argument>
+                <argument>${project.build.outputDirectory}/META-INF/spring-configuration-metadata.json</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- For BootVersionsTest. -->
+            <id>boot-versions</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/boot-3</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <silent>true</silent>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.springframework.boot</groupId><artifactId>spring-boot</artifactId><version>${boot-3.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId><version>${boot-3.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework.boot</groupId><artifactId>spring-boot-actuator</artifactId><version>${boot-3.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework.boot</groupId><artifactId>spring-boot-actuator-autoconfigure</artifactId><version>${boot-3.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework</groupId><artifactId>spring-aop</artifactId><version>${spring-6.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework</groupId><artifactId>spring-beans</artifactId><version>${spring-6.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${spring-6.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework</groupId><artifactId>spring-core</artifactId><version>${spring-6.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework</groupId><artifactId>spring-expression</artifactId><version>${spring-6.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>${boot-3.version}</version>
+                  <type>pom</type>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>${spring-boot.version}</version>
+                  <type>pom</type><outputDirectory>${project.build.directory}/boot-4</outputDirectory>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -93,7 +93,8 @@ class PublicApiTest {
     assertThat(bom)
         .containsPattern("pekko-bom_2.13</artifactId>\\s+<version>%s<".formatted(Version.current()))
         .containsPattern(
-            "jackson-bom</artifactId>\\s+<version>%s<".formatted(PackageVersion.VERSION));
+            "jackson-bom</artifactId>\\s+<version>2\\.%d\\."
+                .formatted(PackageVersion.VERSION.getMinorVersion()));
   }
 
   @Test

@@ -17,8 +17,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationContext;
@@ -52,7 +54,13 @@ public class TroupeAutoConfiguration {
     return new TroupeLifecycle(
         test == null
             ? ActorSystem.create(Behaviors.empty(), SYSTEM_NAME, setup)
-            : test.start(SYSTEM_NAME, setup));
+            : test.start(SYSTEM_NAME, setup),
+        context);
+  }
+
+  @Bean
+  static EagerBeans troupeEagerBeans(ConfigurableListableBeanFactory beans) {
+    return new EagerBeans(beans);
   }
 
   @Bean(destroyMethod = "")
@@ -114,6 +122,16 @@ public class TroupeAutoConfiguration {
             ? Health.up().build()
             : Health.outOfService().withDetail("reason", readiness.reason()).build();
       };
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
+  @ConditionalOnMissingClass("org.springframework.boot.health.contributor.HealthIndicator")
+  static class WithBoot3Health {
+    @Bean
+    Boot3Health troupeHealthIndicator(JournalAdmin journal) {
+      return new Boot3Health(journal);
     }
   }
 

@@ -124,7 +124,7 @@ public final class RenamedSettings {
   }
 
   /** Returns whether all of this value comes from the defaults of the former names. */
-  static boolean isFormerDefault(ConfigValue value) {
+  public static boolean isFormerDefault(ConfigValue value) {
     return FORMER_DEFAULTS_FILE.equals(value.origin().resource());
   }
 

@@ -1,0 +1,35 @@
+package dev.troupe.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.spring.SettingsMetadata.Property;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class SettingsMetadataTest {
+
+  @Test
+  void currentSettingsHaveTheirCommentsAndTheStartersDefaults() {
+    List<Property> all = new SettingsMetadata().properties();
+
+    assertThat(all)
+        .extracting(Property::name)
+        .contains("troupe.data-directory", "troupe.management.tls", "troupe.store.zones")
+        .doesNotContain("troupe.cluster-journal.copies", "troupe.simulation.checks");
+    Property voters =
+        all.stream().filter(it -> it.name().equals("troupe.voters")).findAny().orElseThrow();
+    assertThat(voters.type()).startsWith("java.util.List");
+    assertThat(voters.description()).startsWith("The names of the nodes");
+    assertThat(voters.defaultValue()).isEqualTo(List.of("127.0.0.1"));
+  }
+
+  @Test
+  void buildHasWrittenTheCurrentMetadata() throws IOException {
+    assertThat(Path.of("target/classes/META-INF/spring-configuration-metadata.json"))
+        .hasContent(new SettingsMetadata().json());
+  }
+}
