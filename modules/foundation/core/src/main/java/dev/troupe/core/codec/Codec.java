@@ -172,7 +172,7 @@ public record Codec<T>(
       }
       return new Decoded<>(this, json, versions.current(), copy, Optional.empty());
     } catch (IOException | ReflectiveOperationException | RuntimeException e) {
-      throw unwritable(e);
+      throw unwritable(Jackson3Trees.explained(e));
     }
   }
 

@@ -1,14 +1,10 @@
 package dev.troupe.core.codec;
 
 import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.DeserializationConfig;
-import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializationConfig;
-import com.fasterxml.jackson.databind.deser.AbstractDeserializer;
-import com.fasterxml.jackson.databind.deser.BeanDeserializer;
-import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
-import com.fasterxml.jackson.databind.deser.impl.FailingDeserializer;
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.ser.std.RawSerializer;
@@ -26,18 +22,18 @@ final class Jackson3Trees extends BeanSerializerModifier {
   static final String REJECTION =
       "%s is a tree of Jackson 3, and Troupe stores values with Jackson 2. Store its toString(), or convert it to a record";
 
-  private static final class Unreadable extends BeanDeserializerModifier {
-    @Serial private static final long serialVersionUID = 1;
-
-    @Override
-    public JsonDeserializer<?> modifyDeserializer(
-        DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> standard) {
-      boolean isDefault =
-          standard instanceof AbstractDeserializer || standard instanceof BeanDeserializer;
-      return isDefault && isTree(bean.getBeanClass())
-          ? new FailingDeserializer(REJECTION.formatted(bean.getBeanClass().getName()))
-          : standard;
-    }
+  /** Replaces Jackson's failure to read a tree with one that names the remedy. */
+  static Exception explained(Exception failure) {
+    Class<?> type =
+        switch (failure) {
+          case InvalidDefinitionException it when it.getType() != null ->
+              it.getType().getRawClass();
+          case MismatchedInputException it when it.getTargetType() != null -> it.getTargetType();
+          default -> Object.class;
+        };
+    return isTree(type)
+        ? new IllegalArgumentException(REJECTION.formatted(type.getName()))
+        : failure;
   }
 
   static boolean isTree(Class<?> type) {
@@ -46,9 +42,7 @@ final class Jackson3Trees extends BeanSerializerModifier {
   }
 
   static SimpleModule module() {
-    return new SimpleModule("troupe-jackson-3")
-        .setSerializerModifier(new Jackson3Trees())
-        .setDeserializerModifier(new Unreadable());
+    return new SimpleModule("troupe-jackson-3").setSerializerModifier(new Jackson3Trees());
   }
 
   @Override
