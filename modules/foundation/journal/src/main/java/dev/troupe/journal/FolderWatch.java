@@ -1,6 +1,5 @@
 package dev.troupe.journal;
 
-import dev.troupe.core.actor.OwnThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.CoordinatedShutdown;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apiguardian.api.API;
 
 /**
@@ -34,7 +32,7 @@ public final class FolderWatch {
     if (belongsToJUnit(folder)) {
       return;
     }
-    var files = Adapter.toTyped(system).dispatchers().lookup(OwnThreads.FILES);
+    var files = system.dispatchers().lookup("troupe.file-dispatcher");
     system
         .scheduler()
         .scheduleWithFixedDelay(INTERVAL, INTERVAL, new FolderWatch(system, folder)::check, files);

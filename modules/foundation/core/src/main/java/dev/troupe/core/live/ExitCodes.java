@@ -3,7 +3,6 @@ package dev.troupe.core.live;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigUtil;
-import dev.troupe.core.runner.ShutdownDrain;
 import dev.troupe.core.settings.ProductionSettings;
 import dev.troupe.core.settings.SettingsException;
 import java.time.Duration;
@@ -146,13 +145,21 @@ public final class ExitCodes implements Extension {
   /** Returns 0 unless this reason is a failure that ends the JVM. */
   private int failureCode(CoordinatedShutdown.Reason reason) {
     Config own = settingsOf(reason);
-    return ShutdownDrain.isFailure(system, reason) && own.getBoolean("exit-jvm")
-        ? own.getInt("exit-code")
-        : 0;
+    return isFailure(system, reason) && own.getBoolean("exit-jvm") ? own.getInt("exit-code") : 0;
   }
 
   private Config settingsOf(CoordinatedShutdown.Reason reason) {
     String path = ConfigUtil.joinPath("reason-overrides", reason.getClass().getName());
     return settings.hasPath(path) ? settings.getConfig(path).withFallback(settings) : settings;
+  }
+
+  /** Downing and Troupe's failures have an exit code. A call of terminate is planned, with any. */
+  public static boolean isFailure(ActorSystem<?> system, CoordinatedShutdown.Reason reason) {
+    var config =
+        system.settings().config().getConfig("pekko.coordinated-shutdown.reason-overrides");
+    String exitCode = "\"%s\".exit-code".formatted(reason.getClass().getName());
+    return !reason.equals(CoordinatedShutdown.actorSystemTerminateReason())
+        && config.hasPath(exitCode)
+        && config.getInt(exitCode) != 0;
   }
 }

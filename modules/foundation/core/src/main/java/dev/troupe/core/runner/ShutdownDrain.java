@@ -1,5 +1,6 @@
 package dev.troupe.core.runner;
 
+import dev.troupe.core.live.ExitCodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -67,7 +68,7 @@ public final class ShutdownDrain {
     var shutdown = CoordinatedShutdown.get(system);
     Supplier<CompletionStage<Done>> task =
         () ->
-            shutdown.getShutdownReason().filter(it -> isFailure(system, it)).isPresent()
+            shutdown.getShutdownReason().filter(it -> ExitCodes.isFailure(system, it)).isPresent()
                 ? CompletableFuture.completedStage(Done.done())
                 : drain.get().handle((result, failure) -> Done.done());
     return shutdown.addCancellableTask(phase, name, task);
@@ -83,15 +84,5 @@ public final class ShutdownDrain {
             .filter(it -> List.of(kinds).contains(it.kind()))
             .map(it -> it.result().handle((value, failure) -> Done.done()).toCompletableFuture())
             .toArray(CompletableFuture<?>[]::new));
-  }
-
-  /** Downing and Troupe's failures have an exit code. A call of terminate is planned, with any. */
-  public static boolean isFailure(ActorSystem<?> system, CoordinatedShutdown.Reason reason) {
-    var config =
-        system.settings().config().getConfig("pekko.coordinated-shutdown.reason-overrides");
-    String exitCode = "\"%s\".exit-code".formatted(reason.getClass().getName());
-    return !reason.equals(CoordinatedShutdown.actorSystemTerminateReason())
-        && config.hasPath(exitCode)
-        && config.getInt(exitCode) != 0;
   }
 }
