@@ -1,9 +1,9 @@
 package dev.troupe.core.extension;
 
+import dev.troupe.pekko.Guardian;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
@@ -23,8 +23,7 @@ public final class StoppedNode {
   }
 
   /** The guardian stops first, with or without a coordinated shutdown. */
-  @SuppressWarnings("deprecation") // deprecated in favor of death watch, which is too late here
   public static boolean hasStopped(ActorSystem<?> system) {
-    return ((ExtendedActorSystem) system.classicSystem()).guardian().isTerminated();
+    return Guardian.isTerminated(system);
   }
 }
