@@ -124,7 +124,10 @@ public final class JournalAdmin implements Extension {
     return ID.in(system);
   }
 
-  /** Returns the journal's status within about a second. It needs no quorum, and does not fail. */
+  /**
+   * Returns the journal's status within about a second. It needs no quorum, and fails only if this
+   * node has stopped.
+   */
   public CompletionStage<JournalStatus> status() {
     return StoppedNode.guard(
         system, () -> groups.survey().thenApply(it -> StatusReport.of(it, groups).status()));
