@@ -12,6 +12,7 @@ import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Step;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -64,6 +65,22 @@ class SlowWorkTest {
                 TimeUnit.SECONDS.sleep(7);
                 calls.incrementAndGet();
               })
+          .asPivot();
+      Transactions.get(troupe.system()).sagas(flow).start("o1", "").toCompletableFuture().join();
+
+      troupe.skip(ofMinutes(3));
+
+      assertThat(calls).hasValue(1);
+    }
+  }
+
+  /** The JDK's HTTP client waits like this. */
+  @Test
+  void skipOutlastsItsTimeoutWhileAStepAwaitsASlowFuture() {
+    try (var troupe = withTimeoutOfFourSeconds()) {
+      var later = CompletableFuture.delayedExecutor(7, TimeUnit.SECONDS);
+      var flow = new SagaFlow<>("order", 1, String.class);
+      flow.step("charge", it -> CompletableFuture.supplyAsync(calls::incrementAndGet, later).get())
           .asPivot();
       Transactions.get(troupe.system()).sagas(flow).start("o1", "").toCompletableFuture().join();
 

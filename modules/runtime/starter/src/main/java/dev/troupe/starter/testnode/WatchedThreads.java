@@ -4,6 +4,8 @@ import dev.troupe.core.node.CallThreads;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 
 /** Tracks the threads of steps and jobs, to distinguish a slow call from a blocked one. */
 final class WatchedThreads implements CallThreads {
@@ -35,11 +37,17 @@ final class WatchedThreads implements CallThreads {
     return threads.interrupter();
   }
 
-  /** Returns whether a call computes, does I/O, sleeps or waits with a timeout. */
+  /** Returns whether a call computes, does I/O, sleeps, awaits a future or waits with a timeout. */
   boolean isAnyActive() {
-    return open.stream()
-        .map(Thread::getState)
-        .anyMatch(it -> it == Thread.State.RUNNABLE || it == Thread.State.TIMED_WAITING);
+    return open.stream().anyMatch(WatchedThreads::isActive);
+  }
+
+  private static boolean isActive(Thread thread) {
+    return switch (thread.getState()) {
+      case RUNNABLE, TIMED_WAITING -> true;
+      // The JDK's HTTP client, among others, awaits a future during its I/O.
+      default -> LockSupport.getBlocker(thread) instanceof Future;
+    };
   }
 
   List<Throwable> stackTraces() {
