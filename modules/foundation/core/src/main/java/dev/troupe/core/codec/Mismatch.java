@@ -221,7 +221,7 @@ final class Mismatch {
         });
   }
 
-  /** Whether a field gets a number, or an empty container of the kind that held these amounts. */
+  /** Whether a field gets a number, or an empty map in place of a map of amounts. */
   private boolean wouldReset(
       Fields.Field absent, JsonNode amounts, JsonNode seen, boolean hasDefaults) {
     JsonNode supplied = (hasDefaults ? codec.initialFields() : seen).path(absent.name());
@@ -230,7 +230,7 @@ final class Mismatch {
     }
     return (absent.type().isPrimitive() && !absent.type().hasRawClass(boolean.class))
         || hasNumber(supplied)
-        || supplied.getNodeType() == amounts.getNodeType();
+        || (supplied.isObject() && amounts.isObject());
   }
 
   private static boolean hasNumber(JsonNode value) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,6 +78,14 @@ class InitialValuesTest {
     assertThat(read("{\"sold\":5,\"bonus\":0}\t", new Counted(0, 0))).isEqualTo(new Counted(5, 0));
     assertThatThrownBy(() -> read("{\"sold\":5,\"bonus\":0}\t", new Counted(0, 9)))
         .hasMessageContaining("'bonus'");
+  }
+
+  @Test
+  void revertedListOfIdsDoesNotStopANewList() {
+    record Mailing(List<Long> notified) {}
+    var empty = new Mailing(List.of());
+
+    assertThat(read("{\"audited\":[7]}\t", empty)).isEqualTo(empty);
   }
 
   @Test
