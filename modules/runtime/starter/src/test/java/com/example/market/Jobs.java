@@ -201,6 +201,12 @@ final class Jobs extends Part<CoordinationService> {
     return jobs.stream().filter(this::isReadable).toList();
   }
 
+  boolean needNewerRelease() {
+    return Stream.of(QUEUE, NEW_QUEUE)
+        .flatMap(it -> list(it).stream())
+        .anyMatch(it -> !isReadable(it));
+  }
+
   private boolean isReadable(Job.Details job) {
     Class<?> type = run.instances.get("n1").code().orderType();
     return ask(

@@ -69,6 +69,9 @@ final class Procedures {
       if (number < previous && run.parts.contains(run.orders) && run.orders.needNewerRelease()) {
         run.sim.reached("sagas wait for a newer release");
         deploy(orchestrator, previous);
+      } else if (number < previous && run.parts.contains(run.jobs) && run.jobs.needNewerRelease()) {
+        run.sim.reached("jobs wait for a newer release");
+        deploy(orchestrator, previous);
       }
       if (number == 4) {
         run.sim.reached("a release after a reverted one");

@@ -88,10 +88,10 @@ public final class Run implements AutoCloseable {
   private List<Part<?>> chooseParts() {
     if (hasOnePart()) {
       return List.of(has(Feature.PAYMENTS) ? payments : shop);
-    } else if (has(Feature.SHIPMENTS)) {
-      return List.of(accounts, jobs, new Shipments(this));
     } else if (has(Feature.RETRY_AFTER_TEN_DAYS)) {
       return List.of(accounts, settlements);
+    } else if (has(Feature.SHIPMENTS) && !has(Feature.REVERTED_RELEASE)) {
+      return List.of(accounts, jobs, new Shipments(this));
     }
     var area =
         Stream.of(Area.values())
