@@ -21,6 +21,8 @@
     <boot-3.version>3.5.16</boot-3.version>
     <spring-6.version>6.2.19</spring-6.version>
     <tests.forks>1</tests.forks>
+    <!-- That of the toolchain, which exists only if Maven's own JDK is too old. -->
+    <metadata.java>java</metadata.java>
   </properties>
 
   <dependencies>
@@ -128,7 +130,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${metadata.java}</executable>
               <arguments>
                 <argument>-classpath</argument>
                 <classpath/>
@@ -198,4 +200,16 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>without-toolchain</id>
+      <activation>
+        <jdk>[21,)</jdk>
+      </activation>
+      <properties>
+        <metadata.java>${java.home}/bin/java</metadata.java>
+      </properties>
+    </profile>
+  </profiles>
 </project>
