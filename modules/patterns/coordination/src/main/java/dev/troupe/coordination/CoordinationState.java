@@ -245,8 +245,7 @@ public record CoordinationState(
       case Requests.Withdraw it ->
           then(locks.withdraw(it.name(), it.lease(), it.ticket()), this::with);
       case Key.Write it -> then(keys.apply(it), this::with);
-      case Limit.Claim it ->
-          then(limits.claim(it, featureLevel >= FeatureLevel.LEVEL_3), this::with);
+      case Limit.Claim it -> then(limits.claim(it, featureLevel), this::with);
       default -> {
         var step = JobCommands.apply(jobStore(), change, time, context.rows());
         yield then(

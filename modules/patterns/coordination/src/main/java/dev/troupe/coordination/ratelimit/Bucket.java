@@ -98,10 +98,13 @@ final class Bucket {
     return idleClaims > IDLE_CLAIMS && calls == 0 && share == 0;
   }
 
-  void setShare(HeldLease on, long thousandths, long now) {
+  /** Returns the previous share. */
+  long setShare(HeldLease on, long thousandths, long now) {
     refill(now);
+    long previous = share;
     lease = thousandths == 0 ? null : on;
     share = thousandths;
     saved = Math.min(saved, capacity());
+    return previous;
   }
 }

@@ -121,7 +121,8 @@ final class Buckets {
     return Optional.ofNullable(bucket).map(it -> new Demand(it.perSecond, it.nextDemand()));
   }
 
-  synchronized void setShare(String name, HeldLease lease, long thousandths) {
-    active.get(name).setShare(lease, thousandths, refillTime());
+  /** Returns the previous share. */
+  synchronized long setShare(String name, HeldLease lease, long thousandths) {
+    return active.get(name).setShare(lease, thousandths, refillTime());
   }
 }

@@ -1,5 +1,7 @@
 package dev.troupe.coordination.ratelimit;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.coordination.Attached;
 import dev.troupe.coordination.ReplyBudget;
@@ -30,8 +32,11 @@ public record Limits(PSortedMap<String, Entry> entries, Attached leases, long by
    * One claim.
    *
    * @param share in thousandths of a permit per second
+   * @param reserved the previous share if that was larger, or 0. The reply may be lost, so only the
+   *     next claim proves that its node no longer uses it
    */
-  public record Claimed(long wanted, long share) {}
+  public record Claimed(
+      long wanted, long share, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long reserved) {}
 
   private static final long WHOLE = 1_000;
 
@@ -68,7 +73,7 @@ public record Limits(PSortedMap<String, Entry> entries, Attached leases, long by
   }
 
   /** Replaces a share. From feature level 3 it includes a part of the limit that no node wants. */
-  public Step<Limits> claim(Claim claim, boolean withSurplus) {
+  public Step<Limits> claim(Claim claim, int featureLevel) {
     if (claim.perSecond() < 1 || claim.perSecond() > MAX_PER_SECOND || claim.wanted() < 0) {
       return Step.refused(
           this,
@@ -81,15 +86,20 @@ public record Limits(PSortedMap<String, Entry> entries, Attached leases, long by
     if (claim.wanted() == 0) {
       return Step.of(without(claim.name(), claim.lease()), new Share(0));
     }
-    long taken = others.values().stream().mapToLong(Claimed::share).sum();
+    long taken =
+        others.values().stream().mapToLong(it -> Math.max(it.share(), it.reserved())).sum();
     long free = Math.max(0, WHOLE * claim.perSecond() - taken);
     long share = Math.min(free, fair(claim, others));
-    if (withSurplus) { // A quarter stays free, so that another node's first claim gets something.
+    if (featureLevel
+        >= FeatureLevel
+            .LEVEL_3) { // A quarter stays free, so that another node's first claim gets something.
       share += Math.min((free - share) * 3 / 4, surplus(claim, others) / (others.size() + 1));
     }
-    var now =
-        new Entry(
-            claim.perSecond(), others.plus(claim.lease(), new Claimed(claim.wanted(), share)));
+    Claimed previous = known == null ? null : known.shares().get(claim.lease());
+    boolean reserves =
+        featureLevel >= FeatureLevel.LEVEL_5 && previous != null && previous.share() > share;
+    var claimed = new Claimed(claim.wanted(), share, reserves ? previous.share() : 0);
+    var now = new Entry(claim.perSecond(), others.plus(claim.lease(), claimed));
     return Step.of(
         new Limits(
             entries.plus(claim.name(), now),

@@ -42,7 +42,9 @@ final class ShareClaimer {
 
   private record LeaseNews(ActorRef<News> subscriber, News news) implements Message {}
 
-  private record Claimed(String name, HeldLease lease, Outcome<Share> outcome) implements Message {}
+  private record Claimed(
+      String name, HeldLease lease, Buckets.Demand demand, Outcome<Share> outcome)
+      implements Message {}
 
   private final ActorContext<Message> context;
   private final TimerScheduler<Message> timers;
@@ -120,14 +122,20 @@ final class ShareClaimer {
     inFlight.add(name);
     context.pipeToSelf(
         coordination.ask(new Claim(name, held.number(), demand.perSecond(), demand.wanted())),
-        (outcome, never) -> new Claimed(name, held, outcome));
+        (outcome, never) -> new Claimed(name, held, demand, outcome));
   }
 
   private void onReply(Claimed claimed) {
     inFlight.remove(claimed.name());
     switch (claimed.outcome()) {
-      case Answered<Share>(Share(long share)) ->
-          buckets.setShare(claimed.name(), claimed.lease(), share);
+      case Answered<Share>(Share(long share)) -> {
+        long previous = buckets.setShare(claimed.name(), claimed.lease(), share);
+        if (share < previous * 3 / 4
+            && claimed.demand().wanted()
+                > 0) { // The next claim frees the difference for the other nodes.
+          claim(claimed.name(), claimed.lease(), claimed.demand());
+        }
+      }
       case NotDone<Share> unchanged -> {
         // The group still has the previous share.
       }
