@@ -58,7 +58,7 @@ final class CartEndpoints {
   }
 
   private CompletionStage<Response> add(RequestParams params, CartItem body) {
-    if (!Cart.PRICES.containsKey(body.item())) {
+    if (body.item() == null || !Cart.PRICES.containsKey(body.item())) {
       throw new BadRequest(
           "item: use one of %s, not '%s'".formatted(Cart.PRICES.keySet(), body.item()));
     }
@@ -66,7 +66,7 @@ final class CartEndpoints {
   }
 
   private CompletionStage<Response> checkOut(RequestParams params, Checkout body) {
-    String address = body.address().strip();
+    String address = body.address() == null ? "" : body.address().strip();
     if (address.isEmpty() || address.length() > MAX_ADDRESS_LENGTH) {
       throw new BadRequest(
           "address: give 1 to %d characters, not %d"
