@@ -110,8 +110,9 @@ public final class TroupeTestKit implements AutoCloseable {
    * running.
    *
    * <p>Leases, the timeouts of calls, the retries of outboxes and views, and the timers of your own
-   * actors follow real time. A call that computes, does I/O or sleeps extends the wait. One that
-   * only awaits a latch or a future does not.
+   * actors follow real time. A call that computes, does I/O, sleeps or awaits a future extends the
+   * wait. One that awaits a latch or a lock without a timeout does not, and neither does one that
+   * has returned an unfinished stage.
    *
    * @throws IllegalArgumentException if the time is negative
    */

@@ -6,10 +6,18 @@
  * <p><b>Retries.</b> A request that is at a silent member is sent again after {@code resend-after}
  * if another member leads. Its command is still applied at most once.
  *
- * <p><b>Large states.</b> A batch of commands serializes and reads back only the entries that it
- * has changed in large maps, lists and sets. A query parses only the entries that have changed
- * since the last query on its voter. Each batch still compares one reference per entry, refills the
- * collections, and copies and checksums the JSON.
+ * <p><b>Large states.</b> Each batch of commands converts the whole state to JSON and back, and
+ * after a rejected command the state is parsed again. Prefer a {@code HashMap} to {@code
+ * Map.copyOf}, whose entries must be sorted for each batch. A voter that serves requests keeps two
+ * parsed copies on its heap, one for commands and one for queries. It releases them after 30 s
+ * without a request.
+ *
+ * <p><b>Divergence.</b> Each commit has a checksum of the whole state. A replica that computes a
+ * different one stops serving, logs {@code replica-diverged}, and is rebuilt from the others.
+ *
+ * <p><b>Heartbeats.</b> The groups of the extensions share their heartbeats, except those to a node
+ * that is down or runs an older release. A group that is started with {@code Replicator.create}
+ * sends its own, which takes 40 messages per second among three voters.
  *
  * <p><b>Messages per commit.</b> The leader sends entries at once to the followers that a quorum
  * needs. Under load, the others get them in batches, up to 10 ms later ({@link
@@ -19,5 +27,8 @@
  * for, which takes one round trip when a query begins. Among three voters, a commit that is not
  * batched takes four messages. It takes six if queries on both followers are waiting for it, or if
  * the followers run an older release.
+ *
+ * <p>If a follower that the quorum needs stalls, commits wait once for the next batch to another
+ * follower. Reads are not delayed.
  */
 package dev.troupe.consensus.extension;

@@ -11,6 +11,9 @@
  * token bucket. Shares are attached to leases, so the share of a crashed or partitioned node goes
  * to the others when its lease expires.
  *
+ * <p>The reply that lowers a node's share may be lost. So from feature level 5, the others get the
+ * difference only after that node's next claim.
+ *
  * <p><b>Scenario.</b> {@code stampede}. In its naive twin, each node uses the whole limit.
  */
 package dev.troupe.coordination.ratelimit;
