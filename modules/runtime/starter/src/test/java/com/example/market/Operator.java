@@ -3,11 +3,14 @@ package com.example.market;
 import static java.time.Duration.ofSeconds;
 
 import dev.troupe.clusterjournal.JournalAdmin;
+import dev.troupe.simulation.Release;
 import dev.troupe.simulation.SimulatedNode;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The steps of which the procedures of {@code modules/docs/operate} consist. */
 record Operator(Run run) {
@@ -17,34 +20,22 @@ record Operator(Run run) {
   }
 
   void awaitHealthyJournal() {
-    run.await(
-        Promise.PROCEDURES_WORK,
-        "the journal's status",
-        () -> {
-          var status = admin(JournalAdmin::status);
-          var problems = status.problems().stream().filter(it -> !awaitsNewerRelease(it)).toList();
-          return problems.isEmpty() && status.toleratedFailures() < 1 ? List.of(status) : problems;
-        });
+    run.await(Promise.PROCEDURES_WORK, "the journal's status", this::problems);
+    awaitReadyNodes();
+  }
+
+  private List<?> problems() {
+    var status = admin(JournalAdmin::status);
+    return status.problems().isEmpty() && status.toleratedFailures() < 1
+        ? List.of(status)
+        : status.problems();
+  }
+
+  private void awaitReadyNodes() {
     run.await(
         Promise.PROCEDURES_WORK,
         "the health checks",
         () -> run.sim.nodes().stream().filter(it -> !isReady(it)).toList());
-  }
-
-  /**
-   * The operator accepts that an old release, after a rollback or a crash, leaves new jobs and
-   * sagas waiting.
-   */
-  private boolean awaitsNewerRelease(String problem) {
-    return run.excuses(
-        "work that a restarted old release cannot read",
-        run.hasStartedOldRelease
-            && run.instances.values().stream()
-                .filter(it -> it.release() < run.newestRelease)
-                .anyMatch(
-                    it ->
-                        problem.matches(
-                            "(?s)" + it.name() + " cannot read (a job|the data for) .*")));
   }
 
   boolean isReady(SimulatedNode node) {
@@ -71,6 +62,49 @@ record Operator(Run run) {
       restart(node);
       awaitHealthyJournal();
     }
+  }
+
+  /**
+   * Deploys a release one node at a time. After a rollback or a crash, the status may name an old
+   * node that cannot read new work. As the manual says, the operator then gives it the newest
+   * release, which must clear the status.
+   */
+  void deploy(int number, List<SimulatedNode> nodes) {
+    Release release = Releases.of(number, run);
+    for (SimulatedNode node : nodes) {
+      node.deploy(release);
+      restart(node);
+      var outdated = new LinkedHashSet<SimulatedNode>();
+      run.await(
+          Promise.PROCEDURES_WORK,
+          "the journal's status",
+          () -> {
+            List<?> problems = problems();
+            if (run.hasStartedOldRelease) {
+              oldNodes().filter(it -> cannotReadWork(it, problems)).forEach(outdated::add);
+            }
+            return outdated.isEmpty() ? problems : List.of();
+          });
+      if (!outdated.isEmpty()) {
+        run.sim.reached("the status asks for the newer release");
+        oldNodes().forEach(outdated::add);
+        deploy(run.newestRelease, List.copyOf(outdated));
+        return;
+      }
+      awaitReadyNodes();
+    }
+  }
+
+  private Stream<SimulatedNode> oldNodes() {
+    return run.instances.values().stream()
+        .filter(it -> it.release() < run.newestRelease)
+        .map(it -> run.sim.node(it.name()));
+  }
+
+  private static boolean cannotReadWork(SimulatedNode node, List<?> problems) {
+    return problems.stream()
+        .anyMatch(
+            it -> it.toString().matches("(?s)" + node + " cannot read (a job|the data for) .*"));
   }
 
   void restart(SimulatedNode node) {

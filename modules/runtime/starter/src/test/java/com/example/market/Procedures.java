@@ -8,7 +8,6 @@ import dev.troupe.clusterjournal.JournalAdmin;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.resilience.Guard;
 import dev.troupe.simulation.Orchestrator;
-import dev.troupe.simulation.Release;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.disk.SimulatedFolder;
 import dev.troupe.transactions.Transactions;
@@ -92,7 +91,6 @@ final class Procedures {
   }
 
   private void deploy(Orchestrator orchestrator, int number) {
-    Release release = Releases.of(number, run);
     if (run.has(Feature.CRASH_DURING_DEPLOY) && run.swarm.pick("crash", 2, 3, 1) == number) {
       var node = run.sim.node(run.swarm.pick("victim", "n1", "n2", "n3"));
       run.sim.after(
@@ -105,9 +103,11 @@ final class Procedures {
           });
     }
     if (run.has(Feature.MANUAL_ROLLOUT)) {
-      operator.rollOut(node -> node.deploy(release));
+      operator.deploy(number, run.sim.nodes().reversed());
     } else {
-      orchestrator.updateInPlace(release).awaitCompletion(Run.TIMEOUT.multipliedBy(2));
+      orchestrator
+          .updateInPlace(Releases.of(number, run))
+          .awaitCompletion(Run.TIMEOUT.multipliedBy(2));
     }
     run.sim.runFor(ofSeconds(5));
   }

@@ -228,7 +228,7 @@ public final class Run implements AutoCloseable {
     return excuses("a success that a fault kept from being recorded", !isUndisturbed());
   }
 
-  boolean excuses(String what, boolean applies) {
+  private boolean excuses(String what, boolean applies) {
     if (applies) {
       sim.reached("excused: " + what);
     }
