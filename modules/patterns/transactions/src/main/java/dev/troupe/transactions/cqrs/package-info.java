@@ -23,8 +23,8 @@
  * continue. {@code EventRetries} retries it until it becomes a dead letter. A slow event waits
  * there too; see {@code Stragglers}.
  *
- * <p><b>Workers.</b> {@code ViewWorkers} apply a batch in parallel, and {@code SubBatches} keeps that
- * exactly once. A query may then see some entities' events beyond the generation's offset.
+ * <p><b>Workers.</b> {@code ViewWorkers} apply a batch in parallel, and {@code SubBatches} keeps
+ * that exactly once. A query may then see some entities' events beyond the generation's offset.
  *
  * <p><b>Not guaranteed.</b> Read-your-writes, except with {@code ReadModel.queryAfter}. Rebuilding
  * from deleted events: Troupe's journals retain them until a view by tag has read them, but no

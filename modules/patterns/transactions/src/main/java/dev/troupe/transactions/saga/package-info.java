@@ -42,10 +42,10 @@
  * step has one live key at a time. An expired request may have been performed, so compensations and
  * steps from the pivot on must also be idempotent by saga and step.
  *
- * <p><b>Clocks.</b> The extension follows the cluster's calendar. A low-level orchestrator reads the wall clock when it starts, and then follows the
- * monotonic clock. A jump of the wall clock therefore moves deadlines only at the next start. A
- * deadline can then come early, which starts compensation. It cannot be further away than the
- * definition's whole duration.
+ * <p><b>Clocks.</b> The extension follows the cluster's calendar. A low-level orchestrator reads
+ * the wall clock when it starts, and then follows the monotonic clock. A jump of the wall clock
+ * therefore moves deadlines only at the next start. A deadline can then come early, which starts
+ * compensation. It cannot be further away than the definition's whole duration.
  *
  * <p><b>API.</b> {@link dev.troupe.transactions.saga.Saga} is the protocol of clients and
  * operators, and {@link dev.troupe.transactions.saga.Participant} that of the services. {@link
