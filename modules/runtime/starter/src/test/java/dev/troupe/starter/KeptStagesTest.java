@@ -203,6 +203,21 @@ class KeptStagesTest extends WalletFixture {
     assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void convertedStageWithoutItsGetFailsItsStep(int way) {
+    List<Runnable> ways =
+        List.of(
+            () -> overdraw().toCompletableFuture(),
+            () -> overdraw().thenApply(done -> 1).toCompletableFuture(),
+            () -> {
+              var unused = overdraw().toCompletableFuture();
+            });
+    flow.step("pay", it -> ways.get(way).run()).asPivot();
+
+    assertThat(statusAfter(ofSeconds(10))).isEqualTo(RUNNING);
+  }
+
   @Test
   void stagesThatACallbackCollectsMayBeSkipped() {
     flow.step(

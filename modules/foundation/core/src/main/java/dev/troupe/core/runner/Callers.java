@@ -5,7 +5,9 @@ import java.lang.StackWalker.Option;
 import java.lang.StackWalker.StackFrame;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +23,31 @@ record Callers(List<StackFrame> stack) {
           TrackedStage.class,
           StageTracker.class,
           CompletableFuture.class);
+
+  /** For each call site, whether it discards the converted stage. Every awaited call asks that. */
+  private static final ClassValue<Map<String, Boolean>> DISCARDED_CONVERSIONS =
+      new ClassValue<>() {
+        @Override
+        protected Map<String, Boolean> computeValue(Class<?> caller) {
+          return new ConcurrentSkipListMap<>();
+        }
+      };
+
+  /** Returns whether the caller of {@link TrackedStage#toCompletableFuture} discards its result. */
+  static boolean discardConversion() {
+    var frames =
+        StackWalker.getInstance(Option.RETAIN_CLASS_REFERENCE)
+            .walk(it -> it.skip(1).limit(2).toList());
+    StackFrame caller = frames.getLast();
+    Class<?> type = caller.getDeclaringClass();
+    return type.getClassLoader() != null
+        && DISCARDED_CONVERSIONS
+            .get(type)
+            .computeIfAbsent(
+                caller.getMethodName() + caller.getDescriptor() + caller.getByteCodeIndex(),
+                site ->
+                    new StageScanner(type).discardsResult(caller, Method.of(frames.getFirst())));
+  }
 
   /** Captures the stack from the method that returns the stage to the start of the attempt. */
   static Callers current() {

@@ -106,6 +106,9 @@ final class TrackedStage<T> extends CompletableFuture<T> {
 
   @Override
   public CompletableFuture<T> toCompletableFuture() {
+    if (!isObserved && family.isTracked() && Callers.discardConversion()) {
+      return copy(); // The code has forgotten its get(), so the copy stays in the family.
+    }
     observe();
     return request == null ? this : request;
   }
