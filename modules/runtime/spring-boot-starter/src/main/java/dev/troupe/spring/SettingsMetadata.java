@@ -2,8 +2,10 @@ package dev.troupe.spring;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import dev.troupe.core.settings.RenamedSettings;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +27,7 @@ final class SettingsMetadata {
   /** An entry of {@code spring-configuration-metadata.json}. */
   record Property(String name, String type, String description, @Nullable Object defaultValue) {}
 
-  private final Config reference = ConfigFactory.parseResources("reference.conf").resolve();
+  private final Config reference = ConfigFactory.parseResources("reference.conf");
 
   /** Writes the file that the only argument names. */
   public static void main(String[] args) throws IOException {
@@ -49,11 +52,23 @@ final class SettingsMetadata {
     } else if (RenamedSettings.isFormerDefault(value)) {
       return Stream.empty();
     }
-    List<String> comments =
-        (reference.hasPath(path) ? reference.getValue(path) : value).origin().comments();
+    List<String> comments = declaration(path).orElse(value).origin().comments();
     String description = comments.stream().map(String::strip).collect(Collectors.joining(" "));
     Object shown = value instanceof ConfigObject ? null : value.unwrapped();
     return Stream.of(new Property(path, typeOf(value), description, shown));
+  }
+
+  /** Returns the unresolved value, since a resolved one has the comment of what it refers to. */
+  private Optional<ConfigValue> declaration(String path) {
+    ConfigValue value = reference.root();
+    try {
+      for (String key : ConfigUtil.splitPath(path)) {
+        value = value instanceof ConfigObject section ? section.get(key) : null;
+      }
+    } catch (ConfigException.NotResolved inheritedSection) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(value);
   }
 
   /** A narrower type would make an IDE reject values such as {@code auto} or {@code 4MiB}. */
