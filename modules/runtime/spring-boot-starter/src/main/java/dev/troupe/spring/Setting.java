@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
 /** The setting that a property of Spring stands for. */
 record Setting(String path, Kind kind) {
 
-  /** Only a quantity is converted, since a name may look like a duration. */
+  /** Text is not converted, since a name may look like a duration. */
   enum Kind {
     LIST,
     QUANTITY,
+    /** Its default is {@code on}. It may also accept a quantity. */
+    SWITCH,
     TEXT
   }
 
@@ -39,6 +41,8 @@ record Setting(String path, Kind kind) {
   static Setting of(String path, @Nullable ConfigValue like) {
     if (like instanceof ConfigList || path.matches("troupe\\..*\\.zones\\.[^.]+")) {
       return new Setting(path, Kind.LIST);
+    } else if (like != null && "on".equals(like.unwrapped())) {
+      return new Setting(path, Kind.SWITCH);
     }
     boolean isQuantity =
         like == null
@@ -83,7 +87,9 @@ record Setting(String path, Kind kind) {
   String toHocon(String value) {
     if (value.equals("false")) {
       return "off"; // YAML turns off into false, which Pekko accepts only for a boolean.
-    } else if (kind != Kind.QUANTITY) {
+    } else if (kind == Kind.SWITCH && value.equals("true")) {
+      return "on";
+    } else if (kind == Kind.TEXT || kind == Kind.LIST) {
       return value;
     } else if (value.matches("(?i)P(?=.)(\\d+D)?(T(?=.)(\\d+H)?(\\d+M)?(\\d+(\\.\\d+)?S)?)?")) {
       return Duration.parse(value).toNanos() + "ns";

@@ -77,6 +77,14 @@ class SpringSettingsTest {
     KnownKeys.check(config);
   }
 
+  /** YAML turns on into true, which Pekko would parse as a duration here. */
+  @Test
+  void onOfYamlStaysOn() {
+    String path = "pekko.cluster.split-brain-resolver.down-all-when-unstable";
+
+    assertThat(load(Map.of(), Map.of(path, true)).getString(path)).isEqualTo("on");
+  }
+
   @Test
   void fileOfPropertiesCountsOnlyAsSpringReadsIt(@TempDir Path classPath) throws IOException {
     Files.writeString(
