@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import com.fasterxml.jackson.databind.ser.std.NullSerializer;
 import com.fasterxml.jackson.databind.ser.std.RawSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.util.ClassUtil;
@@ -50,6 +51,11 @@ final class Jackson3Trees extends BeanSerializerModifier {
       SerializationConfig config, BeanDescription bean, JsonSerializer<?> standard) {
     boolean isCustom =
         Fields.isOfApplication(standard.getClass()) || standard instanceof ToStringSerializer;
-    return isTree(bean.getBeanClass()) && !isCustom ? new RawSerializer<>(Object.class) : standard;
+    if (!isTree(bean.getBeanClass()) || isCustom) {
+      return standard;
+    }
+    // Jackson 3 writes a missing node as null, but its toString() is empty.
+    boolean isMissing = bean.getBeanClass().getSimpleName().equals("MissingNode");
+    return isMissing ? NullSerializer.instance : new RawSerializer<>(Object.class);
   }
 }

@@ -64,6 +64,12 @@ class Jackson3TreesTest {
   }
 
   @Test
+  void missingNodeIsWrittenAsNull() {
+    assertThat(of(List.class).write(List.of(TREE.path("absent")))).isEqualTo("[null]");
+    assertThat(of(Map.class).write(Map.of("a", TREE.path("absent")))).isEqualTo("{\"a\":null}");
+  }
+
+  @Test
   void treeInARecordIsRejectedByName() {
     assertRejected(Webhook.class, new Webhook(TREE));
   }
