@@ -14,6 +14,11 @@ import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
@@ -25,12 +30,15 @@ class Console {
 
   /** Like a connection pool, it fails once it is closed. */
   static final class Provider implements Cards, AutoCloseable {
+    private final CountDownLatch draining = new CountDownLatch(1);
     private volatile boolean isClosed;
 
     @Override
     public String charge(String idempotencyKey, long cents) throws InterruptedException {
       System.out.println("charging " + idempotencyKey);
-      Thread.sleep(cents); // a large amount takes long
+      if (idempotencyKey.contains("slow")) {
+        draining.await();
+      }
       System.out.println((isClosed ? "closed during " : "charged ") + idempotencyKey);
       return "payment";
     }
@@ -42,8 +50,17 @@ class Console {
   }
 
   @Bean
-  Provider cards() {
-    return new Provider();
+  Provider cards(ActorSystem<Void> system) {
+    var provider = new Provider();
+    CoordinatedShutdown.get(system)
+        .addTask(
+            "troupe-drain",
+            "finish-slow-charges",
+            () -> {
+              provider.draining.countDown();
+              return CompletableFuture.completedFuture(Done.done());
+            });
+    return provider;
   }
 
   @Bean
@@ -72,7 +89,7 @@ class Console {
         String[] words = line.split(" ", -1);
         switch (words[0]) {
           case "health" -> System.out.println("health " + troupeHealthIndicator.health());
-          case "bill" -> bill(invoices, telemetry, words[1], Long.parseLong(words[2]));
+          case "bill" -> bill(invoices, telemetry, words[1]);
           default ->
               spans
                   .getFinishedSpanItems()
@@ -84,8 +101,7 @@ class Console {
   }
 
   /** Starts twelve sagas in one trace, so that some run on each node. */
-  private static void bill(
-      Sagas<Invoice> invoices, OpenTelemetry telemetry, String prefix, long cents) {
+  private static void bill(Sagas<Invoice> invoices, OpenTelemetry telemetry, String prefix) {
     Span request = telemetry.getTracer("test").spanBuilder("request").startSpan();
     Context.current()
         .with(request)
@@ -93,7 +109,7 @@ class Console {
             () -> {
               for (int i = 0; i < 12; i++) {
                 invoices
-                    .start(prefix + i, new Invoice(prefix + i, cents))
+                    .start(prefix + i, new Invoice(prefix + i, 100))
                     .toCompletableFuture()
                     .join();
               }

@@ -3,12 +3,12 @@ package dev.troupe.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.billing.Billing;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.Base64;
+import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import javax.net.ssl.SSLContext;
@@ -30,16 +30,14 @@ record BillingJar(Path folder) {
     pack(Path.of("target/test-classes"), "com", jar());
     var repackager = new Repackager(jar().toFile());
     repackager.setMainClass(Billing.class.getName());
-    String[] classPath =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
-            .split(File.pathSeparator, -1);
+    List<Path> classPath = Jdk.classPath();
     repackager.repackage(
         libraries -> {
-          for (int i = 0; i < classPath.length; i++) {
-            Path entry = Path.of(classPath[i]);
+          for (int i = 0; i < classPath.size(); i++) {
+            Path entry = classPath.get(i);
             // This application shows that the starter works without Spring's transactions.
             boolean isOmitted = entry.getFileName().toString().matches("spring-(tx|jdbc)-.*");
-            if (!isOmitted && !classPath[i].isEmpty() && !entry.endsWith("test-classes")) {
+            if (!isOmitted && !entry.endsWith("test-classes")) {
               Path file =
                   Files.isDirectory(entry) ? pack(entry, "", folder.resolve(i + ".jar")) : entry;
               libraries.library(new Library(file.toFile(), LibraryScope.COMPILE));
@@ -67,8 +65,10 @@ record BillingJar(Path folder) {
     Files.writeString(folder.resolve("admin.tokens"), TOKEN);
     Path file = folder.resolve("keys.p12");
     var keytool =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+        Jdk.start(
+            "keytool",
+            folder.resolve("keytool.log"),
+            List.of(
                 "-genkeypair",
                 "-alias",
                 "app",
@@ -81,10 +81,8 @@ record BillingJar(Path folder) {
                 "-keystore",
                 file.toString(),
                 "-storepass",
-                PASSWORD)
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("keytool.log").toFile());
-    assertThat(keytool.start().waitFor()).isZero();
+                PASSWORD));
+    assertThat(keytool.waitFor()).isZero();
     var store = KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
     writePem("tls.key", "PRIVATE KEY", store.getKey("app", PASSWORD.toCharArray()).getEncoded());
     writePem("tls.crt", "CERTIFICATE", store.getCertificate("app").getEncoded());

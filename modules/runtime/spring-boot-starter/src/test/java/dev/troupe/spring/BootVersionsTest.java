@@ -52,30 +52,25 @@ class BootVersionsTest {
   @Test
   @Tag("cluster")
   void boot3RunsJobsAndReportsTheHealth(@TempDir Path folder) throws Exception {
-    String own =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     String classPath =
         Stream.concat(
-                Stream.of("target/boot-3/*"),
-                Stream.of(own.split(File.pathSeparator, -1))
+                Stream.of(Path.of("target/boot-3").toAbsolutePath() + "/*"),
+                Jdk.classPath().stream()
+                    .map(Path::toString)
                     .filter(it -> !it.contains("springframework")))
             .collect(Collectors.joining(File.pathSeparator));
     Path log = folder.resolve("log");
     Process service =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
+        Jdk.startJvm(
+            log,
+            List.of(
                 "-cp",
                 classPath,
                 Service.class.getName(),
                 "--spring.main.lazy-initialization=true",
                 "--troupe.node-name=127.98.1.3",
                 "--troupe.voters=127.98.1.3",
-                "--troupe.data-directory=" + folder.resolve("data"))
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
+                "--troupe.data-directory=" + folder.resolve("data")));
     try {
       boolean hasExited = service.waitFor(2, TimeUnit.MINUTES);
 

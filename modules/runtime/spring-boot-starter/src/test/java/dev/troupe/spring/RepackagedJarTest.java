@@ -85,14 +85,10 @@ class RepackagedJarTest {
   }
 
   private Node start(String... arguments) throws IOException {
-    var command = new ArrayList<String>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx512m", "-jar"));
-    command.add(billing.jar().toString());
+    var command = new ArrayList<>(List.of("-jar", billing.jar().toString()));
     command.addAll(List.of(arguments));
     Path log = Files.createTempFile(folder, "node", ".log");
-    var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
-    nodes.add(new Node(builder.redirectOutput(log.toFile()).start(), log));
+    nodes.add(new Node(Jdk.startJvm(log, command), log));
     return nodes.getLast();
   }
 
@@ -109,10 +105,10 @@ class RepackagedJarTest {
   }
 
   /** Starts rounds of sagas, each in a trace of its own. */
-  private static void billUntil(Node node, String prefix, long cents, Callable<Boolean> condition)
+  private static void billUntil(Node node, String prefix, Callable<Boolean> condition)
       throws Exception {
     for (int round = 0; !condition.call(); round++) {
-      node.enter("bill %s%d- %d".formatted(prefix, round, cents));
+      node.enter("bill %s%d-".formatted(prefix, round));
       node.await("", " of %s%d-".formatted(prefix, round));
     }
   }
@@ -135,7 +131,7 @@ class RepackagedJarTest {
       node.await("health", "health UP");
     }
     // The shards move to the second node soon after it has joined.
-    billUntil(first, "fast", 0, () -> second.output().contains("charged "));
+    billUntil(first, "fast", () -> second.output().contains("charged "));
     var traces = Pattern.compile("(?m)^trace (\\w+)").matcher(first.output()).results().toList();
     var spans = traces.stream().map(it -> "span " + it.group(1)).toList();
     first.await("spans", spans.getFirst() + " request");
@@ -151,7 +147,7 @@ class RepackagedJarTest {
     assertThat(get("/troupe/metrics")).contains("troupe_leading", "jvm_memory_used_bytes");
     assertThat(get("/troupe/openapi.json")).containsPattern("\"url\" ?: ?\"/troupe\"");
 
-    billUntil(first, "slow", 4000, () -> second.output().contains("charging invoice:slow"));
+    billUntil(first, "slow", () -> second.output().contains("charging invoice:slow"));
     second.process().toHandle().destroy(); // SIGTERM; Process.destroy also closes its input
 
     second.process().waitFor();
