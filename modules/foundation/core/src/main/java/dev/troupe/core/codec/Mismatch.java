@@ -221,7 +221,7 @@ final class Mismatch {
         });
   }
 
-  /** Whether a field gets a number, or an empty map in place of a map of amounts. */
+  /** Whether a field gets a number, or an empty map or list in place of one with amounts. */
   private boolean wouldReset(
       Fields.Field absent, JsonNode amounts, JsonNode seen, boolean hasDefaults) {
     JsonNode supplied = (hasDefaults ? codec.initialFields() : seen).path(absent.name());
@@ -230,7 +230,12 @@ final class Mismatch {
     }
     return (absent.type().isPrimitive() && !absent.type().hasRawClass(boolean.class))
         || hasNumber(supplied)
-        || (supplied.isObject() && amounts.isObject());
+        || (supplied.isObject() && amounts.isObject())
+        || (supplied.isArray() && amounts.isArray() && !mayBeIds(amounts));
+  }
+
+  private static boolean mayBeIds(JsonNode list) {
+    return list.valueStream().allMatch(JsonNode::isIntegralNumber);
   }
 
   private static boolean hasNumber(JsonNode value) {

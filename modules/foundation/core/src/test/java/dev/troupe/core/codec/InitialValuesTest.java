@@ -89,6 +89,18 @@ class InitialValuesTest {
   }
 
   @Test
+  void renamedListOfAmountsDoesNotStartEmpty() {
+    record Line(long cents) {}
+    record Cart(List<Line> items) {}
+    record Account(List<BigDecimal> credits) {}
+
+    assertThatThrownBy(() -> read("{\"lines\":[{\"cents\":900}]}\t", new Cart(List.of())))
+        .hasMessageContainingAll("Cart.items", "'lines'");
+    assertThatThrownBy(() -> read("{\"deposits\":[9.50]}\t", new Account(List.of())))
+        .hasMessageContainingAll("Account.credits", "'deposits'");
+  }
+
+  @Test
   void renamedMapOfAmountsDoesNotStartEmpty() {
     var empty = new Bank(Map.of());
 
