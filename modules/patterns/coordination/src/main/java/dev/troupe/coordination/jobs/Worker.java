@@ -375,15 +375,16 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   }
 
   /**
-   * A job that has timed out will probably hang again, so more than one runs only on a mostly idle
-   * worker.
+   * A job that has timed out will probably hang again, so that lane gets half of the permits that
+   * other jobs leave.
    */
   private boolean isOpen(Lane lane) {
     return switch (lane) {
       case NEW, FAILED -> true;
-      case TIMED_OUT ->
-          running.values().stream().noneMatch(it -> it.lane == lane)
-              || 2 * running.size() < client.settings().limit().permits();
+      case TIMED_OUT -> {
+        long retries = running.values().stream().filter(it -> it.lane == lane).count();
+        yield retries == 0 || retries < client.settings().limit().permits() - running.size();
+      }
       case UNREADABLE -> !timers.isTimerActive(Signal.RETRY_UNREADABLE);
     };
   }

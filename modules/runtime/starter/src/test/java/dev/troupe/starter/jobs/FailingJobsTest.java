@@ -85,4 +85,28 @@ class FailingJobsTest {
       assertThat(app.sim.runUntil(ofSeconds(2), () -> app.sent.size() == 50)).isTrue();
     }
   }
+
+  @Test
+  void retriesAfterTimeoutsGetHalfOfWhatOtherJobsLeave() {
+    try (var app = new Mailer(1, 1, "")) {
+      app.enqueue(-8, 0, ZERO);
+      app.enqueue(0, 8, ofSeconds(50));
+      app.sim
+          .node("n1")
+          .call(
+              "work",
+              system ->
+                  mails(system)
+                      .withConcurrency(16)
+                      .withTimeout(ofMinutes(1))
+                      .handle(
+                          job -> {
+                            failingRetries += job.number() > 1 ? 1 : 0;
+                            Thread.sleep(job.payload() < 0 ? ofMinutes(60).toMillis() : 50_000);
+                          }));
+
+      app.sim.runFor(ofSeconds(80));
+      assertThat(failingRetries).isEqualTo(4);
+    }
+  }
 }
