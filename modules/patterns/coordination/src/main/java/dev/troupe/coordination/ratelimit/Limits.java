@@ -90,9 +90,8 @@ public record Limits(PSortedMap<String, Entry> entries, Attached leases, long by
         others.values().stream().mapToLong(it -> Math.max(it.share(), it.reserved())).sum();
     long free = Math.max(0, WHOLE * claim.perSecond() - taken);
     long share = Math.min(free, fair(claim, others));
-    if (featureLevel
-        >= FeatureLevel
-            .LEVEL_3) { // A quarter stays free, so that another node's first claim gets something.
+    if (featureLevel >= FeatureLevel.LEVEL_3) {
+      // A quarter stays free, so that another node's first claim gets something.
       share += Math.min((free - share) * 3 / 4, surplus(claim, others) / (others.size() + 1));
     }
     Claimed previous = known == null ? null : known.shares().get(claim.lease());

@@ -119,6 +119,9 @@ final class ShareClaimer {
   }
 
   private void claim(String name, HeldLease held, Buckets.Demand demand) {
+    if (demand.wanted() == 0) {
+      buckets.setShare(name, held, 0); // The group does not reserve a share that is returned.
+    }
     inFlight.add(name);
     context.pipeToSelf(
         coordination.ask(new Claim(name, held.number(), demand.perSecond(), demand.wanted())),
@@ -130,9 +133,8 @@ final class ShareClaimer {
     switch (claimed.outcome()) {
       case Answered<Share>(Share(long share)) -> {
         long previous = buckets.setShare(claimed.name(), claimed.lease(), share);
-        if (share < previous * 3 / 4
-            && claimed.demand().wanted()
-                > 0) { // The next claim frees the difference for the other nodes.
+        if (share < previous * 3 / 4) {
+          // The next claim frees the difference for the other nodes.
           claim(claimed.name(), claimed.lease(), claimed.demand());
         }
       }
