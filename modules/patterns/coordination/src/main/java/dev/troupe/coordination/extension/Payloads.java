@@ -62,15 +62,15 @@ record Payloads<T>(JsonValues<T> json) {
     JsonNode value;
     try {
       value = json.codec().mapper().readTree(text);
-    } catch (JsonProcessingException plainText) {
-      return true;
+    } catch (JsonProcessingException malformed) {
+      return !isMistypedObject(text);
     }
 
     if (json.type().getClassLoader() == null) {
       return !(value.isIntegralNumber() && Number.class.isAssignableFrom(json.type()));
     }
     var shape = new Shape(json.codec());
-    if (value.has("@troupe")) {
+    if (value.path("@troupe").path("version").asInt() > 1) {
       return false; // A migration may have changed everything.
     } else if (shape.rootKind().equals("object")) {
       return value.properties().stream()
@@ -79,5 +79,12 @@ record Payloads<T>(JsonValues<T> json) {
     return json.type().isEnum()
         ? !value.isTextual()
         : !text.endsWith(Codec.VERSION_1) && !value.isContainerNode();
+  }
+
+  private boolean isMistypedObject(String text) {
+    return text.startsWith("{")
+        && new Shape(json.codec())
+            .paths().keySet().stream()
+                .anyMatch(it -> it.startsWith(".") && text.contains('"' + it.substring(1) + '"'));
   }
 }

@@ -27,6 +27,9 @@ class WatchCostTest {
 
   record Banner(String text) {}
 
+  /** It is stored with type hints. */
+  record Tags(Map<String, Object> tags) {}
+
   private static void put(Simulation sim, int key, String text) {
     await(sim, "n1", it -> it.keys(String.class).put("flag/" + key, text));
   }
@@ -58,10 +61,32 @@ class WatchCostTest {
   }
 
   @Test
+  void recordWithASyntaxErrorDoesNotLookAbsent() {
+    List<Map<String, Flag>> seen = new ArrayList<>();
+    try (var sim = Nodes.of(1, 3).start()) {
+      put(sim, 1, "{\"percent\":50,}");
+      put(sim, 2, "{name}, you save ten percent");
+      var watch =
+          call(
+              sim,
+              "n1",
+              it ->
+                  it.keys(Flag.class).watch("flag/").runForeach(seen::add, it.protocol().system()));
+      sim.runFor(ofSeconds(1));
+      put(sim, 1, "{\"percent\":50}");
+      sim.runFor(ofSeconds(1));
+
+      assertThat(watch).isNotDone();
+      assertThat(seen).containsExactly(Map.of("1", new Flag(50)));
+    }
+  }
+
+  @Test
   void watchDoesNotShowAKeyOfAnotherTypeAsARecordOfNulls() {
     List<Map<String, Banner>> seen = new ArrayList<>();
     try (var sim = Nodes.of(1, 3).start()) {
       await(sim, "n1", it -> it.keys(Flag.class).put("flag/1", new Flag(50)));
+      await(sim, "n1", it -> it.keys(Tags.class).put("flag/3", new Tags(Map.of("id", 5L))));
       put(sim, 2, "{\"text\":\"Sale\",\"ofANewerBuild\":1}");
       var watch =
           call(
