@@ -7,6 +7,7 @@ import dev.troupe.core.codec.Shape;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -56,7 +57,7 @@ record Payloads<T>(JsonValues<T> json) {
 
   /**
    * Returns whether a text is no version of this type at all. A class of the JDK has no other
-   * versions, except for a wider integer, and an object needs a field in common.
+   * versions, except for a wider integer, and an object needs enough fields in common.
    */
   boolean isOfAnotherType(String text) {
     JsonNode value;
@@ -73,12 +74,21 @@ record Payloads<T>(JsonValues<T> json) {
     if (value.path("@troupe").path("version").asInt() > 1) {
       return false; // A migration may have changed everything.
     } else if (shape.rootKind().equals("object")) {
-      return value.properties().stream()
-          .noneMatch(it -> shape.paths().containsKey("." + it.getKey()));
+      return sharesFewFields(value, shape);
     }
     return json.type().isEnum()
         ? !value.isTextual()
         : !text.endsWith(Codec.VERSION_1) && !value.isContainerNode();
+  }
+
+  /** Unrelated records often share an id, but then most fields of both are their own. */
+  private static boolean sharesFewFields(JsonNode value, Shape shape) {
+    var stored =
+        value.propertyStream().map(Map.Entry::getKey).filter(it -> !it.equals("@troupe")).toList();
+    long declared =
+        shape.paths().keySet().stream().filter(it -> it.matches("\\.[^.\\[|]+")).count();
+    long shared = stored.stream().filter(it -> shape.paths().containsKey("." + it)).count();
+    return shared == 0 || 2 * shared < Math.min(stored.size(), declared);
   }
 
   private boolean isMistypedObject(String text) {

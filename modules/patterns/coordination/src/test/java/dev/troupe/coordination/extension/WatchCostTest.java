@@ -27,6 +27,10 @@ class WatchCostTest {
 
   record Banner(String text) {}
 
+  record Customer(String id, String name, String city) {}
+
+  record Invoice(String id, String currency, long cents) {}
+
   /** It is stored with type hints. */
   record Tags(Map<String, Object> tags) {}
 
@@ -57,6 +61,28 @@ class WatchCostTest {
 
       assertThat(watch).isNotDone();
       assertThat(seen).containsExactly(Map.of("1", new Flag(50)));
+    }
+  }
+
+  @Test
+  void recordsThatShareOnlyAnIdAreWatchedSeparately() {
+    var customer = new Customer("1", "Ada", "London");
+    var invoice = new Invoice("2", "EUR", 900);
+    List<Map<String, ?>> seen = new ArrayList<>();
+    try (var sim = Nodes.of(1, 3).start()) {
+      await(sim, "n1", it -> it.keys(Customer.class).put("shop/1", customer));
+      await(sim, "n1", it -> it.keys(Invoice.class).put("shop/2", invoice));
+      for (Class<?> type : List.of(Customer.class, Invoice.class)) {
+        var watch =
+            call(
+                sim,
+                "n1",
+                it -> it.keys(type).watch("shop/").runForeach(seen::add, it.protocol().system()));
+        sim.runFor(ofSeconds(1));
+        assertThat(watch).isNotDone();
+      }
+
+      assertThat(seen).isEqualTo(List.of(Map.of("1", customer), Map.of("2", invoice)));
     }
   }
 
