@@ -2,6 +2,7 @@ package dev.troupe.membership;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedStage;
+import static java.util.concurrent.CompletableFuture.failedStage;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
@@ -9,6 +10,7 @@ import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.StoppedNode;
 import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.runner.StageTracker;
@@ -167,9 +169,20 @@ public final class Membership implements Extension {
               gossip.ref().tell(new Gossip.Subscribe(Adapter.toTyped(events)));
               return NotUsed.notUsed();
             })
-        .mapAsync(1, event -> current())
+        .mapAsync(1, event -> currentOnceAvailable())
         .dropRepeated()
         .buffer(1, OverflowStrategy.dropHead());
+  }
+
+  /** A pause of this node can make a request time out, which must not end a stream. */
+  private CompletionStage<Snapshot> currentOnceAvailable() {
+    return current()
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof UnavailableException
+                        && !StoppedNode.hasStopped(system)
+                    ? currentOnceAvailable()
+                    : failedStage(failure));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.troupe.membership;
 
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -91,6 +92,22 @@ class SmallClusterTest {
       cluster.sim.runFor(ofSeconds(30));
 
       assertThat(cluster.leaders()).hasSize(1).isEqualTo(before);
+    }
+  }
+
+  @SimulationTest(seeds = 3)
+  void watchContinuesAfterItsNodeHasStalled(long seed) {
+    try (var cluster = new Members(seed, 3, "[n1, n2, n3]")) {
+      var node = cluster.sim.node("n1");
+      node.call("publish", system -> Membership.get(system).publish("load", "high"));
+      node.slowCpu(ofSeconds(6));
+      cluster.sim.runFor(ofMinutes(20));
+      node.slowCpu(ofSeconds(0));
+      cluster.sim.runFor(ofSeconds(30));
+      node.call("publish", system -> Membership.get(system).publish("load", "low"));
+      cluster.sim.runFor(ofSeconds(5));
+
+      assertThat(cluster.view(node).members().getFirst().values()).containsEntry("load", "low");
     }
   }
 }
