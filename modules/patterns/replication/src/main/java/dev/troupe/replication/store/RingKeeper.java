@@ -113,7 +113,7 @@ final class RingKeeper
     Ring stored = known.settled().get();
     if (isFixed && !stored.equals(ring)) {
       throw new SettingsException(
-          "troupe.store gives %s a ring of %s, but its keys were stored for a ring of %s: set nodes, partitions and replication-factor back to those, or set troupe.store.ring = agreed to move the keys"
+          "troupe.store gives %s a ring of %s, but its keys were stored for a ring of %s: set nodes, partitions and replication-factor back to those. With troupe node, you can instead set troupe.store.ring = agreed to move the keys"
               .formatted(self, describe(ring), describe(stored)));
     }
     if (stored.partitions() != ring.partitions() || stored.copies() != ring.copies()) {
