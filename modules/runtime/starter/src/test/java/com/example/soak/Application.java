@@ -15,6 +15,7 @@ import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -51,7 +52,8 @@ public final class Application {
     var flow = new SagaFlow<>("payment", version, Order.class);
     flow.step("charge", it -> call("charge", it)).compensatedBy((it, none) -> call("refund", it));
     if (version == 2) {
-      flow.sleep("cooling-off", Duration.ofSeconds(20));
+      flow.sleep("cooling-off", Duration.ofSeconds(20))
+          .onlyIf(it -> !Bursts.includes(it.data().number()));
     }
     flow.step("ship", it -> call("ship", it)).asPivot();
     flow.step(
@@ -76,14 +78,14 @@ public final class Application {
   private void serve(HttpExchange exchange) throws IOException {
     String path = exchange.getRequestURI().getPath().substring(1);
     try {
-      Http.reply(exchange, 200, answer(path));
+      Http.reply(exchange, 200, answer(path.split("/", -1)));
     } catch (CompletionException e) {
       Http.reply(exchange, 503, e.getCause().toString());
     }
   }
 
-  private String answer(String path) {
-    return switch (path) {
+  private String answer(String[] path) {
+    return switch (path[0]) {
       case "problems" ->
           String.join(
               "\n", JournalAdmin.get(system).status().toCompletableFuture().join().problems());
@@ -93,12 +95,18 @@ public final class Application {
         long heap = memory.getHeapMemoryUsage().getUsed();
         yield heap + " " + ManagementFactory.getThreadMXBean().getThreadCount();
       }
-      default ->
-          payments
-              .start(path, new Order(Integer.parseInt(path)))
-              .toCompletableFuture()
-              .join()
-              .toString();
+      case "offer" ->
+          Offer.make(
+                  Integer.parseInt(path[1]),
+                  Integer.parseInt(path[2]),
+                  Integer.parseInt(path[3]),
+                  this::start)
+              .encode();
+      default -> start(Integer.parseInt(path[0])).toCompletableFuture().join().toString();
     };
+  }
+
+  private CompletionStage<?> start(int order) {
+    return payments.start(String.valueOf(order), new Order(order));
   }
 }

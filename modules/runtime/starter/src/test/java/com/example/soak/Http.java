@@ -22,10 +22,15 @@ final class Http {
   /** Returns the body of a response with the status 200, and throws for any other. */
   String post(String host, int port, String path, String body)
       throws IOException, InterruptedException {
+    return post(host, port, path, body, Duration.ofSeconds(15));
+  }
+
+  String post(String host, int port, String path, String body, Duration timeout)
+      throws IOException, InterruptedException {
     var request =
         HttpRequest.newBuilder(URI.create("http://%s:%d/%s".formatted(host, port, path)))
             .POST(HttpRequest.BodyPublishers.ofString(body))
-            .timeout(Duration.ofSeconds(15))
+            .timeout(timeout)
             .build();
     var response = client.send(request, HttpResponse.BodyHandlers.ofString());
     if (response.statusCode() != 200) {

@@ -33,8 +33,11 @@ final class Nodes implements AutoCloseable {
   }
 
   /**
-   * Three cycles are shortened, so that each third of an hour has several. By default, keys are
-   * kept for two days, and a Raft log grows for over an hour at this rate, in steps of 64 MiB.
+   * The cycles are shortened, so that each third of an hour has several. By default, keys are kept
+   * for 18 days, and a Raft log grows for over an hour at this rate, in steps of 64 MiB. A finished
+   * saga stays for at least two session windows, and a burst must expire before the next one.
+   *
+   * <p>The limits of sagas are lowered, because the defaults would absorb most of a short burst.
    */
   void start(int node, int release) throws IOException {
     String settings =
@@ -44,6 +47,8 @@ final class Nodes implements AutoCloseable {
         troupe.voters = ["127.0.0.1", "127.0.0.2", "127.0.0.3"]
         troupe.data-directory = %s
         troupe.idempotency-ttl = 10m
+        troupe.saga.sessions { window = 5m, max-retry-duration = 5m }
+        troupe.saga { max-running = 200, max-pending-starts = 1000 }
         troupe.replicated-log.snapshot-every-entries = 10000
         troupe.journal.segment-size = 8MiB
         pekko.remote.artery.canonical.port = %d
@@ -83,6 +88,38 @@ final class Nodes implements AutoCloseable {
 
   String request(int node, String path) throws IOException, InterruptedException {
     return http.post("127.0.0." + node, port, path, "");
+  }
+
+  Offer offer(int node, int first, int count, int perSecond)
+      throws IOException, InterruptedException {
+    String path = "offer/%d/%d/%d".formatted(first, count, perSecond);
+    Duration timeout = TIMEOUT.plusSeconds(count / perSecond);
+    return Offer.decode(http.post("127.0.0." + node, port, path, "", timeout));
+  }
+
+  /** Places an order in the background. */
+  void place(int order) {
+    Thread.startVirtualThread(() -> placeUntilAcknowledged(order));
+  }
+
+  /** A client that gets no answer repeats its request at the next node. */
+  private void placeUntilAcknowledged(int order) {
+    try {
+      for (int attempt = 0; !isAcknowledged(order, attempt); attempt++) {
+        Thread.sleep(1000);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean isAcknowledged(int order, int attempt) throws InterruptedException {
+    try {
+      request(ALL.get(Math.floorMod(order + attempt, ALL.size())), String.valueOf(order));
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /** Waits for a status without problems on every node, as the manual says between restarts. */

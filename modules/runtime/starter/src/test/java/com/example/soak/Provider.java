@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Executors;
-import java.util.stream.IntStream;
 
 /**
  * Charges, refunds, ships and mails, once per idempotency key. It is slow, sometimes slower than
@@ -23,13 +23,16 @@ import java.util.stream.IntStream;
 final class Provider implements AutoCloseable {
   static final String REFUSED = "refused";
 
+  private static final Duration TIME_TO_FINISH = Duration.ofMinutes(3);
+
   private final HttpServer server;
   private final Random random = new Random(1);
   private final Set<String> keys = new HashSet<>();
   private final Map<Integer, List<String>> ledger = new HashMap<>();
+  private final Map<Integer, Long> decidedAt = new HashMap<>();
 
   Provider(int port) throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1024);
     server.createContext("/", this::serve);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.start();
@@ -47,26 +50,56 @@ final class Provider implements AutoCloseable {
       Http.reply(exchange, 200, REFUSED);
       return;
     }
-    try {
-      Thread.sleep(random.nextInt(500) == 0 ? 20_000 : random.nextInt(600));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (!Bursts.includes(order)) {
+      delay();
     }
     apply(path[1], order, key);
     Http.reply(exchange, random.nextInt(30) == 0 ? 500 : 200, "");
   }
 
-  private synchronized void apply(String operation, int order, String key) {
-    if (keys.add(key)) {
-      ledger.computeIfAbsent(order, any -> new ArrayList<>()).add(operation);
+  private void delay() {
+    try {
+      Thread.sleep(random.nextInt(500) == 0 ? 20_000 : random.nextInt(600));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
-  /** Describes each of the orders 1 to this one that lacks an effect, or has a wrong one. */
-  synchronized List<String> mismatches(int lastOrder) {
-    return IntStream.rangeClosed(1, lastOrder)
+  private synchronized void apply(String operation, int order, String key) {
+    if (keys.add(key)) {
+      ledger.computeIfAbsent(order, any -> new ArrayList<>()).add(operation);
+      if (operation.equals("ship") || operation.equals("refund")) {
+        decidedAt.put(order, System.nanoTime());
+      }
+    }
+  }
+
+  /** Returns when these finished orders were shipped or refunded, in ascending nanoseconds. */
+  synchronized List<Long> decisionTimes(List<Integer> orders) {
+    return orders.stream().map(decidedAt::get).sorted().toList();
+  }
+
+  synchronized List<Integer> withEffects(List<Integer> orders) {
+    return orders.stream().filter(ledger::containsKey).toList();
+  }
+
+  /** Waits until each order has exactly its effects, and throws if that takes too long. */
+  void awaitEffects(List<Integer> orders) throws InterruptedException {
+    long deadline = System.nanoTime() + TIME_TO_FINISH.toNanos();
+    for (var wrong = mismatches(orders); !wrong.isEmpty(); wrong = mismatches(orders)) {
+      if (System.nanoTime() > deadline) {
+        throw new IllegalStateException(
+            "%d orders are wrong: %s".formatted(wrong.size(), wrong.stream().limit(10).toList()));
+      }
+      Thread.sleep(1000);
+    }
+  }
+
+  /** Describes each of the orders that lacks an effect, or has a wrong one. */
+  synchronized List<String> mismatches(List<Integer> orders) {
+    return orders.stream()
         .filter(it -> !expected(it).equals(ledger.get(it)))
-        .mapToObj(it -> "order %d has %s".formatted(it, ledger.getOrDefault(it, List.of())))
+        .map(it -> "order %d has %s".formatted(it, ledger.getOrDefault(it, List.of())))
         .toList();
   }
 

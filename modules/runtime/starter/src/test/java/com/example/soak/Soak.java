@@ -7,21 +7,25 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /** Runs the load and the faults, and audits the result. */
 public final class Soak {
-  private static final int ORDERS_PER_SECOND = 20;
+  static final int ORDERS_PER_SECOND = 20;
   private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(30);
-  private static final Duration TIME_TO_FINISH = Duration.ofMinutes(3);
 
   /** Each third has a deploy, and then a kill in each further round. */
   private static final int ROUNDS_PER_THIRD = 5;
+
+  /** This round begins with a burst: the nodes are warm, and the burst expires within its third. */
+  private static final int BURST_ROUND = 1;
 
   /** Each kill of a third lasts this much longer. The last ends after the node was downed. */
   private static final Duration OUTAGE_STEP = Duration.ofSeconds(12);
 
   private final Provider provider;
   private final Nodes nodes;
+  private final Bursts bursts;
   private final AtomicInteger orders = new AtomicInteger();
   private final long startedAt = System.nanoTime();
   private int release = 1;
@@ -29,6 +33,7 @@ public final class Soak {
   private Soak(Provider provider, Nodes nodes) {
     this.provider = provider;
     this.nodes = nodes;
+    this.bursts = new Bursts(provider, nodes, this::report);
   }
 
   /** Takes the minutes, and the first of three ports. */
@@ -48,16 +53,23 @@ public final class Soak {
     var load = Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
     var unused =
         load.scheduleAtFixedRate(
-            this::placeOrder, 0, 1000 / ORDERS_PER_SECOND, TimeUnit.MILLISECONDS);
+            () -> nodes.place(orders.incrementAndGet()),
+            0,
+            1000 / ORDERS_PER_SECOND,
+            TimeUnit.MILLISECONDS);
     var peaks = new ArrayList<Usage>();
     for (int third = 0; third < 3; third++) {
       peaks.add(runThird(time.dividedBy(3)));
     }
     load.close();
     auditLedger();
+    var failures = new ArrayList<>(bursts.audit());
     report("the peaks of the three thirds: " + peaks.stream().map(it -> "[" + it + "]").toList());
     if (!peaks.get(2).isLevelWith(peaks.get(1))) {
-      throw new IllegalStateException("the last third has used over a fifth more than the second");
+      failures.add("the last third has used over a fifth more than the second");
+    }
+    if (!failures.isEmpty()) {
+      throw new IllegalStateException(String.join("; ", failures));
     }
   }
 
@@ -66,6 +78,12 @@ public final class Soak {
     var samples = new ArrayList<Usage>();
     for (int round = 0; round < ROUNDS_PER_THIRD; round++) {
       long end = System.nanoTime() + time.toNanos() / ROUNDS_PER_THIRD;
+      if (round == BURST_ROUND) {
+        bursts.runOne();
+        auditLedger();
+        samples.add(Usage.measure(nodes));
+        report("after the burst: " + samples.getLast());
+      }
       String fault =
           round == 0 ? deploy() : kill(2 + round % 2, OUTAGE_STEP.multipliedBy(round - 1));
       do {
@@ -74,7 +92,7 @@ public final class Soak {
         nodes.awaitHealth();
         samples.add(Usage.measure(nodes));
       } while (System.nanoTime() < end);
-      int open = provider.mismatches(orders.get()).size();
+      int open = provider.mismatches(steadyOrders()).size();
       report("%s; %d orders, %d open; %s".formatted(fault, orders.get(), open, samples.getLast()));
     }
     return Usage.peak(samples);
@@ -98,43 +116,14 @@ public final class Soak {
     return "killed node %d for %d s".formatted(node, outage.toSeconds());
   }
 
-  private void placeOrder() {
-    int order = orders.incrementAndGet();
-    Thread.startVirtualThread(() -> placeUntilAcknowledged(order));
-  }
-
-  /** A client that gets no answer repeats its request at the next node. */
-  private void placeUntilAcknowledged(int order) {
-    try {
-      for (int attempt = 0; !isAcknowledged(order, attempt); attempt++) {
-        Thread.sleep(1000);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private boolean isAcknowledged(int order, int attempt) throws InterruptedException {
-    try {
-      nodes.request(Nodes.ALL.get((order + attempt) % Nodes.ALL.size()), String.valueOf(order));
-      return true;
-    } catch (IOException e) {
-      return false;
-    }
+  private List<Integer> steadyOrders() {
+    return IntStream.rangeClosed(1, orders.get()).boxed().toList();
   }
 
   private void auditLedger() throws InterruptedException {
-    long deadline = System.nanoTime() + TIME_TO_FINISH.toNanos();
-    List<String> wrong = provider.mismatches(orders.get());
-    while (!wrong.isEmpty() && System.nanoTime() < deadline) {
-      Thread.sleep(1000);
-      wrong = provider.mismatches(orders.get());
-    }
-    if (!wrong.isEmpty()) {
-      throw new IllegalStateException(
-          "%d orders are wrong: %s".formatted(wrong.size(), wrong.stream().limit(10).toList()));
-    }
-    report("each of the %d orders has exactly its effects, in order".formatted(orders.get()));
+    List<Integer> placed = steadyOrders();
+    provider.awaitEffects(placed);
+    report("each of the %d orders has exactly its effects, in order".formatted(placed.size()));
   }
 
   private void report(String text) {
