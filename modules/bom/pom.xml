@@ -131,6 +131,12 @@
   </dependencyManagement>
 
   <build>
+    <!-- Without the licence, which would give this module a jar. -->
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <!-- scripts/install asks each module for its jar. -->
