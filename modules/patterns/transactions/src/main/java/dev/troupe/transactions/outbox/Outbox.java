@@ -246,19 +246,19 @@ public final class Outbox {
    * truncated to 1,000 characters.
    */
   public CompletionStage<List<DeadLetter>> deadLetters() {
-    return deadLetters("", Integer.MAX_VALUE, new ArrayList<>())
+    return deadLetters("", Integer.MAX_VALUE, new ArrayList<>(), UnavailableException::new)
         .thenApply(all -> all.stream().map(Blocked::deadLetter).toList());
   }
 
-  private CompletionStage<List<Blocked>> deadLetters(String from, int max, List<Blocked> all) {
-    return this.<OutboxProtocol.DeadLetters>ask(
-            it -> new ListDeadLetters(from, it), UnavailableException::new)
+  private CompletionStage<List<Blocked>> deadLetters(
+      String from, int max, List<Blocked> all, Function<String, TroupeException> onTimeout) {
+    return this.<OutboxProtocol.DeadLetters>ask(it -> new ListDeadLetters(from, it), onTimeout)
         .thenCompose(
             page -> {
               all.addAll(page.keys());
               return page.next()
                   .filter(next -> all.size() < max)
-                  .map(next -> deadLetters(next, max, all))
+                  .map(next -> deadLetters(next, max, all, onTimeout))
                   .orElseGet(() -> CompletableFuture.completedFuture(List.copyOf(all)));
             });
   }
@@ -278,7 +278,7 @@ public final class Outbox {
       @Override
       public CompletionStage<List<Entry>> list(int max) {
         return outbox
-            .deadLetters("", max, new ArrayList<>())
+            .deadLetters("", max, new ArrayList<>(), UnavailableException::new)
             .thenApply(all -> all.stream().limit(Math.max(0, max)).map(this::entry).toList());
       }
 
@@ -321,7 +321,7 @@ public final class Outbox {
    */
   public CompletionStage<Boolean> retry(String key) {
     String queue = QueuedMessage.keyOf(key);
-    return deadLetters(queue, 1, new ArrayList<>())
+    return deadLetters(queue, 1, new ArrayList<>(), OutcomeUnknownException::new)
         .thenApply(
             page ->
                 page.stream().filter(it -> QueuedMessage.keyOf(it.message().key()).equals(queue)))
@@ -348,7 +348,7 @@ public final class Outbox {
    * @return the number of dead letters redriven
    */
   public CompletionStage<Integer> retryAll() {
-    return deadLetters("", Integer.MAX_VALUE, new ArrayList<>())
+    return deadLetters("", Integer.MAX_VALUE, new ArrayList<>(), OutcomeUnknownException::new)
         .thenAccept(this::checkAges)
         .thenCompose(any -> redriveAll());
   }

@@ -95,8 +95,9 @@ class SingletonFailuresTest {
       assertThat(call(sim, "n2", it -> outbox(it).status()))
           .isInstanceOf(UnavailableException.class);
       assertThat(call(sim, "n2", it -> outbox(it).retryAll()))
-          .as("its check of the messages' ages fails before anything is retried")
-          .isInstanceOf(UnavailableException.class);
+          .isInstanceOf(OutcomeUnknownException.class);
+      assertThat(call(sim, "n2", it -> outbox(it).retry("o1")))
+          .isInstanceOf(OutcomeUnknownException.class);
       assertThat(call(sim, "n2", it -> outbox(it).deadLetterQueue().confirmed().retryAll()))
           .isInstanceOf(OutcomeUnknownException.class);
       assertThat(errors).isNotEmpty().allMatch(it -> it.contains("until [node-n3]"));
