@@ -190,6 +190,21 @@ class MovingCallsTest {
   void pivotsThatAreRefusedDuringAShutdownParkNoSaga() {
     var flow = new SagaFlow<>("order", 1, Integer.class);
     flow.step("charge", it -> decline(it.data())).withConcurrency(3).asPivot();
+    assertAllAreCompensatedDespiteAShutdown(flow);
+  }
+
+  @Test
+  void chargesThatAreDeclinedDuringAShutdownAreNotRefunded() {
+    var refunds = new ArrayList<String>();
+    var flow = new SagaFlow<>("order", 1, Integer.class);
+    flow.step("charge", it -> decline(it.data()))
+        .withConcurrency(3)
+        .compensatedBy((it, result) -> refunds.add(it.idempotencyKey()));
+    assertAllAreCompensatedDespiteAShutdown(flow);
+    assertThat(refunds).isEmpty();
+  }
+
+  private void assertAllAreCompensatedDespiteAShutdown(SagaFlow<Integer> flow) {
     try (var sim =
         Simulation.seeded(1).config(SETTINGS).nodes(3, node -> Behaviors.empty()).start()) {
       sim.eventually(ofMinutes(1), "a cluster", sim.cluster()::isWhole);

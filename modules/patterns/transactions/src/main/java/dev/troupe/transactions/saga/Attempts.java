@@ -127,13 +127,14 @@ final class Attempts {
   }
 
   /**
-   * Stores that a pivot has not been called, as in a shutdown. Otherwise the next node could not
-   * trust its refusal, and would park the saga.
+   * Stores that an action has not been called, as in a shutdown. Otherwise the next node could not
+   * trust its refusal, and would park the saga at a pivot, or compensate a step without an effect.
    */
   private void postpone(PendingRequest pending, Attempt attempt, Output out) {
+    boolean hasCompensation = pending.isAction() && state.stepOf(pending).undo().isPresent();
     if (!mayHaveRun(pending, attempt)
         && !pending.isPostponed()
-        && state.isPivot(pending)
+        && (state.isPivot(pending) || hasCompensation)
         && environment.hasLevel5()) {
       out.persist(List.of(pending.postponed(out.now())));
     }

@@ -281,7 +281,7 @@ public final class Saga {
    * The action or its compensation is retried.
    *
    * @param attempt the number of this attempt, from 2. The {@code Transactions} extension also
-   *     stores 0 for a pivot whose first call it postpones, and 1 when it makes that call
+   *     stores 0 for a step whose first call it postpones, and 1 when it makes that call
    */
   public record StepRetried(RequestKey saga, String step, int attempt, Instant at)
       implements StepEvent {}
