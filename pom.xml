@@ -62,12 +62,12 @@
 
   <properties>
     <!-- The version of Troupe. -Drevision=VERSION overrides it. -->
-    <revision>0.6.0-SNAPSHOT</revision>
+    <revision>0.6.0</revision>
     <!-- The project's public address, which Maven Central requires. scripts/release sets it. -->
     <release.url/>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The time of all entries of the jars, which makes them reproducible. Set it to the date of each release. -->
-    <project.build.outputTimestamp>2026-12-26T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-02T00:00:00Z</project.build.outputTimestamp>
     <!-- The profile command-only moves these ahead of the tests. -->
     <before-jar.phase>prepare-package</before-jar.phase>
     <jar.phase>package</jar.phase>

@@ -12,7 +12,7 @@
   <properties>
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <troupe.version>0.6.0-SNAPSHOT</troupe.version>
+    <troupe.version>0.6.0</troupe.version>
   </properties>
 
   <dependencies>

@@ -18,7 +18,7 @@
 
   <properties>
     <java.version>21</java.version>
-    <troupe.version>0.6.0-SNAPSHOT</troupe.version>
+    <troupe.version>0.6.0</troupe.version>
     <!-- For the tests. Mockito loads an agent. -->
     <argLine>-XX:+EnableDynamicAgentLoading -XX:TieredStopAtLevel=1</argLine>
   </properties>
