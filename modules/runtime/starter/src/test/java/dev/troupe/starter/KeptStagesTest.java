@@ -205,6 +205,7 @@ class KeptStagesTest extends WalletFixture {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
+  @SuppressWarnings("FutureReturnValueIgnored") // That mistake is the subject.
   void convertedStageWithoutItsGetFailsItsStep(int way) {
     List<Runnable> ways =
         List.of(
