@@ -146,18 +146,22 @@ public final class SendWindow {
   }
 
   /**
-   * A caller may await more than this reply, so a request needs time for several round trips. Two
-   * are enough at the end of a burst, when that time suffices for all that wait.
+   * A request needs time for a round trip. Its caller may await more than this reply, so one that
+   * has little more time yields to newer ones, if there is no room for both.
    */
   private boolean isFirstTooLate() {
     Request<?> first = waiting.getFirst();
-    if (first.timeLeft() < first.timeout.toNanos() / 3 * 2 && isShedding.test(first.timeout)) {
-      return true; // It would take the place of a new request, which has better chances.
+    long timeout = first.timeout.toNanos();
+    if (first.timeLeft() < timeout / 3 * 2 && isShedding.test(first.timeout)) {
+      return true;
     }
     long latency = roundTrip.nanos();
-    boolean canSendAll = first.timeLeft() > 2 * latency + latency * waiting.size() / size;
-    long margin = Math.min(first.timeout.toNanos() / 2, ROUND_TRIPS * latency);
-    return !canSendAll && first.timeLeft() <= margin;
+    long needed = Math.min(timeout / 2, latency);
+    long ample = Math.min(timeout / 2, ROUND_TRIPS * latency);
+    long leftForLast = waiting.getLast().timeLeft();
+    boolean endangersLast =
+        leftForLast > ample && leftForLast <= 2 * latency + latency * waiting.size() / size;
+    return first.timeLeft() <= (endangersLast ? ample : needed);
   }
 
   private final class Request<R> {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sagas under more load than a node or a provider can serve, in simulated time. */
@@ -143,6 +144,18 @@ class SagaOverloadTest {
 
     assertThat(offer(200, 10)).isGreaterThan(0.8 * 20);
     assertThat(unknown).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"500, 0", "400, 10"})
+  void burstThatNeedsMostOfItsTimeoutCompletes(int calls, int laterCallsPerSecond) {
+    startWithSlowCpu();
+
+    burst(calls, TIMEOUT);
+    offer(laterCallsPerSecond, 10);
+
+    shop.sim.eventually(TIMEOUT, "an empty queue", () -> open() == 0);
+    assertThat(answered).isEqualTo(sent);
   }
 
   @Test
