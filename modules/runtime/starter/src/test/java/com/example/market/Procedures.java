@@ -60,17 +60,13 @@ final class Procedures {
 
   private void deployAndRollBack() {
     var orchestrator = Orchestrator.of(run.sim);
+    boolean reverts = run.has(Feature.REVERTED_RELEASE);
     int previous = 1;
-    var releases =
-        run.has(Feature.REVERTED_RELEASE) ? List.of(2, 1, 4) : Choices.releases(run.swarm);
-    for (int number : releases) {
+    for (int number : reverts ? List.of(2, 1, 4) : Choices.releases(run.swarm)) {
       deploy(orchestrator, number);
-      if (number < previous && run.parts.contains(run.orders) && run.orders.needNewerRelease()) {
-        run.sim.reached("sagas wait for a newer release");
-        deploy(orchestrator, previous);
-      } else if (number < previous && run.parts.contains(run.jobs) && run.jobs.needNewerRelease()) {
-        run.sim.reached("jobs wait for a newer release");
-        deploy(orchestrator, previous);
+      if (number < previous && workNeedsNewerRelease()) {
+        // Release 4 directly after release 2 would be a renaming without a migration.
+        deploy(orchestrator, reverts ? 4 : previous);
       }
       if (number == 4) {
         run.sim.reached("a release after a reverted one");
@@ -78,6 +74,17 @@ final class Procedures {
       previous = number;
       run.auditWithinStage();
     }
+  }
+
+  private boolean workNeedsNewerRelease() {
+    if (run.parts.contains(run.orders) && run.orders.needNewerRelease()) {
+      run.sim.reached("sagas wait for a newer release");
+      return true;
+    } else if (run.parts.contains(run.jobs) && run.jobs.needNewerRelease()) {
+      run.sim.reached("jobs wait for a newer release");
+      return true;
+    }
+    return false;
   }
 
   private void passMonth() {

@@ -230,12 +230,7 @@ final class Mismatch {
     }
     return (absent.type().isPrimitive() && !absent.type().hasRawClass(boolean.class))
         || hasNumber(supplied)
-        || (supplied.isObject() && amounts.isObject())
-        || (supplied.isArray() && amounts.isArray() && !mayBeIds(amounts));
-  }
-
-  private static boolean mayBeIds(JsonNode list) {
-    return list.valueStream().allMatch(JsonNode::isIntegralNumber);
+        || supplied.getNodeType() == amounts.getNodeType();
   }
 
   private static boolean hasNumber(JsonNode value) {

@@ -81,11 +81,12 @@ class InitialValuesTest {
   }
 
   @Test
-  void revertedListOfIdsDoesNotStopANewList() {
-    record Mailing(List<Long> notified) {}
-    var empty = new Mailing(List.of());
+  void listOfARevertedReleaseDoesNotStopANewList() {
+    record Mailing(int sold, List<Long> notified) {}
+    String stored = "{\"sold\":5,\"audited\":[7]}\t";
+    String rolledBack = codec(new Stock(0)).decode(stored).replaceWith(new Stock(6)).json();
 
-    assertThat(read("{\"audited\":[7]}\t", empty)).isEqualTo(empty);
+    assertThat(read(rolledBack, new Mailing(0, List.of()))).isEqualTo(new Mailing(6, List.of()));
   }
 
   @Test
@@ -93,11 +94,14 @@ class InitialValuesTest {
     record Line(long cents) {}
     record Cart(List<Line> items) {}
     record Account(List<BigDecimal> credits) {}
+    record Cents(List<Long> credits) {}
 
     assertThatThrownBy(() -> read("{\"lines\":[{\"cents\":900}]}\t", new Cart(List.of())))
         .hasMessageContainingAll("Cart.items", "'lines'");
     assertThatThrownBy(() -> read("{\"deposits\":[9.50]}\t", new Account(List.of())))
         .hasMessageContainingAll("Account.credits", "'deposits'");
+    assertThatThrownBy(() -> read("{\"deposits\":[950]}\t", new Cents(List.of())))
+        .hasMessageContainingAll("Cents.credits", "'deposits'");
   }
 
   @Test
