@@ -12,8 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.ShardRegion;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
@@ -38,6 +41,41 @@ class EntityHandoffTest {
       also = {4, 10})
   void shardThatIsPlacedDuringAPlannedStopLosesNoMessage(long seed) {
     check(seed, new Shop(item -> "c" + Math.min(Math.max(item, 500), 600)));
+  }
+
+  @SimulationTest(seeds = 1)
+  void regionThatShutsDownAsItsFirstShardIsPlacedLosesNoMessage(long seed) {
+    // The first 500 items share a cart, so two regions have no shard.
+    var shop = new Shop(item -> "c" + Math.max(item, 499));
+    try (var sim = start(seed, shop)) {
+      String placed = "shutdown-with-placement-in-flight";
+      sim.network()
+          .observe(
+              (from, to, what) -> {
+                if (what.endsWith("HostShard") && to.name().equals("n3")) {
+                  sim.reached(placed)
+                      .node("n3")
+                      .call("shutdown", EntityHandoffTest::shutDownRegion);
+                }
+                return () -> {};
+              });
+      for (int emptyRegion = 0; emptyRegion < 2; emptyRegion++) {
+        shop.sendFor(sim, 1);
+        sim.runFor(ofSeconds(5));
+      }
+
+      sim.mustReach(placed);
+      assertThat(shop.added.stream().skip(500))
+          .as("the first items of shards placed during a shutdown")
+          .containsExactlyInAnyOrder(500, 501);
+    }
+  }
+
+  /** Sends the message with which a planned stop shuts a region down. */
+  private static void shutDownRegion(ActorSystem<?> system) {
+    org.apache.pekko.cluster.sharding.ClusterSharding.get(system)
+        .shardRegion(CART.name())
+        .tell(ShardRegion.gracefulShutdownInstance(), ActorRef.noSender());
   }
 
   @SimulationTest(seeds = 1)

@@ -113,6 +113,6 @@ class LimitAdoptionTest {
             Duration.ofSeconds(5),
             to -> new ReplicatedLog.OpenSession(1, to));
     sim.runFor(Settings.small("").timing().shortest().dividedBy(2));
-    assertThat(deploy().sessions()).isEqualTo(9);
+    assertThat(deploy().sessions()).as("the agreed limit before the next poll").isEqualTo(9);
   }
 }

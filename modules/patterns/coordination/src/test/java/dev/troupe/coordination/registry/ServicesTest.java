@@ -6,19 +6,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Outcome.Answered;
+import dev.troupe.consensus.state.StateClient;
 import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.config.Key;
+import dev.troupe.coordination.lease.HeldLease;
 import dev.troupe.coordination.lease.Lease;
 import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.simulation.Simulation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -97,5 +102,70 @@ class ServicesTest {
     sim.runFor(ofSeconds(40));
 
     assertThat(ask(new Key.Get(KEY)).value()).contains("new");
+  }
+
+  /** A holder reports a lease as lost while the group still accepts writes under it. */
+  @Test
+  void lateWriteUnderALostLeaseLeavesTheInstanceRegistered() {
+    sim.runFor(ofSeconds(5));
+    HeldLease lost = acquireLease("lost");
+    HeldLease current = acquireLease("current");
+    var writes = new ArrayList<StateClient.Message>();
+    var subscriptions = new ArrayList<LeaseHolder.Message>();
+    Coordination real = nodes.get("n2");
+    var intercepted =
+        new Coordination(
+            real.system(),
+            real.node(),
+            probe("group", writes),
+            probe("leases", subscriptions),
+            real.patience());
+    spawn("registration", Services.register(intercepted, "mail", "a", "address"));
+    sim.eventually(ofSeconds(1), "a subscription", () -> !subscriptions.isEmpty());
+    var registration = ((LeaseHolder.Subscribe) subscriptions.getFirst()).subscriber();
+
+    deliver(registration, new LeaseHolder.Held(lost));
+    deliver(registration, new LeaseHolder.Lost(lost));
+    deliver(registration, new LeaseHolder.Held(current));
+    assertThat(writes).as("one write per lease").hasSize(2);
+    deliver(real.group(), writes.removeLast());
+    assertThat(ask(new Key.Get(KEY)).value()).contains("address");
+    deliver(real.group(), writes.removeLast());
+    assertThat(writes).as("retries under the lost lease").isEmpty();
+    assertThat(ask(new Lease.Revoke(lost.number())).lived()).isTrue();
+
+    assertThat(ask(new Key.Get(KEY)).value())
+        .as("the registration after the lost lease is revoked")
+        .contains("address");
+  }
+
+  private HeldLease acquireLease(String name) {
+    var events = new ArrayList<LeaseHolder.News>();
+    deliver(nodes.get("n2").leases(), new LeaseHolder.Subscribe(probe(name, events)));
+    sim.eventually(ofSeconds(5), "a lease", () -> !events.isEmpty());
+    return ((LeaseHolder.Held) events.getFirst()).lease();
+  }
+
+  private <M> void deliver(ActorRef<M> recipient, M message) {
+    sim.node("n2").call("deliver", system -> recipient.tell(message));
+    sim.runFor(ofMillis(500));
+  }
+
+  private <M> ActorRef<M> probe(String name, List<M> received) {
+    return spawn(
+        name,
+        Behaviors.receiveMessage(
+            message -> {
+              received.add(message);
+              return Behaviors.same();
+            }));
+  }
+
+  private <M> ActorRef<M> spawn(String name, Behavior<M> behavior) {
+    var actor = new CompletableFuture<ActorRef<M>>();
+    sim.node("n2")
+        .call("spawn", it -> actor.complete(it.systemActorOf(behavior, name, Props.empty())));
+    sim.eventually(ofSeconds(1), "the start of " + name, actor::isDone);
+    return actor.join();
   }
 }

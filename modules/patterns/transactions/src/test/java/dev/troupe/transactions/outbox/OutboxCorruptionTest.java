@@ -39,7 +39,9 @@ class OutboxCorruptionTest {
       books.await(() -> books.outbox.retryAll());
       books.sim.runFor(ofSeconds(10));
 
-      assertThat(problem(books)).contains("is corrupt");
+      assertThat(problem(books))
+          .as("the status while the overflow is unreadable")
+          .contains("is corrupt");
     }
   }
 
