@@ -3,6 +3,7 @@ package dev.troupe.core.codec;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -230,7 +231,11 @@ final class Mismatch {
     }
     return (absent.type().isPrimitive() && !absent.type().hasRawClass(boolean.class))
         || hasNumber(supplied)
-        || supplied.getNodeType() == amounts.getNodeType();
+        || (supplied.getNodeType() == amounts.getNodeType() && !holdsTexts(absent.type()));
+  }
+
+  private static boolean holdsTexts(JavaType type) {
+    return type.isContainerType() && type.getContentType().hasRawClass(String.class);
   }
 
   private static boolean hasNumber(JsonNode value) {

@@ -81,12 +81,20 @@ class InitialValuesTest {
   }
 
   @Test
-  void listOfARevertedReleaseDoesNotStopANewList() {
+  void listThatARollbackHasCarriedDoesNotStopANewList() {
     record Mailing(int sold, List<Long> notified) {}
     String stored = "{\"sold\":5,\"audited\":[7]}\t";
     String rolledBack = codec(new Stock(0)).decode(stored).replaceWith(new Stock(6)).json();
 
     assertThat(read(rolledBack, new Mailing(0, List.of()))).isEqualTo(new Mailing(6, List.of()));
+  }
+
+  @Test
+  void unknownListOfNumbersDoesNotStopANewListOfTexts() {
+    record Tagged(List<String> tags) {}
+    var empty = new Tagged(List.of());
+
+    assertThat(read("{\"audited\":[7]}\t", empty)).isEqualTo(empty);
   }
 
   @Test
