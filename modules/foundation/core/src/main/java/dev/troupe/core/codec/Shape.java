@@ -89,6 +89,13 @@ public final class Shape {
     return nullChecks.getOrDefault(path, () -> Optional.of(false)).get();
   }
 
+  /**
+   * Returns whether this path needs no value: it is an {@code Optional}, or no field that is read.
+   */
+  public boolean isOptional(String path) {
+    return !nullChecks.containsKey(path);
+  }
+
   private void describe(String path, JavaType type) throws IOException {
     if (type.isReferenceType()) {
       describe(path, type.getReferencedType());

@@ -46,7 +46,7 @@ record Payloads<T>(JsonValues<T> json) {
     var read = json.decode(text);
     boolean isMigrated = read.version() != json.codec().version();
     if (read.hasUnknownFields() && !isMigrated && isOfAnotherType(text)) {
-      throw RejectedException.byTroupe("It has no field of " + json.type().getName());
+      throw RejectedException.byTroupe("It has too few fields of " + json.type().getName());
     }
     return read.value();
   }
@@ -81,14 +81,20 @@ record Payloads<T>(JsonValues<T> json) {
         : !text.endsWith(Codec.VERSION_1) && !value.isContainerNode();
   }
 
-  /** Unrelated records often share an id, but then most fields of both are their own. */
+  /**
+   * Unrelated records often share an id, but then most fields of both are their own. With exactly
+   * half, a record counts as a version of this type if it lacks only optional fields.
+   */
   private static boolean sharesFewFields(JsonNode value, Shape shape) {
     var stored =
         value.propertyStream().map(Map.Entry::getKey).filter(it -> !it.equals("@troupe")).toList();
-    long declared =
-        shape.paths().keySet().stream().filter(it -> it.matches("\\.[^.\\[|]+")).count();
-    long shared = stored.stream().filter(it -> shape.paths().containsKey("." + it)).count();
-    return shared == 0 || 2 * shared < Math.min(stored.size(), declared);
+    var declared =
+        shape.paths().keySet().stream().filter(it -> it.matches("\\.[^.\\[|]+")).toList();
+    long shared = stored.stream().filter(it -> declared.contains("." + it)).count();
+    int fields = Math.min(stored.size(), declared.size());
+    boolean isComplete =
+        declared.stream().allMatch(it -> value.has(it.substring(1)) || shape.isOptional(it));
+    return shared == 0 || 2 * shared < fields || (2 * shared == fields && !isComplete);
   }
 
   private boolean isMistypedObject(String text) {

@@ -9,6 +9,7 @@ import dev.troupe.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -83,6 +84,30 @@ class WatchCostTest {
       }
 
       assertThat(seen).isEqualTo(List.of(Map.of("1", customer), Map.of("2", invoice)));
+    }
+  }
+
+  @Test
+  void recordThatSharesHalfOfItsFieldsIsShownOnlyIfItLacksNothingRequired() {
+    record Quota(String id, String plan) {}
+    record Tenant(String id, String name) {}
+    record Seats(String id, int seats) {}
+    record Noted(String id, Optional<String> note) {}
+    List<Map<String, ?>> seen = new ArrayList<>();
+    try (var sim = Nodes.of(1, 3).start()) {
+      await(sim, "n1", it -> it.keys(Quota.class).put("shop/1", new Quota("1", "gold")));
+      for (Class<?> type : List.of(Tenant.class, Seats.class, Noted.class)) {
+        var watch =
+            call(
+                sim,
+                "n1",
+                it -> it.keys(type).watch("shop/").runForeach(seen::add, it.protocol().system()));
+        sim.runFor(ofSeconds(1));
+        assertThat(watch).isNotDone();
+      }
+
+      assertThat(seen)
+          .isEqualTo(List.of(Map.of(), Map.of(), Map.of("1", new Noted("1", Optional.empty()))));
     }
   }
 
