@@ -23,8 +23,10 @@ public record Backlog(int waiting, int open, Duration callTime) {
   /**
    * Returns whether only these backlogs keep a new item from passing them in order, within this
    * time.
+   *
+   * @param delayPerStep how long each step waits on this node, apart from its backlog
    */
-  public static boolean makeLate(List<Backlog> steps, Duration time) {
+  public static boolean makeLate(List<Backlog> steps, Duration delayPerStep, Duration time) {
     if (time.compareTo(MIN_PATIENCE) <= 0) {
       return false;
     }
@@ -40,6 +42,7 @@ public record Backlog(int waiting, int open, Duration callTime) {
             Collections.max(List.of(wait, step.callTime.multipliedBy(ahead).dividedBy(step.open)));
       }
     }
+    wait = wait.plus(delayPerStep.multipliedBy(steps.size()));
     return spare.isPositive() && wait.compareTo(spare) > 0 && wait.compareTo(TOLERATED_WAIT) > 0;
   }
 }

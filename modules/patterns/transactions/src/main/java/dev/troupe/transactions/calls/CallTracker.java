@@ -61,6 +61,7 @@ final class CallTracker {
   private final Consumer<List<Address>> handOverTo;
   private final OtherTrackers others;
   private final MonotonicClock clock;
+  private final TrackerDelay delay;
   private final Map<RequestKey, TrackedCall> requests = new LinkedHashMap<>();
   private final Map<String, RequestKey> searchesByStep = new LinkedHashMap<>();
   private final Map<String, RequestKey> remoteCallsByStep = new LinkedHashMap<>();
@@ -74,18 +75,20 @@ final class CallTracker {
    * @param services returns the names of the services that this node runs
    */
   static Behavior<Message> create(
-      Consumer<List<Address>> handOverTo, Supplier<List<String>> services) {
+      Consumer<List<Address>> handOverTo, Supplier<List<String>> services, TrackerDelay delay) {
     return Actors.withTimers(
         (context, timers) ->
             Behaviors.receiveMessage(
-                new CallTracker(context, timers, handOverTo, services)::receive));
+                new CallTracker(context, timers, handOverTo, services, delay)::receive));
   }
 
   private CallTracker(
       ActorContext<Message> context,
       TimerScheduler<Message> timers,
       Consumer<List<Address>> handOverTo,
-      Supplier<List<String>> services) {
+      Supplier<List<String>> services,
+      TrackerDelay delay) {
+    this.delay = delay;
     this.self = context.getSelf();
     this.confirmations =
         context.messageAdapter(ServiceReply.Confirmed.class, it -> new Stored(it.request()));
@@ -97,7 +100,12 @@ final class CallTracker {
 
   private Behavior<Message> receive(Message message) {
     switch (message) {
-      case Start it -> start(it);
+      case Start it -> {
+        if (it.remote().isEmpty()) {
+          delay.received();
+        }
+        start(it);
+      }
       case Withdraw it -> withdraw(it.request());
       case Discard it -> discard(it.request());
       case Stored it -> stored(it.request());

@@ -2,6 +2,7 @@ package dev.troupe.transactions.calls;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.runner.Backlog;
 import dev.troupe.core.runner.Pause;
@@ -13,6 +14,7 @@ import dev.troupe.transactions.saga.LateSuccess;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.StepCalls;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +38,7 @@ public final class NodeCalls implements StepCalls {
 
   private final Placement placement;
   private final StepRunners runners;
+  private final TrackerDelay trackerDelay;
   private final Function<LateSuccess, CompletionStage<Done>> storeLateSuccess;
   private final Queue<ActorRef<Wire>> endpoints = new ArrayDeque<>();
   private final ActorRef<CallProtocol.Message> tracker;
@@ -48,8 +51,9 @@ public final class NodeCalls implements StepCalls {
     var system = placement.system();
     this.placement = placement;
     this.runners = new StepRunners(placement);
+    this.trackerDelay = new TrackerDelay(Troupe.get(system).node().monotonic());
     this.storeLateSuccess = storeLateSuccess;
-    var behavior = CallTracker.create(placement::handOverTo, runners::services);
+    var behavior = CallTracker.create(placement::handOverTo, runners::services, trackerDelay);
     this.tracker =
         system.systemActorOf(
             Actors.resuming(behavior), CallProtocol.ACTOR, placement.sagaDispatcher());
@@ -95,6 +99,7 @@ public final class NodeCalls implements StepCalls {
 
   @Override
   public void start(Invocation invocation, Consumer<CallOutcome> listener) {
+    trackerDelay.sent();
     tracker.tell(
         new CallProtocol.Start(
             invocation.request().key(),
@@ -118,7 +123,8 @@ public final class NodeCalls implements StepCalls {
   }
 
   @Override
-  public List<Backlog> backlogs(SagaDefinition definition) {
-    return runners.backlogs(definition);
+  public boolean wouldBeLate(SagaDefinition definition, Duration time) {
+    List<Backlog> backlogs = runners.backlogs(definition);
+    return trackerDelay.makesLate(delay -> Backlog.makeLate(backlogs, delay, time));
   }
 }

@@ -3,7 +3,6 @@ package dev.troupe.transactions.saga;
 import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.idempotent.Sessions;
-import dev.troupe.core.runner.Backlog;
 import dev.troupe.journal.rows.WithRows;
 import dev.troupe.transactions.passivation.ItemsMoved;
 import dev.troupe.transactions.passivation.Pages;
@@ -215,7 +214,7 @@ final class SagaState {
     return patience.isPositive()
         && definitions
             .find(name, choice.outline().version())
-            .filter(it -> Backlog.makeLate(host.orElseThrow().calls().backlogs(it), patience))
+            .filter(it -> host.orElseThrow().calls().wouldBeLate(it, patience))
             .isPresent();
   }
 

@@ -1,7 +1,6 @@
 package dev.troupe.transactions.saga;
 
 import dev.troupe.core.idempotent.RequestKey;
-import dev.troupe.core.runner.Backlog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -88,6 +87,9 @@ public interface StepCalls {
   /** Drops the outcome of a call, which is stored or no longer matters. */
   void discard(RequestKey request);
 
-  /** Returns the backlogs of the first steps, up to one that waits or has a condition. */
-  List<Backlog> backlogs(SagaDefinition definition);
+  /**
+   * Returns whether the backlog keeps a new saga from passing its first steps within this time:
+   * those up to one that waits or has a condition.
+   */
+  boolean wouldBeLate(SagaDefinition definition, Duration time);
 }

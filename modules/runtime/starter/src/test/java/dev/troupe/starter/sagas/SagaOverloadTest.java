@@ -12,6 +12,7 @@ import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Sagas;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -59,6 +60,13 @@ class SagaOverloadTest {
   private void startWithSlowCpu() {
     start(1);
     shop.sim.node("n1").slowCpu(Duration.ofNanos(500_000));
+  }
+
+  private void startWithFourStepsAndSlowCpu() {
+    for (String step : List.of("reserve", "pack", "label")) {
+      flow.step(step, it -> {}).leavingNothing();
+    }
+    startWithSlowCpu();
   }
 
   /** It serves 20 sagas a second. */
@@ -137,6 +145,16 @@ class SagaOverloadTest {
     assertThat(rejected.size() - before).as("rejections of a burst after the overload").isZero();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {3, 10})
+  void sagasOfSeveralStepsAreNotStartedFasterThanTheyFinish(int timesTheCapacity) {
+    startWithFourStepsAndSlowCpu();
+    int capacity = capacityWith64Clients();
+    offer(timesTheCapacity * capacity, 30);
+
+    assertThat(offer(timesTheCapacity * capacity, 30)).isGreaterThan(0.8 * capacity);
+  }
+
   @Test
   void tenTimesTheCapacityOfAProviderIsAnsweredAtItsCapacity() {
     startWithSlowProvider();
@@ -156,6 +174,15 @@ class SagaOverloadTest {
 
     shop.sim.eventually(TIMEOUT, "an empty queue", () -> open() == 0);
     assertThat(answered).isEqualTo(sent);
+  }
+
+  @Test
+  void burstOfSagasWithSeveralStepsCompletes() {
+    startWithFourStepsAndSlowCpu();
+
+    burst(900, ofMinutes(1));
+
+    shop.sim.eventually(ofMinutes(1), "all answers", () -> answered == 900);
   }
 
   @Test
