@@ -52,6 +52,7 @@ public final class Shape {
   private final SortedMap<String, String> paths = new TreeMap<>();
   private final SortedSet<String> constants = new TreeSet<>();
   private final Map<String, Supplier<Optional<Boolean>>> nullChecks = new TreeMap<>();
+  private final Set<String> expected = new TreeSet<>();
   private final Set<JavaType> enclosing = new LinkedHashSet<>();
 
   /**
@@ -89,11 +90,9 @@ public final class Shape {
     return nullChecks.getOrDefault(path, () -> Optional.of(false)).get();
   }
 
-  /**
-   * Returns whether this path needs no value: it is an {@code Optional}, or no field that is read.
-   */
-  public boolean isOptional(String path) {
-    return !nullChecks.containsKey(path);
+  /** Returns whether the field at this path is always written, and has no empty value but null. */
+  public boolean isExpected(String path) {
+    return expected.contains(path);
   }
 
   private void describe(String path, JavaType type) throws IOException {
@@ -174,6 +173,9 @@ public final class Shape {
         nullChecks.put(
             path + "." + field.name(),
             () -> Samples.rejectsNull(type.getRawClass(), field.member()));
+        if (!field.type().isContainerType() && !field.mayBeOmitted() && field.names().size() == 1) {
+          expected.add(path + "." + field.name());
+        }
       }
       paths.compute(
           path + "." + field.name(),

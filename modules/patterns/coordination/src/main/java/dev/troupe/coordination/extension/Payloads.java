@@ -7,9 +7,9 @@ import dev.troupe.core.codec.Shape;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Stores strings as they are, so that HTTP clients see the same text, and other types as JSON. */
 record Payloads<T>(JsonValues<T> json) {
@@ -38,15 +38,27 @@ record Payloads<T>(JsonValues<T> json) {
     return json.type() == String.class ? json.type().cast(text) : json.read(text);
   }
 
-  /** Like {@link #read}, but rejects a record of another type, which would read as only nulls. */
+  /**
+   * Like {@link #read}, but rejects a record that may be of another type: unlike a key, a prefix
+   * can match values that the caller did not mean.
+   */
   T readWatched(String text) {
     if (json.type() == String.class) {
       return read(text);
     }
     var read = json.decode(text);
     boolean isMigrated = read.version() != json.codec().version();
-    if (read.hasUnknownFields() && !isMigrated && isOfAnotherType(text)) {
+    if (!read.hasUnknownFields() || isMigrated) {
+      return read.value();
+    } else if (isOfAnotherType(text)) {
       throw RejectedException.byTroupe("It has too few fields of " + json.type().getName());
+    }
+
+    List<String> missing = missing(parse(text).orElseThrow(), new Shape(json.codec()));
+    if (!missing.isEmpty() && read.loss().isPresent()) {
+      throw RejectedException.byTroupe(
+          "It lacks %s, and %s. If it is of another type, move it to another prefix; if a field was removed, name that in @JsonIgnoreProperties"
+              .formatted(missing, read.loss().orElseThrow()));
     }
     return read.value();
   }
@@ -60,12 +72,11 @@ record Payloads<T>(JsonValues<T> json) {
    * versions, except for a wider integer, and an object needs enough fields in common.
    */
   boolean isOfAnotherType(String text) {
-    JsonNode value;
-    try {
-      value = json.codec().mapper().readTree(text);
-    } catch (JsonProcessingException malformed) {
+    Optional<JsonNode> parsed = parse(text);
+    if (parsed.isEmpty()) {
       return !isMistypedObject(text);
     }
+    JsonNode value = parsed.get();
 
     if (json.type().getClassLoader() == null) {
       return !(value.isIntegralNumber() && Number.class.isAssignableFrom(json.type()));
@@ -81,20 +92,35 @@ record Payloads<T>(JsonValues<T> json) {
         : !text.endsWith(Codec.VERSION_1) && !value.isContainerNode();
   }
 
+  private Optional<JsonNode> parse(String text) {
+    try {
+      return Optional.of(json.codec().mapper().readTree(text));
+    } catch (JsonProcessingException malformed) {
+      return Optional.empty();
+    }
+  }
+
   /**
    * Unrelated records often share an id, but then most fields of both are their own. With exactly
    * half, a record counts as a version of this type if it lacks only optional fields.
    */
   private static boolean sharesFewFields(JsonNode value, Shape shape) {
-    var stored =
-        value.propertyStream().map(Map.Entry::getKey).filter(it -> !it.equals("@troupe")).toList();
-    var declared =
-        shape.paths().keySet().stream().filter(it -> it.matches("\\.[^.\\[|]+")).toList();
-    long shared = stored.stream().filter(it -> declared.contains("." + it)).count();
-    int fields = Math.min(stored.size(), declared.size());
-    boolean isComplete =
-        declared.stream().allMatch(it -> value.has(it.substring(1)) || shape.isOptional(it));
-    return shared == 0 || 2 * shared < fields || (2 * shared == fields && !isComplete);
+    long stored = value.propertyStream().filter(it -> !it.getKey().equals("@troupe")).count();
+    long shared = fields(shape).filter(value::has).count();
+    long all = Math.min(stored, fields(shape).count());
+    return shared == 0
+        || 2 * shared < all
+        || (2 * shared == all && !missing(value, shape).isEmpty());
+  }
+
+  private static List<String> missing(JsonNode value, Shape shape) {
+    return fields(shape).filter(it -> shape.isExpected("." + it) && !value.has(it)).toList();
+  }
+
+  private static Stream<String> fields(Shape shape) {
+    return shape.paths().keySet().stream()
+        .filter(it -> it.matches("\\.[^.\\[|]+"))
+        .map(it -> it.substring(1));
   }
 
   private boolean isMistypedObject(String text) {

@@ -5,11 +5,13 @@ import static dev.troupe.coordination.extension.Nodes.call;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.core.extension.UnreadableData;
 import dev.troupe.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -108,6 +110,41 @@ class WatchCostTest {
 
       assertThat(seen)
           .isEqualTo(List.of(Map.of(), Map.of(), Map.of("1", new Noted("1", Optional.empty()))));
+    }
+  }
+
+  @Test
+  void similarRecordAppearsNeitherWithANullNorAsAbsent() {
+    record Supplier(String id, String name, String iban) {}
+    var customer = new Customer("1", "Ada", "London");
+    List<Map<String, Customer>> seen = new ArrayList<>();
+    try (var sim = Nodes.of(1, 3).start()) {
+      await(
+          sim, "n1", it -> it.keys(Supplier.class).put("shop/1", new Supplier("1", "Ada", "GB1")));
+      var watch =
+          call(
+              sim,
+              "n1",
+              it ->
+                  it.keys(Customer.class)
+                      .watch("shop/")
+                      .runForeach(seen::add, it.protocol().system()));
+      sim.runFor(ofSeconds(1));
+      assertThat(seen).isEmpty();
+      var problems =
+          await(
+              sim,
+              "n1",
+              it ->
+                  CompletableFuture.completedStage(
+                      UnreadableData.of(it.protocol().system()).list()));
+      assertThat(problems).asString().contains("shop/1", "Customer.iban", "city");
+
+      await(sim, "n1", it -> it.keys(Customer.class).put("shop/1", customer));
+      sim.runFor(ofSeconds(1));
+
+      assertThat(seen).containsExactly(Map.of("1", customer));
+      assertThat(watch).isNotDone();
     }
   }
 
