@@ -235,7 +235,7 @@ final class Mismatch {
   }
 
   private static boolean holdsTexts(JavaType type) {
-    return type.isContainerType() && type.getContentType().hasRawClass(String.class);
+    return type.isCollectionLikeType() && type.getContentType().hasRawClass(String.class);
   }
 
   private static boolean hasNumber(JsonNode value) {
