@@ -14,9 +14,6 @@ import org.apiguardian.api.API;
 public record Backlog(int waiting, int open, Duration callTime) {
   public static final Backlog NONE = new Backlog(0, 0, Duration.ZERO);
 
-  /** A caller that waits less wants a quick answer if there is one, and the item stored anyway. */
-  private static final Duration MIN_PATIENCE = Duration.ofSeconds(5);
-
   private static final Duration MARGIN = Duration.ofSeconds(1);
   private static final Duration TOLERATED_WAIT = Duration.ofSeconds(1);
 
@@ -27,9 +24,6 @@ public record Backlog(int waiting, int open, Duration callTime) {
    * @param delayPerStep how long each step waits on this node, apart from its backlog
    */
   public static boolean makeLate(List<Backlog> steps, Duration delayPerStep, Duration time) {
-    if (time.compareTo(MIN_PATIENCE) <= 0) {
-      return false;
-    }
 
     Duration spare = time.minus(MARGIN);
     Duration wait = Duration.ZERO;

@@ -2,6 +2,8 @@ package dev.troupe.transactions.calls;
 
 import dev.troupe.core.node.MonotonicClock;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.function.Predicate;
 
 /**
@@ -20,8 +22,11 @@ final class TrackerDelay {
   private static final int SMOOTHING = 64;
 
   private final MonotonicClock clock;
-  private int waiting;
-  private long busySince;
+
+  /** When each call in the mailbox was sent. */
+  private final Queue<Long> waiting = new ArrayDeque<>();
+
+  private long lastReceived = Long.MIN_VALUE;
   private long meanInterval;
   private long overloadedUntil = Long.MIN_VALUE;
 
@@ -31,28 +36,29 @@ final class TrackerDelay {
 
   /** Counts a call that is sent to the tracker. */
   synchronized void sent() {
-    if (waiting++ == 0) {
-      busySince = clock.nanos();
-    }
+    waiting.add(clock.nanos());
   }
 
   synchronized void received() {
     long now = clock.nanos();
-    meanInterval += (Math.min(MAX_INTERVAL, now - busySince) - meanInterval) / SMOOTHING;
-    busySince = now;
-    waiting--;
+    long interval = now - Math.max(lastReceived, waiting.remove());
+    meanInterval += (Math.min(MAX_INTERVAL, interval) - meanInterval) / SMOOTHING;
+    lastReceived = now;
   }
 
   /**
-   * Returns whether a new saga would be late. A burst may use all of its time. While sagas keep
-   * being rejected, the estimate is doubled, or all that are admitted would finish just too late.
+   * Returns whether a new saga would be late. A burst gets the lower of two estimates. While sagas
+   * keep being rejected, twice the higher one applies, or all that are admitted would finish just
+   * too late.
    *
    * @param isLate gets the time that each step is expected to lose
    */
   synchronized boolean makesLate(Predicate<Duration> isLate) {
     long now = clock.nanos();
-    int margin = now < overloadedUntil ? 2 : 1;
-    if (!isLate.test(Duration.ofNanos(meanInterval * waiting * WAITS_PER_STEP * margin))) {
+    long byRate = meanInterval * waiting.size();
+    long byAge = waiting.isEmpty() ? 0 : now - waiting.element();
+    long wait = now < overloadedUntil ? 2 * Math.max(byRate, byAge) : Math.min(byRate, byAge);
+    if (!isLate.test(Duration.ofNanos(WAITS_PER_STEP * wait))) {
       return false;
     }
     overloadedUntil = now + QUIET;

@@ -8,8 +8,8 @@ import org.apiguardian.api.API;
  * fixed.
  *
  * @param signal stored in the same write as the start
- * @param patienceMillis how long the caller awaits the outcome; 0 if it does not, or runs version
- *     0.5
+ * @param patienceMillis how long the caller awaits the outcome; 0 if it does so briefly or not at
+ *     all, or runs version 0.5
  */
 @API(status = API.Status.INTERNAL)
 public record Choice(Outline outline, Optional<FirstSignal> signal, long patienceMillis) {

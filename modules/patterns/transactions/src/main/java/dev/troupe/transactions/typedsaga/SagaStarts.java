@@ -51,6 +51,9 @@ final class SagaStarts<T> {
       boolean needsOutcome,
       boolean awaits) {}
 
+  /** A caller that waits less wants a quick answer if there is one, and the saga stored anyway. */
+  private static final Duration MIN_PATIENCE = Duration.ofSeconds(5);
+
   private final Placement placement;
   private final String name;
   private final JsonValues<T> json;
@@ -135,7 +138,8 @@ final class SagaStarts<T> {
               .formatted(outline.version(), LocalStep.label(unknown.get().step()));
       throw RejectedException.byTroupe(Sagas.about(name, request.key(), problem));
     }
-    long patience = request.needsOutcome() ? request.deadline().left().toMillis() : 0;
+    boolean isPatient = request.needsOutcome() && request.timeout().compareTo(MIN_PATIENCE) > 0;
+    long patience = isPatient ? request.deadline().left().toMillis() : 0;
     return new Choice(outline, request.signal(), patience);
   }
 
