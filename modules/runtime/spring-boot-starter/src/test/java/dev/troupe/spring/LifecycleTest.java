@@ -39,7 +39,9 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 @Tag("cluster")
 @Timeout(120)
 class LifecycleTest {
-  private static final String HOST = "127.98.1.1";
+  /** It differs between JVMs, because mutants run these tests at the same time. */
+  private static final String HOST = "127.98." + (10 + ProcessHandle.current().pid() % 241) + ".1";
+
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir private Path folder;
