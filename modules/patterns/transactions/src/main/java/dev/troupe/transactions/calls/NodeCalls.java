@@ -125,6 +125,6 @@ public final class NodeCalls implements StepCalls {
   @Override
   public boolean wouldBeLate(SagaDefinition definition, Duration time) {
     List<Backlog> backlogs = runners.backlogs(definition);
-    return trackerDelay.makesLate(delay -> Backlog.makeLate(backlogs, delay, time));
+    return trackerDelay.makesLate(time, delay -> Backlog.makeLate(backlogs, delay, time));
   }
 }

@@ -11,8 +11,6 @@ import java.util.function.Predicate;
  * share that actor, so their work piles up there when the node lacks CPU time. Thread-safe.
  */
 final class TrackerDelay {
-  /** A step waits with its call, and again with its outcome. */
-  private static final int WAITS_PER_STEP = 2;
 
   private static final long QUIET = Duration.ofSeconds(2).toNanos();
 
@@ -27,6 +25,7 @@ final class TrackerDelay {
   private final Queue<Long> waiting = new ArrayDeque<>();
 
   private long lastReceived = Long.MIN_VALUE;
+  private long busySince;
   private long meanInterval;
   private long overloadedUntil = Long.MIN_VALUE;
 
@@ -36,7 +35,9 @@ final class TrackerDelay {
 
   /** Counts a call that is sent to the tracker. */
   synchronized void sent() {
-    waiting.add(clock.nanos());
+    long now = clock.nanos();
+    busySince = waiting.isEmpty() ? now : busySince;
+    waiting.add(now);
   }
 
   synchronized void received() {
@@ -47,21 +48,29 @@ final class TrackerDelay {
   }
 
   /**
-   * Returns whether a new saga would be late. A burst gets the lower of two estimates. While sagas
-   * keep being rejected, twice the higher one applies, or all that are admitted would finish just
-   * too late.
+   * Returns whether a new saga would be late.
    *
+   * @param time how long its caller waits
    * @param isLate gets the time that each step is expected to lose
    */
-  synchronized boolean makesLate(Predicate<Duration> isLate) {
+  synchronized boolean makesLate(Duration time, Predicate<Duration> isLate) {
     long now = clock.nanos();
-    long byRate = meanInterval * waiting.size();
-    long byAge = waiting.isEmpty() ? 0 : now - waiting.element();
-    long wait = now < overloadedUntil ? 2 * Math.max(byRate, byAge) : Math.min(byRate, byAge);
-    if (!isLate.test(Duration.ofNanos(WAITS_PER_STEP * wait))) {
+    if (!isLate.test(Duration.ofNanos(perStep(time, now)))) {
       return false;
     }
     overloadedUntil = now + QUIET;
     return true;
+  }
+
+  /** A step waits twice: with its call, and with its outcome. */
+  private long perStep(Duration time, long now) {
+    long byRate = 2 * meanInterval * waiting.size();
+    long byAge = waiting.isEmpty() ? 0 : 2 * (now - waiting.element());
+    if (now < overloadedUntil) {
+      return 2 * Math.max(byRate, byAge); // Without a margin, all would finish just too late.
+    }
+    // A cold JVM inflates the rate's estimate, and a pause the other. A burst's queue will shrink.
+    boolean mayBeBurst = now - busySince < time.toNanos();
+    return Math.min(byRate, byAge) / (mayBeBurst ? 2 : 1);
   }
 }

@@ -24,7 +24,7 @@ class TrackerDelayTest {
   }
 
   private boolean exceeds(Duration perStep) {
-    return delay.makesLate(it -> it.compareTo(perStep) > 0);
+    return delay.makesLate(ofSeconds(10), it -> it.compareTo(perStep) > 0);
   }
 
   @Test
@@ -50,7 +50,7 @@ class TrackerDelayTest {
     receive(1_000, ofMillis(1));
 
     assertThat(exceeds(ofSeconds(3))).isFalse();
-    assertThat(exceeds(ofSeconds(1))).isTrue();
+    assertThat(exceeds(ofMillis(500))).isTrue();
     assertThat(exceeds(ofSeconds(3))).isTrue();
 
     receive(1_000, ofMillis(1));
