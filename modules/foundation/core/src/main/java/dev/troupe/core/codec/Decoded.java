@@ -21,6 +21,11 @@ public record Decoded<T>(
     return mismatch.filter(Mismatch::hasUnknownFields).isPresent();
   }
 
+  /** Describes why the JSON may be of another type, although it could be read. */
+  public Optional<String> doubt() {
+    return mismatch.flatMap(it -> it.doubt);
+  }
+
   /** Describes the stored data that the value lacks, unless its class ignores that on purpose. */
   public Optional<String> loss() {
     return mismatch

@@ -38,6 +38,9 @@ final class Mismatch {
   /** The unknown top-level fields that hold numbers. */
   final List<String> unknownNumbers = new ArrayList<>();
 
+  /** Why the JSON may be of another type: it has unknown top-level fields, and lacks others. */
+  Optional<String> doubt = Optional.empty();
+
   /** The unknown fields of each object that was read. */
   private final Map<Object, ObjectNode> extras = new IdentityHashMap<>();
 
@@ -165,6 +168,9 @@ final class Mismatch {
             emptied.set(name, value);
           }
         });
+    if (seen == read.root && !extra.isEmpty()) {
+      doubt = doubtOf(known.all(), stored, extra);
+    }
     var numbers = new ArrayList<String>();
     extra
         .propertyStream()
@@ -220,6 +226,24 @@ final class Mismatch {
             compare(new Place(label(bean, name), ignorals), value, seen.path(written));
           }
         });
+  }
+
+  /**
+   * An {@code Optional} may be missing, unless both sides have more fields of their own than in
+   * common.
+   */
+  private static Optional<String> doubtOf(
+      List<Fields.Field> declared, JsonNode stored, JsonNode extra) {
+    var missing =
+        declared.stream().filter(it -> it.names().stream().noneMatch(stored::has)).toList();
+    boolean isSimilar = declared.size() - missing.size() >= Math.min(missing.size(), extra.size());
+    return missing.stream()
+        .filter(it -> !isSimilar || !it.type().isReferenceType())
+        .findFirst()
+        .map(
+            it ->
+                "It lacks '%s', and has the unknown field '%s'"
+                    .formatted(it.name(), Texts.cut(extra.fieldNames().next(), 100)));
   }
 
   /** Whether a field gets a number, or an empty map or list in place of one with amounts. */

@@ -52,7 +52,6 @@ public final class Shape {
   private final SortedMap<String, String> paths = new TreeMap<>();
   private final SortedSet<String> constants = new TreeSet<>();
   private final Map<String, Supplier<Optional<Boolean>>> nullChecks = new TreeMap<>();
-  private final Set<String> expected = new TreeSet<>();
   private final Set<JavaType> enclosing = new LinkedHashSet<>();
 
   /**
@@ -88,11 +87,6 @@ public final class Shape {
   /** Returns whether a record's constructor rejects null at this path; empty if that is unknown. */
   public Optional<Boolean> rejectsNull(String path) {
     return nullChecks.getOrDefault(path, () -> Optional.of(false)).get();
-  }
-
-  /** Returns whether the field at this path is always written, and has no empty value but null. */
-  public boolean isExpected(String path) {
-    return expected.contains(path);
   }
 
   private void describe(String path, JavaType type) throws IOException {
@@ -173,9 +167,6 @@ public final class Shape {
         nullChecks.put(
             path + "." + field.name(),
             () -> Samples.rejectsNull(type.getRawClass(), field.member()));
-        if (!field.type().isContainerType() && !field.mayBeOmitted() && field.names().size() == 1) {
-          expected.add(path + "." + field.name());
-        }
       }
       paths.compute(
           path + "." + field.name(),

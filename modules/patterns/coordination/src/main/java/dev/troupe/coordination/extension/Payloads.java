@@ -7,9 +7,9 @@ import dev.troupe.core.codec.Shape;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Stores strings as they are, so that HTTP clients see the same text, and other types as JSON. */
 record Payloads<T>(JsonValues<T> json) {
@@ -47,18 +47,10 @@ record Payloads<T>(JsonValues<T> json) {
       return read(text);
     }
     var read = json.decode(text);
-    boolean isMigrated = read.version() != json.codec().version();
-    if (!read.hasUnknownFields() || isMigrated) {
-      return read.value();
-    } else if (isOfAnotherType(text)) {
-      throw RejectedException.byTroupe("It has too few fields of " + json.type().getName());
-    }
-
-    List<String> missing = missing(parse(text).orElseThrow(), new Shape(json.codec()));
-    if (!missing.isEmpty() && read.loss().isPresent()) {
+    if (read.doubt().isPresent()) {
       throw RejectedException.byTroupe(
-          "It lacks %s, and %s. If it is of another type, move it to another prefix; if a field was removed, name that in @JsonIgnoreProperties"
-              .formatted(missing, read.loss().orElseThrow()));
+          "%s. If it is no %s, move it to another prefix; if that field was removed, name it in @JsonIgnoreProperties"
+              .formatted(read.doubt().orElseThrow(), json.type().getSimpleName()));
     }
     return read.value();
   }
@@ -72,11 +64,12 @@ record Payloads<T>(JsonValues<T> json) {
    * versions, except for a wider integer, and an object needs enough fields in common.
    */
   boolean isOfAnotherType(String text) {
-    Optional<JsonNode> parsed = parse(text);
-    if (parsed.isEmpty()) {
+    JsonNode value;
+    try {
+      value = json.codec().mapper().readTree(text);
+    } catch (JsonProcessingException malformed) {
       return !isMistypedObject(text);
     }
-    JsonNode value = parsed.get();
 
     if (json.type().getClassLoader() == null) {
       return !(value.isIntegralNumber() && Number.class.isAssignableFrom(json.type()));
@@ -92,35 +85,16 @@ record Payloads<T>(JsonValues<T> json) {
         : !text.endsWith(Codec.VERSION_1) && !value.isContainerNode();
   }
 
-  private Optional<JsonNode> parse(String text) {
-    try {
-      return Optional.of(json.codec().mapper().readTree(text));
-    } catch (JsonProcessingException malformed) {
-      return Optional.empty();
-    }
-  }
-
   /**
-   * Unrelated records often share an id, but then most fields of both are their own. With exactly
-   * half, a record counts as a version of this type if it lacks only optional fields.
+   * Unrelated records often share an id, but then at least half the fields of both are their own.
    */
   private static boolean sharesFewFields(JsonNode value, Shape shape) {
-    long stored = value.propertyStream().filter(it -> !it.getKey().equals("@troupe")).count();
-    long shared = fields(shape).filter(value::has).count();
-    long all = Math.min(stored, fields(shape).count());
-    return shared == 0
-        || 2 * shared < all
-        || (2 * shared == all && !missing(value, shape).isEmpty());
-  }
-
-  private static List<String> missing(JsonNode value, Shape shape) {
-    return fields(shape).filter(it -> shape.isExpected("." + it) && !value.has(it)).toList();
-  }
-
-  private static Stream<String> fields(Shape shape) {
-    return shape.paths().keySet().stream()
-        .filter(it -> it.matches("\\.[^.\\[|]+"))
-        .map(it -> it.substring(1));
+    var stored =
+        value.propertyStream().map(Map.Entry::getKey).filter(it -> !it.equals("@troupe")).toList();
+    long declared =
+        shape.paths().keySet().stream().filter(it -> it.matches("\\.[^.\\[|]+")).count();
+    long shared = stored.stream().filter(it -> shape.paths().containsKey("." + it)).count();
+    return 2 * shared <= Math.min(stored.size(), declared);
   }
 
   private boolean isMistypedObject(String text) {

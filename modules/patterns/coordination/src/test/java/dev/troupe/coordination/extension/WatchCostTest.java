@@ -5,6 +5,9 @@ import static dev.troupe.coordination.extension.Nodes.call;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.core.extension.UnreadableData;
 import dev.troupe.simulation.Simulation;
 import java.util.ArrayList;
@@ -138,13 +141,41 @@ class WatchCostTest {
               it ->
                   CompletableFuture.completedStage(
                       UnreadableData.of(it.protocol().system()).list()));
-      assertThat(problems).asString().contains("shop/1", "Customer.iban", "city");
+      assertThat(problems).asString().contains("shop/1", "iban", "city");
 
       await(sim, "n1", it -> it.keys(Customer.class).put("shop/1", customer));
       sim.runFor(ofSeconds(1));
 
       assertThat(seen).containsExactly(Map.of("1", customer));
       assertThat(watch).isNotDone();
+    }
+  }
+
+  @Test
+  void annotationsAndCollectionsDoNotLetAnotherTypeAppear() {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Sparse(String id, String name, String phone) {}
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Tolerant(String id, String name, String phone) {}
+    record Aliased(String id, String name, @JsonAlias("email") String mail) {}
+    record Team(String id, String name, List<String> members) {}
+    List<Map<String, ?>> seen = new ArrayList<>();
+    try (var sim = Nodes.of(1, 3).start()) {
+      await(
+          sim,
+          "n1",
+          it -> it.keys(Customer.class).put("shop/1", new Customer("1", "Ada", "London")));
+      for (Class<?> type : List.of(Sparse.class, Tolerant.class, Aliased.class, Team.class)) {
+        var watch =
+            call(
+                sim,
+                "n1",
+                it -> it.keys(type).watch("shop/").runForeach(seen::add, it.protocol().system()));
+        sim.runFor(ofSeconds(1));
+        assertThat(watch).isNotDone();
+      }
+
+      assertThat(seen).isEmpty();
     }
   }
 
