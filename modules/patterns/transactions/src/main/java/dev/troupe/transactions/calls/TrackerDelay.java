@@ -50,7 +50,7 @@ final class TrackerDelay {
   /**
    * Returns whether a new saga would be late.
    *
-   * @param time how long its caller waits
+   * @param time how much longer its caller waits
    * @param isLate gets the time that each step is expected to lose
    */
   synchronized boolean makesLate(Duration time, Predicate<Duration> isLate) {

@@ -56,4 +56,15 @@ class TrackerDelayTest {
     receive(1_000, ofMillis(1));
     assertThat(exceeds(ofMillis(1))).isFalse();
   }
+
+  @Test
+  void backlogThatOutlastsTheTimeoutIsNoBurst() {
+    send(1_000);
+    for (int second = 1; second <= 10; second++) {
+      send(1_000);
+      receive(1_000, ofMillis(1));
+
+      assertThat(exceeds(ofMillis(1_500))).isEqualTo(second == 10);
+    }
+  }
 }
