@@ -38,7 +38,7 @@ final class Mismatch {
   /** The unknown top-level fields that hold numbers. */
   final List<String> unknownNumbers = new ArrayList<>();
 
-  /** Why the JSON may be of another type: it has unknown top-level fields, and lacks others. */
+  /** Why the JSON may be of another type: an object has unknown fields, and lacks others. */
   Optional<String> doubt = Optional.empty();
 
   /** The unknown fields of each object that was read. */
@@ -168,7 +168,7 @@ final class Mismatch {
             emptied.set(name, value);
           }
         });
-    if (seen == read.root && !extra.isEmpty()) {
+    if (doubt.isEmpty() && !extra.isEmpty()) {
       doubt = doubtOf(known.all(), stored, extra);
     }
     var numbers = new ArrayList<String>();

@@ -49,7 +49,7 @@ record Payloads<T>(JsonValues<T> json) {
     var read = json.decode(text);
     if (read.doubt().isPresent()) {
       throw RejectedException.byTroupe(
-          "%s. If it is no %s, move it to another prefix; if that field was removed, name it in @JsonIgnoreProperties"
+          "%s. It may not be of type %s. If that field was removed, name it in @JsonIgnoreProperties"
               .formatted(read.doubt().orElseThrow(), json.type().getSimpleName()));
     }
     return read.value();
@@ -85,16 +85,14 @@ record Payloads<T>(JsonValues<T> json) {
         : !text.endsWith(Codec.VERSION_1) && !value.isContainerNode();
   }
 
-  /**
-   * Unrelated records often share an id, but then at least half the fields of both are their own.
-   */
+  /** Unrelated records often share an id, but then most fields of both are their own. */
   private static boolean sharesFewFields(JsonNode value, Shape shape) {
     var stored =
         value.propertyStream().map(Map.Entry::getKey).filter(it -> !it.equals("@troupe")).toList();
     long declared =
         shape.paths().keySet().stream().filter(it -> it.matches("\\.[^.\\[|]+")).count();
     long shared = stored.stream().filter(it -> shape.paths().containsKey("." + it)).count();
-    return 2 * shared <= Math.min(stored.size(), declared);
+    return shared == 0 || 2 * shared < Math.min(stored.size(), declared);
   }
 
   private boolean isMistypedObject(String text) {

@@ -93,7 +93,7 @@ class WatchCostTest {
   }
 
   @Test
-  void recordThatSharesHalfOfItsFieldsIsShownOnlyIfItLacksNothingRequired() {
+  void recordThatSharesHalfOfItsFieldsIsUnreadableUnlessItLacksOnlyAnOptional() {
     record Quota(String id, String plan) {}
     record Tenant(String id, String name) {}
     record Seats(String id, int seats) {}
@@ -111,8 +111,7 @@ class WatchCostTest {
         assertThat(watch).isNotDone();
       }
 
-      assertThat(seen)
-          .isEqualTo(List.of(Map.of(), Map.of(), Map.of("1", new Noted("1", Optional.empty()))));
+      assertThat(seen).isEqualTo(List.of(Map.of("1", new Noted("1", Optional.empty()))));
     }
   }
 
@@ -176,6 +175,31 @@ class WatchCostTest {
       }
 
       assertThat(seen).isEmpty();
+    }
+  }
+
+  @Test
+  void nestedRecordOfAnotherTypeDoesNotAppear() {
+    record Stored(String id, Banner data) {}
+    record Watched(String id, Customer data) {}
+    List<Map<String, Watched>> seen = new ArrayList<>();
+    try (var sim = Nodes.of(1, 3).start()) {
+      await(
+          sim,
+          "n1",
+          it -> it.keys(Stored.class).put("shop/1", new Stored("1", new Banner("Sale"))));
+      var watch =
+          call(
+              sim,
+              "n1",
+              it ->
+                  it.keys(Watched.class)
+                      .watch("shop/")
+                      .runForeach(seen::add, it.protocol().system()));
+      sim.runFor(ofSeconds(1));
+
+      assertThat(seen).isEmpty();
+      assertThat(watch).isNotDone();
     }
   }
 
