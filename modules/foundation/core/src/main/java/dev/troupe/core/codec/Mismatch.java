@@ -169,7 +169,7 @@ final class Mismatch {
           }
         });
     if (doubt.isEmpty() && !extra.isEmpty()) {
-      doubt = doubtOf(known.all(), stored, extra);
+      doubt = doubtOf(bean, known.all(), stored, extra);
     }
     var numbers = new ArrayList<String>();
     extra
@@ -233,7 +233,7 @@ final class Mismatch {
    * common.
    */
   private static Optional<String> doubtOf(
-      List<Fields.Field> declared, JsonNode stored, JsonNode extra) {
+      Object bean, List<Fields.Field> declared, JsonNode stored, JsonNode extra) {
     var missing =
         declared.stream().filter(it -> it.names().stream().noneMatch(stored::has)).toList();
     boolean isSimilar = declared.size() - missing.size() >= Math.min(missing.size(), extra.size());
@@ -242,8 +242,8 @@ final class Mismatch {
         .findFirst()
         .map(
             it ->
-                "It lacks '%s', and has the unknown field '%s'"
-                    .formatted(it.name(), Texts.cut(extra.fieldNames().next(), 100)));
+                "It lacks %s, and has the unknown field '%s'"
+                    .formatted(label(bean, it.name()), Texts.cut(extra.fieldNames().next(), 100)));
   }
 
   /** Whether a field gets a number, or an empty map or list in place of one with amounts. */

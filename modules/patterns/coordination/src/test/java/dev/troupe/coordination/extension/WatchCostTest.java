@@ -140,7 +140,7 @@ class WatchCostTest {
               it ->
                   CompletableFuture.completedStage(
                       UnreadableData.of(it.protocol().system()).list()));
-      assertThat(problems).asString().contains("shop/1", "iban", "city");
+      assertThat(problems).asString().contains("shop/1", "iban", "Customer.city");
 
       await(sim, "n1", it -> it.keys(Customer.class).put("shop/1", customer));
       sim.runFor(ofSeconds(1));
