@@ -3,6 +3,8 @@ package dev.troupe.transactions.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.simulation.HostileInput;
 import dev.troupe.simulation.Simulation;
@@ -188,8 +190,23 @@ final class OutboxWorkload implements Workload {
       sim.reached("dropped");
       outbox.drop(letter.message().key(), "x" + input.string(1_000));
     } else {
-      outbox.retry(letter.message().key());
+      retry(letter.message().key());
     }
+  }
+
+  /** The receiver tolerates duplicates, so the operator confirms a retry after a long outage. */
+  private void retry(String key) {
+    outbox
+        .retry(key)
+        .whenComplete(
+            (isRetried, failure) -> {
+              if (failure != null
+                  && Callbacks.cause(failure) instanceof RejectedException it
+                  && it.needsConfirmation()) {
+                sim.reached("late retry confirmed");
+                outbox.deadLetterQueue().confirmed().retry(key);
+              }
+            });
   }
 
   @Override

@@ -50,7 +50,8 @@ class SagaSwarmTest {
   private static final Duration CLUSTER_FORMS = Duration.ofMillis(15_500);
 
   /** The situation that each regression seed without a mutant must reach. */
-  private static final Map<Long, String> CASES = Map.of(7100160L, "parked saga cannot be resumed");
+  private static final Map<Long, String> CASES =
+      Map.of(7100160L, "parked saga cannot be resumed", 976049L, "late retry confirmed");
 
   private Simulation sim;
   private Workload workload;
@@ -59,7 +60,7 @@ class SagaSwarmTest {
 
   @SimulationTest(
       seeds = 30,
-      also = {7100160, 8100217, 9400051, 40066, 40667},
+      also = {7100160, 8100217, 9400051, 40066, 40667, 976049},
       mustReach = {
         "COMPLETED",
         "COMPENSATED",
