@@ -9,6 +9,7 @@ import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.saga.StepStatus;
 import dev.troupe.transactions.typedsaga.FlowStep;
 import dev.troupe.transactions.typedsaga.SagaContext;
 import dev.troupe.transactions.typedsaga.SagaFlow;
@@ -229,7 +230,7 @@ final class Payments extends Part<Sagas<Long>> {
         var saga = ask(it -> it.find("p" + id));
         if (saga.isPresent() && !saga.get().status().ended()) {
           if (saga.get().status() == SagaStatus.PARKED && provider.inProgress().isEmpty()) {
-            settlePivot(id, saga.get());
+            repair(id, saga.get());
           }
           return List.of(saga.get());
         }
@@ -240,6 +241,25 @@ final class Payments extends Part<Sagas<Long>> {
   }
 
   /** Acts as the operator. The provider must be idle, or its ledger could still change. */
+  private void repair(long id, Saga.Standing saga) {
+    String key = "p" + id;
+    Optional<String> late =
+        saga.steps().stream()
+            .filter(it -> it.status() == StepStatus.DONE && calls.hasLateSuccess(id, it.name()))
+            .map(Saga.StepStanding::name)
+            .findFirst();
+    if (late.isEmpty()) {
+      settlePivot(id, saga);
+    } else if (late.get().equals(PIVOT)) {
+      run.sim.reached("a late success of a parked pivot");
+    } else {
+      // The operator refunds nothing, so the audit still finds a payment that has remained.
+      ask(it -> it.settleAsUndone(key, late.get(), "it was refunded by its reference"));
+      run.sim.reached("a success after its compensation");
+    }
+    ask(it -> it.deadLetterQueue().retry(key));
+  }
+
   private void settlePivot(long id, Saga.Standing saga) {
     require(
         Promise.GOOD_WORK_SUCCEEDS,
@@ -257,7 +277,6 @@ final class Payments extends Part<Sagas<Long>> {
     } else {
       ask(it -> it.settleAsDone(key, PIVOT, "in the ledger"));
     }
-    ask(it -> it.deadLetterQueue().retry(key));
     run.sim.reached(payment.isPresent() ? "a pivot settled as done" : "a pivot settled as undone");
   }
 

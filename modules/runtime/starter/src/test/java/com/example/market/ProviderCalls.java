@@ -32,6 +32,7 @@ final class ProviderCalls {
     private final Duration start = run.sim.time();
     private Optional<Duration> end = Optional.empty();
     private boolean hasFailed;
+    private boolean hasSucceeded;
     private boolean isRefusedRetry;
 
     private Call(Instance node, Target target) {
@@ -43,6 +44,7 @@ final class ProviderCalls {
     void ended(Optional<Throwable> failure) {
       boolean isLate = isOlderThan(CALL_TIMEOUT);
       end = Optional.of(run.sim.time());
+      hasSucceeded = failure.isEmpty();
       hasFailed =
           failure
               .filter(
@@ -181,6 +183,19 @@ final class ProviderCalls {
 
   boolean hasRefusedRetry(long order, String step) {
     return ofStep(new Target(order, step, false)).anyMatch(it -> it.isRefusedRetry);
+  }
+
+  /**
+   * Returns whether a step's retry was refused, and only a node that was cut off saw it succeed.
+   */
+  boolean hasLateSuccess(long order, String step) {
+    var successes =
+        ofStep(new Target(order, step, false))
+            .filter(it -> !it.target.isCompensation() && it.hasSucceeded)
+            .toList();
+    return hasRefusedRetry(order, step)
+        && !successes.isEmpty()
+        && successes.stream().allMatch(Call::isCutOff);
   }
 
   boolean hasOpenStep(long order) {
