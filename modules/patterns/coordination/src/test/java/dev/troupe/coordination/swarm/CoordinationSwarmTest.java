@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 
@@ -31,10 +32,13 @@ class CoordinationSwarmTest {
   /** Two snapshots of the largest state that the workloads build, and the log between them. */
   private static final long MAX_DISK_BYTES = 12 << 20;
 
+  private static final Map<Long, String> CASES =
+      Map.of(979088L, "delayed-by-a-wrong-calendar", 979202L, "aged-by-a-wrong-calendar");
+
   @Tag("slow")
   @SimulationTest(
       seeds = 12,
-      also = 620162,
+      also = {620162, 979088, 979202},
       mustReach = {
         "leader-changed",
         "limit-reached",
@@ -50,6 +54,9 @@ class CoordinationSwarmTest {
     try (var sim = cluster.simulation()) {
       try {
         run(swarm, cluster, sim);
+        if (CASES.containsKey(seed)) {
+          sim.mustReach(CASES.get(seed));
+        }
       } catch (AssertionError failure) {
         // An old copy of a disk keeps its vote if its quorum cannot know. Demand proof.
         if (sim.timesReached(EnvironmentFault.OLD_DISK.name()) == 0
@@ -109,14 +116,15 @@ class CoordinationSwarmTest {
 
   private static void run(Swarm swarm, Cluster cluster, Simulation sim) {
     var workloads = new ArrayList<Workload>();
+    var clock = new MedianClock(sim);
     add(workloads, swarm.enabled("election"), () -> new ElectionWorkload(cluster));
     add(workloads, swarm.enabled("leases"), () -> new LeaseWorkload(cluster));
     add(workloads, swarm.enabled("keys"), () -> new KeyWorkload(cluster));
     add(workloads, swarm.enabled("registry", 0.3), () -> new RegistryWorkload(cluster));
-    add(workloads, swarm.enabled("jobs"), () -> new JobWorkload(cluster));
+    add(workloads, swarm.enabled("jobs"), () -> new JobWorkload(cluster, clock));
     add(workloads, swarm.enabled("rate-limit", 0.3), () -> new RateLimitWorkload(cluster));
     add(workloads, swarm.enabled("hostile", 0.4), () -> new HostileWorkload(cluster));
-    add(workloads, swarm.enabled("late-retry"), () -> new LateRetryWorkload(cluster));
+    add(workloads, swarm.enabled("late-retry"), () -> new LateRetryWorkload(cluster, clock));
     cluster.awaitHealth(RECOVERY);
 
     swarm.injectFaults(

@@ -23,6 +23,7 @@ final class JobWorkload implements Workload {
   private static final String QUEUE = "mails";
 
   private final Cluster cluster;
+  private final MedianClock clock;
   private final Simulation sim;
   private final int jobsPerStep;
   private final Duration workTime;
@@ -34,7 +35,8 @@ final class JobWorkload implements Workload {
   private boolean unique = true;
   private int sent;
 
-  JobWorkload(Cluster cluster) {
+  JobWorkload(Cluster cluster, MedianClock clock) {
+    this.clock = clock;
     this.cluster = cluster;
     sim = cluster.simulation();
     boolean backlog = cluster.maxEntries() <= 100 && cluster.swarm().enabled("backlog");
@@ -78,12 +80,25 @@ final class JobWorkload implements Workload {
 
   @Override
   public void verify(Duration timeout) {
-    // A worker whose member was cut off asks again after a minute.
-    cluster.eventually(
-        timeout.multipliedBy(2),
-        "the queue drains",
-        new Job.Browse(QUEUE, false, 0, 1_000),
-        page -> page.jobs().stream().allMatch(job -> job.state().equals("dead")));
+    // A delay that began while most clocks were ahead ends late, by the size of that error.
+    if (clock.maxAhead().compareTo(timeout) > 0
+        && awaitOnly(Set.of("dead", "delayed"), timeout).stream()
+            .anyMatch(job -> job.state().equals("delayed") && job.attempt() == 0)) {
+      sim.reached("delayed-by-a-wrong-calendar");
+      sim.skip(clock.maxAhead());
+    }
+    awaitOnly(Set.of("dead"), timeout);
+  }
+
+  /** A worker whose member was cut off asks again after a minute. */
+  private List<Job.Details> awaitOnly(Set<String> states, Duration timeout) {
+    return cluster
+        .eventually(
+            timeout.multipliedBy(2),
+            "the queue drains",
+            new Job.Browse(QUEUE, false, 0, 1_000),
+            page -> page.jobs().stream().allMatch(job -> states.contains(job.state())))
+        .jobs();
   }
 
   @Override

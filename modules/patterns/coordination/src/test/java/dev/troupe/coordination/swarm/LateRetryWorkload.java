@@ -6,6 +6,9 @@ import dev.troupe.consensus.state.Outcome.Answered;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.coordination.jobs.Job;
 import dev.troupe.coordination.jobs.Worker;
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.DeadLetters;
+import dev.troupe.core.extension.RejectedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,15 +29,18 @@ final class LateRetryWorkload implements Workload {
 
   private static final String ORDERS = "orders";
   private static final String PAYOUTS = "payouts";
+  private static final int KEY_DAYS = 18;
 
   private final Cluster cluster;
+  private final MedianClock clock;
   private final Set<String> accepted = new TreeSet<>();
   private final Set<String> settled = new TreeSet<>();
   private final Set<String> paidByNewRelease = new TreeSet<>();
   private boolean isPartnerDown = true;
   private int steps;
 
-  LateRetryWorkload(Cluster cluster) {
+  LateRetryWorkload(Cluster cluster, MedianClock clock) {
+    this.clock = clock;
     this.cluster = cluster;
     cluster.deploy(
         Cluster.VOTERS,
@@ -92,7 +98,7 @@ final class LateRetryWorkload implements Workload {
     var operator = new CompletableFuture<Cluster.Host>();
     var retried =
         operator.thenCompose(
-            it -> service(it).jobQueue(ORDERS, String.class).deadLetterQueue().retryAll());
+            it -> retryAll(service(it).jobQueue(ORDERS, String.class).deadLetterQueue()));
     cluster.on(Cluster.CLIENT, operator::complete);
     cluster.simulation().eventually(timeout, "the operator has a reply", retried::isDone);
 
@@ -101,6 +107,22 @@ final class LateRetryWorkload implements Workload {
     if (!dead.isEmpty()) {
       cluster.simulation().reached("retry-after-ten-days");
     }
+  }
+
+  /** A job that began while most clocks were far behind looks older than its keys. */
+  private CompletionStage<Integer> retryAll(DeadLetters letters) {
+    return letters
+        .retryAll()
+        .exceptionallyCompose(
+            failure -> {
+              if (Callbacks.cause(failure) instanceof RejectedException it
+                  && it.needsConfirmation()
+                  && clock.maxBehind().toDays() >= KEY_DAYS) {
+                cluster.simulation().reached("aged-by-a-wrong-calendar");
+                return letters.confirmed().retryAll();
+              }
+              return CompletableFuture.failedStage(failure);
+            });
   }
 
   /** A worker whose member was cut off asks again after a minute. */
