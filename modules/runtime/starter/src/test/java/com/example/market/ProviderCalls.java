@@ -186,14 +186,14 @@ final class ProviderCalls {
   }
 
   /**
-   * Returns whether a step's retry was refused, and only a node that was cut off saw it succeed.
+   * Returns whether a step's retry has left doubt, and only a node that was cut off saw it succeed.
    */
   boolean hasLateSuccess(long order, String step) {
     var successes =
         ofStep(new Target(order, step, false))
             .filter(it -> !it.target.isCompensation() && it.hasSucceeded)
             .toList();
-    return hasRefusedRetry(order, step)
+    return hasStepFailed(new Target(order, step, true))
         && !successes.isEmpty()
         && successes.stream().allMatch(Call::isCutOff);
   }
