@@ -232,7 +232,7 @@ record LateSuccesses(SagaState state, Instant now) {
             saga.version(),
             data,
             steps,
-            Optional.empty(),
+            saga.deadline(),
             saga.started()));
     resident.stream()
         .flatMap(it -> it.steps().stream())
@@ -240,6 +240,9 @@ record LateSuccesses(SagaState state, Instant now) {
         .forEach(
             it -> events.add(new Saga.StepDone(saga.id(), it.name(), it.results(), it.since())));
     events.add(new Saga.SagaTurned(saga.id(), saga.note(), saga.since()));
+    if (saga.pastDeadline()) {
+      events.add(new Saga.DeadlinePassed(saga.id(), saga.since()));
+    }
     for (String name : steps) {
       StepProgress step =
           resident.map(it -> it.step(name)).orElseGet(() -> presumed(name, success, definition));

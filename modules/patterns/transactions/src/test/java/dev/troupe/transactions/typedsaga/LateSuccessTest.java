@@ -88,6 +88,29 @@ class LateSuccessTest extends OneNodeOfSagas {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  void reopeningASagaDoesNotChangeItsDeadline(boolean isEvicted) {
+    settings = "troupe.saga { shards = 1, max-finished = %d }".formatted(isEvicted ? 1 : 2);
+    flow.deadline(ofMinutes(1));
+    flow.step("charge", String.class, this::charge).compensatedBy((it, paid) -> send(it, "refund"));
+    start(1);
+    assertThat(after(ofMinutes(15), 0).status()).isEqualTo(COMPENSATED);
+    call(sim, it -> sagas.run("1", 1, ofSeconds(5)));
+    var finished = after(ofSeconds(1), 0);
+
+    SagaFlowTest.restartAfter(sim.runFor(ofMinutes(6)), ofSeconds(1));
+    assertThat(after(ofSeconds(5), 0).status()).isEqualTo(PARKED);
+    call(sim, it -> sagas.settleAsUndone("0", "charge", "test"));
+    resume();
+
+    var reopened = after(ofSeconds(1), 0);
+    assertThat(reopened.status()).isEqualTo(COMPENSATED);
+    // Eviction keeps only the outcome.
+    assertThat(reopened.pastDeadline()).isEqualTo(finished.pastDeadline()).isEqualTo(!isEvicted);
+    assertThat(reopened.deadline()).isEqualTo(finished.deadline());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   void openRefundEndsFirstAndKeepsItsRequest(boolean crashes) {
     flow.step("reserve", it -> {}).compensatedBy((it, none) -> calls.add("release"));
     flow.step("charge", String.class, this::charge)
