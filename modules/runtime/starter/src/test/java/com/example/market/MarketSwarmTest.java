@@ -26,7 +26,12 @@ class MarketSwarmTest {
 
   @SimulationTest(
       seeds = 5,
-      mustReach = {"a release after a reverted one", "a retry after ten days"})
+      also = 978080,
+      mustReach = {
+        "a release after a reverted one",
+        "a release after an abandoned rollback",
+        "a retry after ten days"
+      })
   void promisesHoldThroughDeploysAndRollbacks(long seed) {
     Run.check(Choices.deploys(seed));
   }

@@ -60,20 +60,34 @@ final class Procedures {
 
   private void deployAndRollBack() {
     var orchestrator = Orchestrator.of(run.sim);
-    boolean reverts = run.has(Feature.REVERTED_RELEASE);
+    if (run.has(Feature.REVERTED_RELEASE)) {
+      deployAndRevert(orchestrator);
+      return;
+    }
     int previous = 1;
-    for (int number : reverts ? List.of(2, 1, 4) : Choices.releases(run.swarm)) {
+    for (int number : Choices.releases(run.swarm)) {
       deploy(orchestrator, number);
       if (number < previous && workNeedsNewerRelease()) {
-        // Release 4 directly after release 2 would be a renaming without a migration.
-        deploy(orchestrator, reverts ? 4 : previous);
-      }
-      if (number == 4) {
-        run.sim.reached("a release after a reverted one");
+        deploy(orchestrator, previous);
       }
       previous = number;
       run.auditWithinStage();
     }
+  }
+
+  /** Release 4 directly after release 2 would be a renaming without a migration. */
+  private void deployAndRevert(Orchestrator orchestrator) {
+    deploy(orchestrator, 2);
+    run.auditWithinStage();
+    deploy(orchestrator, 1);
+    boolean isRolledBack = run.instances.values().stream().anyMatch(it -> it.release() == 1);
+    if (!workNeedsNewerRelease()) {
+      run.auditWithinStage();
+    }
+    deploy(orchestrator, isRolledBack ? 4 : 5);
+    run.sim.reached(
+        isRolledBack ? "a release after a reverted one" : "a release after an abandoned rollback");
+    run.auditWithinStage();
   }
 
   private boolean workNeedsNewerRelease() {

@@ -13,8 +13,8 @@ import java.util.Map;
 
 /**
  * Builds the releases. Each is the package {@code v1}, overlaid with the enabled changes from
- * {@code v2} and then from {@code v3} or {@code v4}, and renamed to {@code v0}. So a class keeps
- * its name when it changes.
+ * {@code v2} and then from one later package, and renamed to {@code v0}. So a class keeps its name
+ * when it changes.
  */
 final class Releases {
   private record Change(Feature feature, int release, String type) {}
@@ -31,7 +31,8 @@ final class Releases {
           new Change(Feature.RENAMED_FIELD, 2, "Stock"),
           new Change(Feature.RENAMED_FIELD, 3, "Stock"),
           new Change(Feature.REVERTED_RELEASE, 2, "Ledger"),
-          new Change(Feature.REVERTED_RELEASE, 4, "Ledger"));
+          new Change(Feature.REVERTED_RELEASE, 4, "Ledger"),
+          new Change(Feature.REVERTED_RELEASE, 5, "Ledger"));
   private static final String MIGRATION =
       "pekko.serialization.jackson.migrations { \"%1$s\" = \"%1$s$Migration\" }"
           .formatted("com.example.market.v0.Stock");
