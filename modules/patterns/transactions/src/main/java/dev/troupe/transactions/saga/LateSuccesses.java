@@ -232,7 +232,7 @@ record LateSuccesses(SagaState state, Instant now) {
             saga.version(),
             data,
             steps,
-            saga.deadline(),
+            saga.deadline().filter(any -> saga.pastDeadline()), // One that it has met is void.
             saga.started()));
     resident.stream()
         .flatMap(it -> it.steps().stream())

@@ -88,7 +88,7 @@ class LateSuccessTest extends OneNodeOfSagas {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void reopeningASagaDoesNotChangeItsDeadline(boolean isEvicted) {
+  void reopenedSagaKeepsADeadlineThatHadPassed(boolean isEvicted) {
     settings = "troupe.saga { shards = 1, max-finished = %d }".formatted(isEvicted ? 1 : 2);
     flow.deadline(ofMinutes(1));
     flow.step("charge", String.class, this::charge).compensatedBy((it, paid) -> send(it, "refund"));
@@ -107,6 +107,19 @@ class LateSuccessTest extends OneNodeOfSagas {
     // Eviction keeps only the outcome.
     assertThat(reopened.pastDeadline()).isEqualTo(finished.pastDeadline()).isEqualTo(!isEvicted);
     assertThat(reopened.deadline()).isEqualTo(finished.deadline());
+  }
+
+  @Test
+  void sagaThatFinishedInTimeDoesNotMissItsDeadlineByBeingReopened() {
+    flow.deadline(ofMinutes(17));
+    flow.step("charge", String.class, this::charge).compensatedBy((it, paid) -> send(it, "refund"));
+    startAndCancel();
+    assertThat(after(ofMinutes(15), 0).status()).isEqualTo(COMPENSATED);
+
+    var reopened = after(ofMinutes(10), 0);
+
+    assertThat(reopened.status()).isEqualTo(PARKED);
+    assertThat(reopened.pastDeadline()).isFalse();
   }
 
   @ParameterizedTest
