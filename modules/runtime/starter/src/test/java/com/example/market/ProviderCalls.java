@@ -193,9 +193,11 @@ final class ProviderCalls {
         ofStep(new Target(order, step, false))
             .filter(it -> !it.target.isCompensation() && it.hasSucceeded)
             .toList();
-    return hasStepFailed(new Target(order, step, true))
-        && !successes.isEmpty()
-        && successes.stream().allMatch(Call::isCutOff);
+    boolean isInDoubt =
+        step.equals(Payments.PIVOT)
+            ? hasRefusedRetry(order, step)
+            : hasStepFailed(new Target(order, step, true));
+    return isInDoubt && !successes.isEmpty() && successes.stream().allMatch(Call::isCutOff);
   }
 
   boolean hasOpenStep(long order) {

@@ -15,6 +15,7 @@ import dev.troupe.transactions.outbox.Message;
 import dev.troupe.transactions.outbox.Outbox;
 import dev.troupe.transactions.outbox.Receipt;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -190,17 +191,21 @@ final class OutboxWorkload implements Workload {
       sim.reached("dropped");
       outbox.drop(letter.message().key(), "x" + input.string(1_000));
     } else {
-      retry(letter.message().key());
+      retry(letter.message());
     }
   }
 
   /** The receiver tolerates duplicates, so the operator confirms a retry after a long outage. */
-  private void retry(String key) {
+  private void retry(Message message) {
+    String key = message.key();
+    var now = Instant.EPOCH.plusNanos(sim.node("n1").clocks().wallNanos());
+    boolean isOld = Duration.between(message.at(), now).toHours() >= 48;
     outbox
         .retry(key)
         .whenComplete(
             (isRetried, failure) -> {
-              if (failure != null
+              if (isOld
+                  && failure != null
                   && Callbacks.cause(failure) instanceof RejectedException it
                   && it.needsConfirmation()) {
                 sim.reached("late retry confirmed");
