@@ -247,6 +247,9 @@ final class Payments extends Part<Sagas<Long>> {
         saga.steps().stream()
             .filter(it -> it.status() == StepStatus.DONE && calls.hasLateSuccess(id, it.name()))
             .map(Saga.StepStanding::name)
+            .filter(
+                it ->
+                    it.equals(PIVOT) || saga.note().startsWith("'" + it + "' has succeeded after"))
             .findFirst();
     if (late.isEmpty()) {
       settlePivot(id, saga);
