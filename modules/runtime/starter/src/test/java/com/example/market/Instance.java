@@ -38,7 +38,7 @@ record Instance(Run run, SimulatedNode node, ActorSystem<?> system, Code<?, ?, ?
   }
 
   int workers() {
-    return run.has(Feature.WORKERS) ? List.of(4, 1, 7, 2).get(release() - 1) : 1;
+    return run.has(Feature.WORKERS) ? List.of(4, 1, 7, 2, 2).get(release() - 1) : 1;
   }
 
   /** Returns whether it uses the blocking forms, instead of those that return a stage. */
