@@ -26,7 +26,7 @@ class MarketSwarmTest {
 
   @SimulationTest(
       seeds = 5,
-      also = 978080,
+      also = {978080, 981100},
       mustReach = {
         "a release after a reverted one",
         "a release after an abandoned rollback",

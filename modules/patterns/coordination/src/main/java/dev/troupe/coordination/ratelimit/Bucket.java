@@ -48,11 +48,16 @@ final class Bucket {
     return now - activatedAt < WARM_UP;
   }
 
-  void countCall(long now) {
-    if (idleClaims > IDLE_CLAIMS) { // The share is returned a claim before the bucket becomes idle.
+  /**
+   * Returns whether a new share is needed. A bucket returns its share a claim before it is idle.
+   */
+  boolean countCall(long now) {
+    boolean needsShare = idleClaims > IDLE_CLAIMS;
+    if (needsShare) {
       activate(now);
     }
     calls++;
+    return needsShare;
   }
 
   boolean tryAcquire(long now) {

@@ -29,7 +29,11 @@ final class Buckets {
       new PerSystem<>(system -> new AtomicReference<>());
 
   /** What to claim for one limit. */
-  record Demand(long perSecond, long wanted) {}
+  record Demand(long perSecond, long wanted) {
+    boolean exceeds(long thousandths) {
+      return 1_000 * Math.min(wanted, perSecond) > thousandths;
+    }
+  }
 
   private final MonotonicClock clock;
   private final SkippedTime skipped;
@@ -76,8 +80,8 @@ final class Buckets {
     if (bucket == null) {
       return false;
     }
-    if (isNewCall) {
-      bucket.countCall(clock.nanos());
+    if (isNewCall && bucket.countCall(clock.nanos())) {
+      claimer.tell(new ShareClaimer.Activated(name));
     }
     return bucket.tryAcquire(refillTime());
   }

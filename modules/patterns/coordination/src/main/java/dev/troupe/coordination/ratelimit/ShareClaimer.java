@@ -46,6 +46,11 @@ final class ShareClaimer {
       String name, HeldLease lease, Buckets.Demand demand, Outcome<Share> outcome)
       implements Message {}
 
+  /**
+   * Repeats a claim that got too little, while calls may still be waiting for their first share.
+   */
+  private record Repeat(Claimed claimed) implements Message {}
+
   private final ActorContext<Message> context;
   private final TimerScheduler<Message> timers;
   private final Coordination coordination;
@@ -93,6 +98,11 @@ final class ShareClaimer {
         // That lease was given up since.
       }
       case Claimed claimed -> onReply(claimed);
+      case Repeat(Claimed it) -> {
+        if (lease.equals(Optional.of(it.lease())) && inFlight.size() < MAX_IN_FLIGHT) {
+          claim(it.name(), it.lease(), it.demand());
+        }
+      }
     }
     lease.ifPresent(this::claimDue);
     return Behaviors.same();
@@ -122,6 +132,7 @@ final class ShareClaimer {
     if (demand.wanted() == 0) {
       buckets.setShare(name, held, 0); // The group does not reserve a share that is returned.
     }
+    timers.cancel(name);
     inFlight.add(name);
     context.pipeToSelf(
         coordination.ask(new Claim(name, held.number(), demand.perSecond(), demand.wanted())),
@@ -136,6 +147,8 @@ final class ShareClaimer {
         if (share < previous * 3 / 4) {
           // The next claim frees the difference for the other nodes.
           claim(claimed.name(), claimed.lease(), claimed.demand());
+        } else if (claimed.demand().exceeds(share) && buckets.isWarmingUp(claimed.name())) {
+          timers.startSingleTimer(claimed.name(), new Repeat(claimed), INTERVAL.dividedBy(2));
         }
       }
       case NotDone<Share> unchanged -> {
