@@ -7,7 +7,9 @@ import dev.troupe.core.monitoring.Monitoring;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.serialization.jackson.JacksonObjectMapperProvider;
 import org.apiguardian.api.API;
@@ -22,6 +24,9 @@ public final class Codecs {
   private final ObjectMapper forScala;
   private final Map<String, Codec<?>> used = new ConcurrentSkipListMap<>();
   private final Map<String, Migrations> migrations = new ConcurrentSkipListMap<>();
+
+  /** Each call of a step asks for a codec, and reading the settings is slow. */
+  private final Set<String> checkedTypes = new ConcurrentSkipListSet<>();
 
   private Codecs(ActorSystem<?> system) {
     this.system = system;
@@ -55,7 +60,10 @@ public final class Codecs {
    */
   public <T> Codec<T> of(ObjectMapper with, JavaType type, Codec.Use use, Optional<T> initial) {
     var codec = register(with, type, use, initial);
-    codec.migrations().requireApplicable(system.settings().config());
+    if (use != Codec.Use.PLAIN && !checkedTypes.contains(type.toCanonical())) {
+      codec.migrations().requireApplicable(system.settings().config());
+      checkedTypes.add(type.toCanonical());
+    }
     return codec;
   }
 
