@@ -70,16 +70,17 @@ public final class SagasMain {
 
     contest.warmUp(any -> List.of(MANY));
     contest.compare(MANY, contest.running(), plan.rounds(), plan.turn());
-    changeTo(ONE, plan.rounds(), plan.turn());
+    changeTo(ONE, plan.turn());
     dbos.ifPresent(contest::remove);
-    changeTo(BLOCKING, Math.ceilDiv(plan.rounds(), 2), plan.turns(2));
+    contest.warmUp(any -> List.of(BLOCKING));
+    changeTo(BLOCKING, plan.turns(2));
   }
 
-  private void changeTo(Workload workload, int rounds, Duration time) throws InterruptedException {
+  private void changeTo(Workload workload, Duration time) throws InterruptedException {
     for (Contestant it : contest.running()) {
       contest.turn("warm-up", it, workload, plan.turn());
     }
-    contest.compare(workload, contest.running(), rounds, time);
+    contest.compare(workload, contest.running(), plan.rounds(), time);
   }
 
   private void enterTroupe(Build build, String settings) throws InterruptedException {
