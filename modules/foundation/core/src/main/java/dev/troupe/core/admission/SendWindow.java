@@ -78,16 +78,26 @@ public final class SendWindow {
    */
   public <R> CompletionStage<R> send(
       Duration timeout, CompletionStage<?> call, Callable<CompletionStage<R>> send) {
-    var request = new Request<>(Actors.capped(timeout), send);
-    if (enter(request)) {
+    return submit(new Request<>(Actors.capped(timeout), send), call, /* mayWait= */ true);
+  }
+
+  /** Like {@link #send}, for a request that its caller has admitted even if there is no room. */
+  public <R> CompletionStage<R> sendNow(
+      CompletionStage<?> call, Callable<CompletionStage<R>> send) {
+    return submit(new Request<>(Duration.ZERO, send), call, /* mayWait= */ false);
+  }
+
+  private <R> CompletionStage<R> submit(
+      Request<R> request, CompletionStage<?> call, boolean mayWait) {
+    if (enter(request, mayWait)) {
       request.send();
     }
     var unused = call.handle((value, failure) -> request.withdraw());
     return request.reply;
   }
 
-  private synchronized boolean enter(Request<?> request) {
-    if (hasRoom()) {
+  private synchronized boolean enter(Request<?> request, boolean mayWait) {
+    if (!mayWait || hasRoom()) {
       inFlight++;
       return true;
     }

@@ -68,8 +68,8 @@ final class SagaStarts<T> {
     this.queues = ShardQueues.of(name, placement);
   }
 
-  boolean mayAwait() {
-    return placement.isUpgraded("saga-" + name) && queues.mayAwait();
+  boolean mayAwait(Duration timeout) {
+    return placement.isUpgraded("saga-" + name) && queues.mayAwait(Resender.bounded(timeout));
   }
 
   /** Completes with a successful {@link Saga.StartReply}, or with the saga's state. */

@@ -96,7 +96,7 @@ public final class Sagas<T> {
     checkTransaction("Sagas.run");
     // A step that drops this stage awaits only the start, which therefore needs its own reply.
     boolean needsOutcome = StageTracker.currentItem().isEmpty();
-    boolean awaits = needsOutcome && starts.mayAwait();
+    boolean awaits = needsOutcome && starts.mayAwait(timeout);
     var deadline = Deadline.in(placement.system(), Resender.bounded(timeout));
     var request =
         new SagaStarts.Request<>(

@@ -33,6 +33,9 @@ final class ShardQueues {
 
   private static final int MIN_RUNS_IN_FLIGHT = 64;
 
+  /** Even a cold node finishes that many runs in this time. */
+  private static final Duration TIME_FOR_MIN_RUNS = Duration.ofSeconds(10);
+
   /** For all shards together. It is half as many, because a queued run needs a second request. */
   private static final int MIN_QUEUED_IN_FLIGHT = MIN_RUNS_IN_FLIGHT / 2;
 
@@ -72,10 +75,14 @@ final class ShardQueues {
         .computeIfAbsent(definition, any -> new ShardQueues(definition, placement));
   }
 
-  /** Returns whether a start may stay unanswered until its saga has finished. */
-  boolean mayAwait() {
-    return pendingStarts.get() < limit
-        && pendingRuns.get() < Math.min(runs.window().size(), limit / 10);
+  /**
+   * Returns whether a start may stay unanswered until its saga has finished. The window cannot tell
+   * slow steps from an overload, so it does not hold back a run that has time for all open ones.
+   */
+  boolean mayAwait(Duration timeout) {
+    long inTime = MIN_RUNS_IN_FLIGHT * timeout.toSeconds() / TIME_FOR_MIN_RUNS.toSeconds();
+    long room = Math.max(runs.window().size(), inTime);
+    return pendingStarts.get() < limit && pendingRuns.get() < Math.min(room, limit / 10);
   }
 
   /** See {@link OpenStarts#after}. */
@@ -112,9 +119,12 @@ final class ShardQueues {
             () -> afterStart(id, () -> inTurn(actor, lane, Resender.TIMEOUT, send)));
   }
 
-  private static <R> CompletionStage<R> inTurn(
+  private <R> CompletionStage<R> inTurn(
       Resender actor, Lane lane, Duration timeout, Function<Resender, CompletionStage<R>> send) {
-    return lane.window().send(timeout, actor.call(), () -> send.apply(actor.among(lane.resends())));
+    Callable<CompletionStage<R>> request = () -> send.apply(actor.among(lane.resends()));
+    return lane.equals(runs)
+        ? lane.window().sendNow(actor.call(), request)
+        : lane.window().send(timeout, actor.call(), request);
   }
 
   private <R> CompletionStage<R> enqueue(

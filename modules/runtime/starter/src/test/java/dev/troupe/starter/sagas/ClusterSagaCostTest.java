@@ -17,7 +17,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The budget of a saga of three steps on three nodes, as counts in the simulation. */
+/** The budget of a saga while many clients run them, as counts in the simulation. */
 @Tag("slow")
 @Tag("sweep")
 class ClusterSagaCostTest {
@@ -82,6 +82,38 @@ class ClusterSagaCostTest {
           .as("entries")
           .isPositive()
           .isLessThanOrEqualTo(0.25);
+    }
+  }
+
+  /**
+   * A run that waits in a shard's queue needs a second request for its outcome, and leaves the
+   * steps idle meanwhile.
+   */
+  @Test
+  void manyClientsWithAmpleTimeNeedOneRequestForEachRun() {
+    var flow = new SagaFlow<>("order", 1, Integer.class);
+    flow.step("charge", it -> Thread.sleep(200)).leavingNothing();
+    try (var shop = new Shop(1, 1, "shop.closed = on")) {
+      var sagas =
+          shop.await(it -> CompletableFuture.completedStage(Transactions.get(it).sagas(flow)));
+      shop.sim.runFor(ofSeconds(15));
+      for (int client = 0; client < 300; client++) {
+        shop.sim.node("n1").call("client", it -> runClient(sagas));
+      }
+      shop.sim.eventually(ofMinutes(1), "half of the sagas", () -> completed >= SAMPLE / 2);
+      double runsLeft = SAMPLE - started;
+      shop.sim
+          .trace()
+          .listen(
+              it ->
+                  messages +=
+                      it.kind().equals("message") && it.what().endsWith("$ToShard") ? 1 : 0);
+      shop.sim
+          .eventually(ofMinutes(1), "all sagas", () -> completed == SAMPLE)
+          .trace()
+          .listen(null);
+
+      assertThat(messages / runsLeft).as("requests").isBetween(1.0, 1.1);
     }
   }
 }
