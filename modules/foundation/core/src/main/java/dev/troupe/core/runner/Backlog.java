@@ -22,8 +22,10 @@ public record Backlog(int waiting, int open, Duration callTime) {
    * time.
    *
    * @param delayPerStep how long each step waits on this node, apart from its backlog
+   * @param spent the part of the time which the item has already waited elsewhere
    */
-  public static boolean makeLate(List<Backlog> steps, Duration delayPerStep, Duration time) {
+  public static boolean makeLate(
+      List<Backlog> steps, Duration delayPerStep, Duration time, Duration spent) {
 
     Duration spare = time.minus(MARGIN);
     Duration wait = Duration.ZERO;
@@ -37,6 +39,8 @@ public record Backlog(int waiting, int open, Duration callTime) {
       }
     }
     wait = wait.plus(delayPerStep.multipliedBy(steps.size()));
-    return spare.isPositive() && wait.compareTo(spare) > 0 && wait.compareTo(TOLERATED_WAIT) > 0;
+    return spare.isPositive()
+        && wait.plus(spent).compareTo(spare) > 0
+        && wait.compareTo(TOLERATED_WAIT) > 0;
   }
 }

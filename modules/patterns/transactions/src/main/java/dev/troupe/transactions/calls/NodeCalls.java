@@ -123,8 +123,8 @@ public final class NodeCalls implements StepCalls {
   }
 
   @Override
-  public boolean wouldBeLate(SagaDefinition definition, Duration time) {
+  public boolean wouldBeLate(SagaDefinition definition, Duration time, Duration spent) {
     List<Backlog> backlogs = runners.backlogs(definition);
-    return trackerDelay.makesLate(time, delay -> Backlog.makeLate(backlogs, delay, time));
+    return trackerDelay.makesLate(time, delay -> Backlog.makeLate(backlogs, delay, time, spent));
   }
 }

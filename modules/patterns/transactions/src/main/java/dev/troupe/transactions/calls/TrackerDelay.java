@@ -12,7 +12,8 @@ import java.util.function.Predicate;
  */
 final class TrackerDelay {
 
-  private static final long QUIET = Duration.ofSeconds(2).toNanos();
+  /** An overload outlasts a gap between rejections, in which the mailbox only fills again. */
+  private static final long QUIET = Duration.ofSeconds(5).toNanos();
 
   /** A longer time for one call is a pause of the JVM, which says nothing about the load. */
   private static final long MAX_INTERVAL = Duration.ofMillis(100).toNanos();
@@ -50,7 +51,7 @@ final class TrackerDelay {
   /**
    * Returns whether a new saga would be late.
    *
-   * @param time how much longer its caller waits
+   * @param time the timeout of its caller
    * @param isLate gets the time that each step is expected to lose
    */
   synchronized boolean makesLate(Duration time, Predicate<Duration> isLate) {

@@ -211,10 +211,11 @@ final class SagaState {
 
   private boolean wouldBeLate(String name, Choice choice) {
     var patience = Duration.ofMillis(choice.patienceMillis());
+    var queued = Duration.ofMillis(choice.queuedMillis());
     return patience.isPositive()
         && definitions
             .find(name, choice.outline().version())
-            .filter(it -> host.orElseThrow().calls().wouldBeLate(it, patience))
+            .filter(it -> host.orElseThrow().calls().wouldBeLate(it, patience, queued))
             .isPresent();
   }
 

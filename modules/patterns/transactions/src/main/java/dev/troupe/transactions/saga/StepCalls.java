@@ -90,6 +90,8 @@ public interface StepCalls {
   /**
    * Returns whether the backlog keeps a new saga from passing its first steps within this time:
    * those up to one that waits or has a condition.
+   *
+   * @param spent the part of that time which has passed
    */
-  boolean wouldBeLate(SagaDefinition definition, Duration time);
+  boolean wouldBeLate(SagaDefinition definition, Duration time, Duration spent);
 }

@@ -21,20 +21,27 @@ final class Resends {
   private final Unanswered<Runnable> unanswered;
   private boolean isTicking;
 
-  private Resends(ActorSystem<?> system, boolean areHeld) {
+  private Resends(ActorSystem<?> system, Unanswered.Reply reply) {
     this.system = system;
     this.clock = Troupe.get(system).node().monotonic();
-    this.unanswered = new Unanswered<>(areHeld);
+    this.unanswered = new Unanswered<>(reply);
   }
 
   /** For requests to one shard, which answers them as soon as it can. */
   static Resends ofPrompt(ActorSystem<?> system) {
-    return new Resends(system, false);
+    return new Resends(system, Unanswered.Reply.PROMPT);
+  }
+
+  /** For starts that await their saga's outcome, but are resent as plain starts. */
+  static Resends ofRuns(ActorSystem<?> system) {
+    return new Resends(system, Unanswered.Reply.HELD_UNTIL_RESENT);
   }
 
   /** For requests whose reply may await something else, such as the end of a saga. */
   static Resends ofHeld(String target, ActorSystem<?> system) {
-    return BY_TARGET.in(system).computeIfAbsent(target, any -> new Resends(system, true));
+    return BY_TARGET
+        .in(system)
+        .computeIfAbsent(target, any -> new Resends(system, Unanswered.Reply.HELD));
   }
 
   /** Adds a request that was just sent, by the action that sends it again. */

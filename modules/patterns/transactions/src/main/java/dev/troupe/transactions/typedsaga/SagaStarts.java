@@ -51,6 +51,8 @@ final class SagaStarts<T> {
       boolean needsOutcome,
       boolean awaits) {}
 
+  private record Answer(Wire reply, boolean wasResent) {}
+
   /** A caller that waits less wants a quick answer if there is one, and the saga stored anyway. */
   private static final Duration MIN_PATIENCE = Duration.ofSeconds(5);
 
@@ -75,11 +77,18 @@ final class SagaStarts<T> {
   /** Completes with a successful {@link Saga.StartReply}, or with the saga's state. */
   CompletionStage<Wire> start(Resender actor, Request<T> request) {
     RequestKey id = Sagas.checkedId(name + ":", request.key());
-    return queues.start(actor, id, request, () -> prepare(actor, id, request));
+    // The queue must see a rejection as an answer, because its delay shows the load too.
+    return queues
+        .start(actor, id, request, () -> prepare(actor, id, request))
+        .thenApply(
+            it ->
+                it.reply() instanceof Saga.StartReply reply
+                    ? checked(reply, request, it.wasResent())
+                    : it.reply());
   }
 
   /** Encodes the data at once, because the caller may change it while the start waits. */
-  private CompletionStage<Function<Resender, CompletionStage<Wire>>> prepare(
+  private CompletionStage<Function<Resender, CompletionStage<Answer>>> prepare(
       Resender actor, RequestKey id, Request<T> request) {
     Facts facts = withTrace(Sagas.facts(json, request.data()));
     return outlineBefore(request.deadline())
@@ -139,11 +148,12 @@ final class SagaStarts<T> {
       throw RejectedException.byTroupe(Sagas.about(name, request.key(), problem));
     }
     boolean isPatient = request.needsOutcome() && request.timeout().compareTo(MIN_PATIENCE) > 0;
-    long patience = isPatient ? request.deadline().left().toMillis() : 0;
-    return new Choice(outline, request.signal(), patience);
+    long patience = isPatient ? Resender.bounded(request.timeout()).toMillis() : 0;
+    long queued = Math.max(0, patience - request.deadline().left().toMillis());
+    return new Choice(outline, request.signal(), patience, queued);
   }
 
-  private CompletionStage<Wire> send(
+  private CompletionStage<Answer> send(
       Resender actor, Request<T> request, RequestKey id, Facts facts, Choice choice) {
     var wasResent = new AtomicBoolean();
     return actor
@@ -156,11 +166,7 @@ final class SagaStarts<T> {
                 }),
             request.deadline().left(),
             () -> unknown(request, "may have started: its orchestrator did not reply in time"))
-        .thenApply(
-            reply ->
-                reply instanceof Saga.StartReply it
-                    ? checked(it, request, wasResent.get())
-                    : reply);
+        .thenApply(reply -> new Answer(reply, wasResent.get()));
   }
 
   private Saga.StartReply checked(Saga.StartReply reply, Request<T> request, boolean wasResent) {

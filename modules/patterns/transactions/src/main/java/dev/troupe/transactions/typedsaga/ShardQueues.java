@@ -33,7 +33,7 @@ final class ShardQueues {
 
   private static final int MIN_RUNS_IN_FLIGHT = 64;
 
-  /** Even a cold node finishes that many runs in this time. */
+  /** Even a cold node is assumed to finish that many runs in this time. */
   private static final Duration TIME_FOR_MIN_RUNS = Duration.ofSeconds(10);
 
   /** For all shards together. It is half as many, because a queued run needs a second request. */
@@ -62,11 +62,7 @@ final class ShardQueues {
     this.openStarts = new OpenStarts(system);
     this.limit = new Keys(system.settings().config()).integer(LIMIT, 1, Integer.MAX_VALUE);
     this.configuredShards = Math.max(1, system.settings().config().getInt("troupe.saga.shards"));
-    this.runs =
-        newLane(
-            MIN_RUNS_IN_FLIGHT,
-            open -> false,
-            Resends.ofHeld("saga-" + definition + "/run", system));
+    this.runs = newLane(MIN_RUNS_IN_FLIGHT, open -> false, Resends.ofRuns(system));
   }
 
   static ShardQueues of(String definition, Placement placement) {

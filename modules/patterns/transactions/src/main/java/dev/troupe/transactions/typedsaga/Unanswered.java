@@ -14,10 +14,23 @@ import java.util.stream.Stream;
  * <p>A request that its server holds looks lost too. So those are polled, a few at a time.
  */
 final class Unanswered<R> {
-  private static final long INTERVAL = Resender.INTERVAL.toNanos();
-  private static final int POLLS_AT_A_TIME = 20;
+  /** When the server replies. */
+  enum Reply {
+    PROMPT(0),
+    HELD(20),
+    /** A resend is answered promptly, so those replies set the pace of the polls. */
+    HELD_UNTIL_RESENT(1);
 
-  private final boolean areHeld;
+    private final int pollsAtATime;
+
+    Reply(int pollsAtATime) {
+      this.pollsAtATime = pollsAtATime;
+    }
+  }
+
+  private static final long INTERVAL = Resender.INTERVAL.toNanos();
+
+  private final Reply reply;
 
   /** When each request was last sent, oldest first. */
   private final SequencedMap<R, Long> sentOnce = new LinkedHashMap<>();
@@ -30,14 +43,14 @@ final class Unanswered<R> {
   /** The time of the last reply or probe. */
   private long quietSince = Long.MIN_VALUE;
 
-  /** Each resend that has helped since the last poll allows two more. */
-  private int recovered;
+  /** Earned by the resends that were answered since the last poll. */
+  private int extraPolls;
 
   /** The mean time of the replies since the server was last idle. */
   private long replyTime;
 
-  Unanswered(boolean areHeld) {
-    this.areHeld = areHeld;
+  Unanswered(Reply reply) {
+    this.reply = reply;
   }
 
   boolean isEmpty() {
@@ -56,7 +69,11 @@ final class Unanswered<R> {
       answeredUpTo = Math.max(answeredUpTo, sentAt);
       quietSince = now;
       replyTime += (now - sentAt - replyTime) / 4;
-      recovered += wasResent && now - sentAt < INTERVAL / 2 ? 1 : 0;
+      if (wasResent && now - sentAt < INTERVAL / 2) {
+        extraPolls += 2;
+      } else if (wasResent && reply == Reply.HELD_UNTIL_RESENT) {
+        extraPolls++;
+      }
     }
   }
 
@@ -64,8 +81,8 @@ final class Unanswered<R> {
   List<R> takeDue(long now) {
     boolean isSilent = now >= quietSince + patience();
     List<R> due;
-    if (areHeld) {
-      due = oldest(isSilent ? now : answeredUpTo, POLLS_AT_A_TIME + 2 * recovered);
+    if (reply != Reply.PROMPT) {
+      due = oldest(isSilent ? now : answeredUpTo, reply.pollsAtATime + extraPolls);
     } else {
       due = oldest(answeredUpTo, Integer.MAX_VALUE);
       if (due.isEmpty() && isSilent) {
@@ -74,7 +91,7 @@ final class Unanswered<R> {
       quietSince = due.isEmpty() ? quietSince : now;
     }
 
-    recovered = 0;
+    extraPolls = 0;
     for (R request : due) {
       sentOnce.remove(request);
       resent.putLast(request, now);

@@ -2,17 +2,18 @@ package dev.troupe.transactions.typedsaga;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.transactions.typedsaga.Unanswered.Reply;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class UnansweredTest {
   private static final long TICK = 100_000_000;
 
-  private static Unanswered<Integer> withHundredRequests(boolean areHeld) {
-    var requests = new Unanswered<Integer>(areHeld);
+  private static Unanswered<Integer> withHundredRequests(Reply reply) {
+    var requests = new Unanswered<Integer>(reply);
     IntStream.range(0, 100).forEach(it -> requests.add(it, 0));
     return requests;
   }
@@ -25,9 +26,9 @@ class UnansweredTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void slowServerGetsNothingTwice(boolean areHeld) {
-    var requests = withHundredRequests(areHeld);
+  @EnumSource
+  void slowServerGetsNothingTwice(Reply reply) {
+    var requests = withHundredRequests(reply);
 
     for (int answered = 0; answered < 100; answered++) {
       long now = 5 * TICK * (answered + 1);
@@ -38,7 +39,7 @@ class UnansweredTest {
 
   @Test
   void silentServerGetsOneProbeASecondAndTheRestOnceItAnswers() {
-    var requests = withHundredRequests(false);
+    var requests = withHundredRequests(Reply.PROMPT);
 
     var probes = resentUntil(requests, 100);
     assertThat(probes).hasSize(10);
@@ -48,9 +49,9 @@ class UnansweredTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void overtakenRequestIsResent(boolean areHeld) {
-    var requests = new Unanswered<String>(areHeld);
+  @EnumSource
+  void overtakenRequestIsResent(Reply reply) {
+    var requests = new Unanswered<String>(reply);
     requests.add("lost", 0);
     requests.add("later", 10 * TICK);
 
@@ -61,9 +62,20 @@ class UnansweredTest {
 
   @Test
   void heldRequestsAreAllPolledButFewAtATime() {
-    var requests = withHundredRequests(true);
+    var requests = withHundredRequests(Reply.HELD);
 
     assertThat(requests.takeDue(10 * TICK)).hasSize(20);
     assertThat(resentUntil(requests, 15)).hasSize(80).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void runsAreResentAtThePaceOfTheReplies() {
+    var requests = withHundredRequests(Reply.HELD_UNTIL_RESENT);
+
+    var probes = resentUntil(requests, 19);
+    assertThat(probes).hasSize(10);
+
+    probes.forEach(it -> requests.remove(it, true, 30 * TICK));
+    assertThat(requests.takeDue(70 * TICK)).hasSize(11);
   }
 }

@@ -156,6 +156,19 @@ class SagaOverloadTest {
   }
 
   @Test
+  void overloadAfterABatchIsRejectedInsteadOfTimingOut() {
+    startWithFourStepsAndSlowCpu();
+    int capacity = capacityWith64Clients();
+    shop.sim.eventually(TIMEOUT, "an empty queue", () -> open() == 0);
+    burst(400, ofMinutes(1));
+    offer(100, 30);
+    unknown = 0;
+
+    assertThat(offer(100, 30)).isGreaterThan(0.8 * capacity);
+    assertThat(unknown).as("unknown outcomes of 3,000 calls").isLessThan(150);
+  }
+
+  @Test
   void tenTimesTheCapacityOfAProviderIsAnsweredAtItsCapacity() {
     startWithSlowProvider();
     offer(200, 15);
