@@ -12,6 +12,7 @@ import dev.troupe.core.node.WallClock;
 import dev.troupe.time.hybrid.HybridTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -38,6 +39,7 @@ class HybridClockTest {
   private static final ClockSettings SETTINGS =
       new ClockSettings(Duration.ofMillis(500), Duration.ofMillis(20));
 
+  private volatile InstantSource trueTime = InstantSource.system();
   private volatile Duration off = Duration.ZERO;
   private final TestNode machine;
 
@@ -50,7 +52,7 @@ class HybridClockTest {
 
         @Override
         public WallClock wall() {
-          return () -> Instant.now().plus(off);
+          return () -> trueTime.instant().plus(off);
         }
       };
 
@@ -107,6 +109,7 @@ class HybridClockTest {
   @Tag("slow")
   @Test
   void timestampsAfterARestartAreLaterThanAllReceivedOnes() {
+    trueTime = InstantSource.fixed(Instant.now()); // a slow start must not use up their lead
     var wide = new ClockSettings(Duration.ofMillis(2_300), Duration.ofMillis(20));
     var ahead = sentAt(Duration.ofMillis(2_200), 2);
     var before = afterAStart(wide, clock -> clock.hear(ahead));
@@ -211,8 +214,8 @@ class HybridClockTest {
     };
   }
 
-  private static ClockStamp sentAt(Duration ahead, int origin) {
-    Instant wall = Instant.now().plus(ahead);
+  private ClockStamp sentAt(Duration ahead, int origin) {
+    Instant wall = trueTime.instant().plus(ahead);
     return new ClockStamp(HybridTime.first(wall), origin, wall.toEpochMilli(), 0, 0);
   }
 
