@@ -77,6 +77,17 @@ class SagaStateTest {
   }
 
   @Test
+  void refusedStepIsNotCompensatedWithItsParallelSteps() {
+    var group = new ShardDriver(Plans.together());
+    group.start(1);
+    group.done(1, "reserve");
+    group.done(1, "check");
+    group.refuse(1, "charge");
+    assertThat(group.status(1, "reserve")).isEqualTo(StepStatus.COMPENSATING);
+    assertThat(group.status(1, "charge")).isEqualTo(StepStatus.REFUSED);
+  }
+
+  @Test
   void unansweredStepIsCompensated() {
     shard.start(1);
     shard.done(1, "reserve");
