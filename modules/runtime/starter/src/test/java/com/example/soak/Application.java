@@ -93,7 +93,10 @@ public final class Application {
         var memory = ManagementFactory.getMemoryMXBean();
         memory.gc();
         long heap = memory.getHeapMemoryUsage().getUsed();
-        yield heap + " " + ManagementFactory.getThreadMXBean().getThreadCount();
+        var threads = ManagementFactory.getThreadMXBean();
+        int peak = threads.getPeakThreadCount();
+        threads.resetPeakThreadCount();
+        yield heap + " " + threads.getThreadCount() + " " + peak;
       }
       case "offer" ->
           Offer.make(

@@ -57,16 +57,23 @@ public final class Soak {
             0,
             1000 / ORDERS_PER_SECOND,
             TimeUnit.MILLISECONDS);
-    var peaks = new ArrayList<Usage>();
+    var thirds = new ArrayList<List<Usage>>();
     for (int third = 0; third < 3; third++) {
-      peaks.add(runThird(time.dividedBy(3)));
+      thirds.add(runThird(time.dividedBy(3)));
     }
     load.close();
     auditLedger();
     var failures = new ArrayList<>(bursts.audit());
+    var peaks = thirds.stream().map(Usage::peak).toList();
     report("the peaks of the three thirds: " + peaks.stream().map(it -> "[" + it + "]").toList());
-    if (!peaks.get(2).isLevelWith(peaks.get(1))) {
+    List<Usage> last = thirds.getLast();
+    if (!peaks.get(2).isLevelWith(peaks.get(1)) || Usage.hasGrown(thirds.get(1), last)) {
       failures.add("the last third has used over a fifth more than the second");
+    }
+    // Each third restarts all JVMs, so a leak in a JVM shows only within one.
+    int perRound = last.size() / ROUNDS_PER_THIRD;
+    if (Usage.hasGrown(last.subList(0, perRound), last.reversed().subList(0, perRound))) {
+      failures.add("heap or threads have grown by over a fifth since the last deploy: " + last);
     }
     if (!failures.isEmpty()) {
       throw new IllegalStateException(String.join("; ", failures));
@@ -74,7 +81,7 @@ public final class Soak {
   }
 
   /** Node 1 is never killed, so that a leak in it has time to show. */
-  private Usage runThird(Duration time) throws IOException, InterruptedException {
+  private List<Usage> runThird(Duration time) throws IOException, InterruptedException {
     var samples = new ArrayList<Usage>();
     for (int round = 0; round < ROUNDS_PER_THIRD; round++) {
       long end = System.nanoTime() + time.toNanos() / ROUNDS_PER_THIRD;
@@ -95,7 +102,7 @@ public final class Soak {
       int open = provider.mismatches(steadyOrders()).size();
       report("%s; %d orders, %d open; %s".formatted(fault, orders.get(), open, samples.getLast()));
     }
-    return Usage.peak(samples);
+    return samples;
   }
 
   private String deploy() throws IOException, InterruptedException {
