@@ -50,8 +50,9 @@ class OneNodeToThreeTest {
         """
         troupe.voters = [n1, n2, n3]
         troupe.cluster-journal { restore-from = "%s", restore-to = "%s" }
-        """;
-    try (var cluster = start(3, restore.formatted(backup, point))) {
+        """
+            .formatted(backup, point);
+    try (var cluster = start(3, restore)) {
       await(cluster, "n2", it -> JournalAdmin.get(it).promote());
       cluster.node("n1").crash();
       cluster.runFor(Duration.ofMinutes(1));
