@@ -178,6 +178,6 @@ public final class Browser implements AutoCloseable {
     process.descendants().forEach(ProcessHandle::destroy);
     process.destroy();
     process.waitFor(10, TimeUnit.SECONDS);
-    http.close();
+    http.shutdownNow(); // close() waits for the WebSocket, which may never end once Chromium exits
   }
 }
