@@ -1,20 +1,25 @@
 package dev.troupe.scenarios;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.troupe.checkers.Checker;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.Vocabulary;
 import dev.troupe.scenarios.diagrams.Pages;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Generates the reference of the workloads. {@code -Dtroupe.redraw=true} updates the page. */
 class WorkloadsPageTest {
 
   private static final Path PAGE = Path.of("../../docs/reference/workloads.md");
+  private static final Pattern OVERVIEW_ROW = Pattern.compile("(?m)^\\| \\[`(.+?)`]\\(#");
 
   private final StringBuilder text = new StringBuilder();
 
@@ -29,6 +34,15 @@ class WorkloadsPageTest {
       describe(kind, kinds.get(kind), shipped);
     }
     Pages.assertShows(PAGE, WorkloadsPageTest.class, text + "\n");
+  }
+
+  @Test
+  void overviewHasOneRowForEachWorkload() throws IOException {
+    var listed = OVERVIEW_ROW.matcher(Files.readString(PAGE)).results().map(it -> it.group(1));
+
+    assertThat(listed)
+        .as("the first table of %s, which is not generated", PAGE)
+        .containsExactlyInAnyOrderElementsOf(JobRegistry.vocabulary().kinds().keySet());
   }
 
   private void describe(String kind, Vocabulary.Words words, List<Script> shipped) {
