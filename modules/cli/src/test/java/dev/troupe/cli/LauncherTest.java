@@ -311,6 +311,13 @@ class LauncherTest {
     }
   }
 
+  @Test
+  void mutantsBuildEveryModuleBecauseAnyMayHaveAKiller() throws Exception {
+    maven("0");
+    troupe("mutants");
+    assertThat(stamp.resolveSibling("build.log")).content().contains("mvn ").doesNotContain("-pl");
+  }
+
   @Tag("slow")
   @Test
   void stoppingTheCommandStopsItsBuild() throws Exception {
