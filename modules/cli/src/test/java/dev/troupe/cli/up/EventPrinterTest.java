@@ -42,4 +42,20 @@ class EventPrinterTest {
             "ledger rejects the writes of node-2, whose fencing token 2 is older than 3.",
             "node-1 is no longer the leader (saw generation 4).");
   }
+
+  @Test
+  void replayStatesNoCountBecauseOnlySomeOfItsPagesArePrinted() {
+    var world = FakeWorld.virtualTime("node-1");
+    world.onTrace(new EventPrinter(new NotableEvents(Marks.GENERAL, ""), new PrintWriter(out)));
+    world.emit("node-1", "hints-stored", "target", "node-2");
+    world.emit("node-1", "level-changed", "peer", "node-2", "to", "HEALTHY");
+    world.emit("node-1", "hints-replayed", "target", "node-2", "hints", 1L);
+    world.emit("node-1", "hints-stored", "target", "node-2");
+    world.emit("node-1", "hints-replayed", "target", "node-2", "hints", 115L);
+    world.runUntil(() -> false, Duration.ZERO);
+    assertThat(out.toString().lines())
+        .containsExactly(
+            "node-1 stores hints: the writes that node-2 misses.",
+            "node-1 replays hints to node-2.");
+  }
 }

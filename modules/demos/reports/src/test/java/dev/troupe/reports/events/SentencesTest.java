@@ -21,9 +21,8 @@ class SentencesTest {
 
   @Test
   void nounAgreesWithItsCount() {
-    assertThat(sentence("hints-replayed", "target", "n2", "hints", 1))
-        .isEqualTo("n1 has replayed 1 hint to n2.");
-    assertThat(sentence("hints-replayed", "target", "n2", "hints", 7)).contains("7 hints");
+    assertThat(sentence("view-updated", "events", 1)).isEqualTo("n1 applies 1 event to a view.");
+    assertThat(sentence("view-updated", "events", 7)).contains("7 events");
   }
 
   @Test
