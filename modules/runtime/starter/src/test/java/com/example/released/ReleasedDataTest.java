@@ -41,18 +41,24 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens copies of what {@link DataWriter} wrote with version 0.5.0. If a change fails this test, it
+ * Opens copies of what {@link DataWriter} wrote with each release. If a change fails this test, it
  * would lose or repeat the work of that version's users: fix the change, and keep the archives.
  */
 @Tag("slow")
+@ParameterizedClass
+@ValueSource(strings = {"0.5.0", "0.6.0"})
 class ReleasedDataTest {
 
-  private static final Path ARCHIVES = Path.of("src/test/released/0.5.0");
+  private static final Path ARCHIVES = Path.of("src/test/released");
 
+  @Parameter private String release;
   @TempDir private Path folder;
   private ShopNode node;
   private Shop shop;
@@ -79,8 +85,8 @@ class ReleasedDataTest {
     Order.at(SHIPPED, PARKED, WAITING, INSURING, CHARGING).forEach(this::assertShipped);
     Order.at(PARKED, WAITING, INSURING, CHARGING).forEach(this::assertReceipt);
     // Without rows, 0.5.0 lost the result of an evicted saga whose repeated wait got a signal.
-    Order.at(SHIPPED)
-        .forEach(fixture == Fixture.PAGES ? this::assertNoReceipt : this::assertReceipt);
+    boolean isLost = fixture == Fixture.PAGES && release.equals("0.5.0");
+    Order.at(SHIPPED).forEach(isLost ? this::assertNoReceipt : this::assertReceipt);
     Order.at(DECLINED, REFUNDING).forEach(this::assertDeclined);
     assertThat(ran("delayed")).as("jobs that are not due").isEmpty();
 
@@ -158,7 +164,7 @@ class ReleasedDataTest {
   /** Starts a node with a copy of the data, this long after the release began to write it. */
   private void open(Fixture fixture, Duration age) throws IOException {
     node = new ShopNode(fixture, 2); // The writer's seed would repeat its random ids.
-    Archives.unzip(ARCHIVES.resolve(fixture.fileName()), folder);
+    Archives.unzip(ARCHIVES.resolve(release).resolve(fixture.fileName()), folder);
     node.ledger.load(folder);
     if (fixture == Fixture.BACKUP) {
       node.process.configure(

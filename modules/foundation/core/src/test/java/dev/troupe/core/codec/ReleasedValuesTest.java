@@ -44,7 +44,7 @@ class ReleasedValuesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.4, 142", "0.5.0, 119"})
+  @CsvSource({"0.4, 142", "0.5.0, 119", "0.6.0, 125"})
   void everyStoredValueOpensAsInItsRelease(String release, int count) throws IOException {
     var stored = load("stored-by-" + release, "j");
     var expected = load("stored-by-" + release, "r");
@@ -117,6 +117,7 @@ class ReleasedValuesTest {
   private static Set<Integer> accepted() throws IOException {
     var all = load("stored-by-0.4", "j");
     all.putAll(load("stored-by-0.5.0", "j"));
+    all.putAll(load("stored-by-0.6.0", "j"));
     return all.keySet();
   }
 
