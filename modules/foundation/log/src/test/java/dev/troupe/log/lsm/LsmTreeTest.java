@@ -127,8 +127,11 @@ class LsmTreeTest {
                   .mapToObj(Integer::toString)
                   .toList());
     }
-    storage.crashAtOperation(1); // no file is read for what none of them has
-    assertThat(tree.family(bytes("99-")).next()).isFalse();
+    long readBefore = storage.readBytes();
+    assertThat(readBefore).isPositive();
+    // This family would lie amid the others, so only the Bloom filters can rule it out.
+    assertThat(tree.family(bytes("4x-")).next()).isFalse();
+    assertThat(storage.readBytes()).as("the bytes read so far").isEqualTo(readBefore);
   }
 
   @Test
