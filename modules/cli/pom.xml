@@ -200,6 +200,24 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <!-- PublicApiTest loads its public classes. Spring Boot would choose the version of Logback that is shipped. -->
+          <groupId>dev.troupe</groupId>
+          <artifactId>troupe-spring-boot-starter</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>org.springframework.boot</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework</groupId>
+          <artifactId>spring-context</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <!-- PublicApiTest loads TroupeTracing. -->
           <groupId>io.opentelemetry</groupId>
           <artifactId>opentelemetry-api</artifactId>

@@ -36,10 +36,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks the dependencies between modules, and on libraries. */
 class ArchitectureTest {
 
+  /** The Spring Boot starter is on the class path only for its API, without Spring Boot. */
   static final JavaClasses TROUPE =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
           .withImportOption(location -> !location.contains("-tests.jar"))
+          .withImportOption(location -> !location.contains("spring-boot-starter"))
           .importPackages("dev.troupe");
 
   /** The modules that each module may depend on. */

@@ -294,16 +294,8 @@ class ManualTest {
                     .matcher(code)
                     .find())
         .map(it -> it.group(1) + it.group(2).replace('.', '$'))
-        .filter(name -> !isPublicApi(name))
+        .filter(name -> !Signatures.isOffered(Signatures.load(name)))
         .toList();
-  }
-
-  /** The Spring Boot starter is not on this class path, so this reads its sources. */
-  private static boolean isPublicApi(String type) {
-    Path spring = HOME.resolve("modules/runtime/spring-boot-starter/src/main/java");
-    return type.startsWith("dev.troupe.spring.")
-        ? read(spring.resolve(type.replace('.', '/') + ".java")).contains("API.Status.STABLE")
-        : Signatures.isOffered(Signatures.load(type));
   }
 
   /** The code may be indented less in the page than in the source. */

@@ -3,9 +3,12 @@ package dev.troupe.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.cfg.PackageVersion;
+import dev.troupe.mutants.Modules;
+import dev.troupe.mutants.ProjectCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -99,9 +102,35 @@ class PublicApiTest {
 
   @Test
   void bomNamesEveryLibrary() throws IOException {
-    String bom = Files.readString(Path.of("../bom/pom.xml"));
-    for (String module : Signatures.libraries()) {
-      assertThat(bom).contains("<artifactId>troupe-" + module + "</artifactId>");
+    var published = new ArrayList<String>();
+    for (var module : Modules.of(ProjectCopy.HOME).entrySet()) {
+      String pom = Files.readString(module.getValue().resolve("pom.xml"));
+      if (pom.contains("<module.name>") && !pom.contains("<maven.javadoc.skip>true<")) {
+        published.add(module.getKey());
+      }
     }
+
+    assertThat(Signatures.libraries()).containsExactlyElementsOf(published);
+  }
+
+  /** Reads the sources, so that it does not depend on what {@link Signatures} finds. */
+  @Test
+  void everyTypeThatIsMarkedAsApiIsListed() throws IOException {
+    var mark = Pattern.compile("(?m)^@API\\(status = API.Status.(?!INTERNAL)");
+    var marked = new ArrayList<String>();
+    for (Path module : Modules.of(ProjectCopy.HOME).values()) {
+      Path root = module.resolve("src/main/java/dev/troupe");
+      try (Stream<Path> files = Files.isDirectory(root) ? Files.walk(root) : Stream.empty()) {
+        for (Path file : files.filter(it -> it.toString().matches(".*/\\w+\\.java")).toList()) {
+          if (mark.matcher(Files.readString(file)).find()) {
+            marked.add(root.relativize(file).toString().replace(".java", "").replace('/', '.'));
+          }
+        }
+      }
+    }
+
+    assertThat(marked)
+        .isNotEmpty()
+        .isSubsetOf(Files.readAllLines(LIST).stream().map(it -> it.split(" ", 2)[0]).toList());
   }
 }

@@ -20,30 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** The public classes of the library modules, a line for each thing that a program can use. */
 final class Signatures {
 
-  /** Whose classes are nobody else's to use; every other module is a library. */
-  static final List<String> APPLICATION =
-      List.of(
-          "node",
-          "demo-apps",
-          "harness",
-          "reports",
-          "scenarios",
-          "mutants",
-          "races",
-          "cli",
-          "benchmarks",
-          "benchmarks-peers",
-          "examples",
-          "spring-example",
-          "spring-cluster",
-          "spring-boot-starter",
-          "bom");
+  private static final Pattern IN_BOM = Pattern.compile("<artifactId>troupe-(?!bom<)(.+)<");
+  private static final Pattern PUBLIC_TYPE = Pattern.compile("(?m)^public ");
 
   private static final List<String> OF_ANY_ENUM = List.of("values", "valueOf");
 
@@ -51,9 +36,10 @@ final class Signatures {
 
   private Signatures() {}
 
-  /** Returns the names of the library modules. */
-  static List<String> libraries() {
-    return MODULES.keySet().stream().filter(module -> !APPLICATION.contains(module)).toList();
+  /** Returns the names of the library modules, which the BOM lists. */
+  static List<String> libraries() throws IOException {
+    String bom = Files.readString(ProjectCopy.HOME.resolve("modules/bom/pom.xml"));
+    return IN_BOM.matcher(bom).results().map(found -> found.group(1)).sorted().toList();
   }
 
   /** The classes that programs may use, with those within them. */
@@ -65,7 +51,8 @@ final class Signatures {
         for (Path file : files.sorted().toList()) {
           String name =
               sources.relativize(file).toString().replace(file.getFileSystem().getSeparator(), ".");
-          if (name.endsWith(".java") && !name.endsWith("-info.java")) {
+          // A class that is not public may need an optional dependency to load.
+          if (name.endsWith(".java") && PUBLIC_TYPE.matcher(Files.readString(file)).find()) {
             add(load(name.substring(0, name.length() - ".java".length())), types);
           }
         }
