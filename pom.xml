@@ -599,6 +599,8 @@
               <configuration>
                 <skipTests>${tests.cluster.skip}</skipTests>
                 <groups>cluster</groups>
+                <!-- A class can have tests of both executions, and its report is named after it. -->
+                <reportsDirectory>${project.build.directory}/surefire-reports/cluster</reportsDirectory>
               </configuration>
             </execution>
           </executions>
