@@ -56,6 +56,7 @@
     <module>modules/demos/reports</module>
     <module>modules/demos/scenarios</module>
     <module>modules/quality/races</module>
+    <module>modules/quality/released-programs</module>
     <module>modules/demos/mutants</module>
     <module>modules/cli</module>
   </modules>
