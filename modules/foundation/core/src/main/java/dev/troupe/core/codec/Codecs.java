@@ -59,17 +59,21 @@ public final class Codecs {
    * @param initial supplies the top-level fields that stored values lack
    */
   public <T> Codec<T> of(ObjectMapper with, JavaType type, Codec.Use use, Optional<T> initial) {
-    var codec = register(with, type, use, initial);
+    var all = use == Codec.Use.PLAIN ? Migrations.NONE : migrations(type);
+    // A check of compatibility must not rely on a migration that the stored values do not get.
+    register(new Codec<>(with, type, use, all.applied(), initial));
     if (use != Codec.Use.PLAIN && !checkedTypes.contains(type.toCanonical())) {
-      codec.migrations().requireApplicable(system.settings().config());
+      all.reportUnapplied(system.settings().config(), Monitoring.get(system));
       checkedTypes.add(type.toCanonical());
     }
-    return codec;
+    return new Codec<>(with, type, use, all, initial);
   }
 
   /** Adds a class that only Pekko's serializer stores to the types that are {@link #used}. */
   public void list(Class<?> type) {
-    register(mapper(type), mapper.constructType(type), Codec.Use.COPIED, Optional.empty());
+    JavaType listed = mapper.constructType(type);
+    register(
+        new Codec<>(mapper(type), listed, Codec.Use.COPIED, migrations(listed), Optional.empty()));
   }
 
   /**
@@ -86,14 +90,11 @@ public final class Codecs {
                 .emit("result-differs", "type", codec.type().toCanonical(), "reason", reason));
   }
 
-  private <T> Codec<T> register(
-      ObjectMapper with, JavaType type, Codec.Use use, Optional<T> initial) {
-    var codec =
-        new Codec<>(
-            with, type, use, use == Codec.Use.PLAIN ? Migrations.NONE : migrations(type), initial);
+  private void register(Codec<?> codec) {
     used.merge(
-        type.toCanonical(), codec, (first, next) -> first.initial().isEmpty() ? first : next);
-    return codec;
+        codec.type().toCanonical(),
+        codec,
+        (first, next) -> first.initial().isEmpty() ? first : next);
   }
 
   private Migrations migrations(JavaType type) {

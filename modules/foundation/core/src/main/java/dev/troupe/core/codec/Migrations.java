@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.jsontype.TypeDeserializer;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import dev.troupe.core.settings.SettingsException;
+import dev.troupe.core.trace.Trace;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = API.Status.INTERNAL)
 public final class Migrations {
-  public static final Migrations NONE = new Migrations(Versions.FIRST, List.of());
+  public static final Migrations NONE = new Migrations(Versions.FIRST, List.of(), List.of());
 
   private static final String JACKSON = "pekko.serialization.jackson";
   private static final String OF_JSON_BINDING = JACKSON + ".jackson-json.migrations";
@@ -59,9 +60,17 @@ public final class Migrations {
       return migration.map(JacksonMigration::supportedForwardVersion).orElse(1);
     }
 
+    /**
+     * Returns whether values keep their form, as in 0.5, because nothing states which of them still
+     * need the migration. They count as having the current version.
+     */
+    boolean isUnapplied() {
+      return isOfBinding && unmarked.isEmpty() && current() > 1;
+    }
+
     /** Returns the version of a value that is marked with this number. */
     int ofMark(int mark) {
-      return mark == 1 && isOfBinding ? unmarked.orElse(1) : mark;
+      return mark == 1 && isOfBinding ? unmarked.orElse(current()) : mark;
     }
 
     /** Returns the number with which this build marks its values. */
@@ -71,7 +80,7 @@ public final class Migrations {
 
     /** Returns the versions that a value may have if it has none stored. */
     IntStream ofUnmarked() {
-      return unmarked.isPresent() ? unmarked.stream() : IntStream.rangeClosed(1, current());
+      return unmarked.isPresent() ? unmarked.stream() : IntStream.rangeClosed(ofMark(1), current());
     }
 
     JsonNode migrate(int stored, JsonNode json) {
@@ -88,9 +97,13 @@ public final class Migrations {
   private final Versions declared;
   private final List<Subtype> subtypes;
 
-  private Migrations(Versions declared, List<Subtype> subtypes) {
+  /** The subtypes whose migration is only in the section of a binding, and cannot be applied. */
+  private final List<Class<?>> skipped;
+
+  private Migrations(Versions declared, List<Subtype> subtypes, List<Class<?>> skipped) {
     this.declared = declared;
     this.subtypes = subtypes;
+    this.skipped = skipped;
   }
 
   /** Returns the settings that register a migration for a class, in the order of precedence. */
@@ -118,9 +131,12 @@ public final class Migrations {
   }
 
   /**
-   * @throws SettingsException if it is not known which migration the stored values need
+   * Warns of each registered migration that Troupe does not apply to the values that it stores.
+   *
+   * @throws SettingsException if a class has two migrations
    */
-  void requireApplicable(Config config) {
+  void reportUnapplied(Config config, Trace trace) {
+    var unapplied = new ArrayList<>(skipped);
     for (Versions it :
         Stream.concat(Stream.of(declared), subtypes.stream().map(Subtype::versions)).toList()) {
       String ofJson = key(OF_JSON_BINDING, it.type());
@@ -130,14 +146,25 @@ public final class Migrations {
             config,
             ofJson,
             SETTING + " has another migration for this class: register the same one in both");
-      } else if (it.isOfBinding() && it.current() > 1 && it.unmarked().isEmpty()) {
-        throw SettingsException.of(
-            config,
-            settingOf(config, it.type()),
-            "Troupe up to 0.5 ignored migrations in this section, so a stored value may already have the migrated form. Set %s to the version that the class had when Troupe stored it, which is 1 if the migration is new. Then keep the migration in this section"
-                .formatted(key(UNMARKED, it.type())));
+      } else if (it.isUnapplied()) {
+        unapplied.add(it.type());
       }
     }
+    for (Class<?> type : unapplied) {
+      trace.emit(
+          "migration-not-applied", "type", type.getName(), "setting", settingOf(config, type));
+    }
+  }
+
+  /** Returns only the migrations that Troupe applies to the values that it stores. */
+  Migrations applied() {
+    if (subtypes.isEmpty() && !declared.isUnapplied()) {
+      return this;
+    }
+    return new Migrations(
+        declared.isUnapplied() ? Versions.FIRST : declared,
+        subtypes.stream().filter(it -> !it.versions().isUnapplied()).toList(),
+        List.of());
   }
 
   /** Returns the JSON of a whole value of this version in the current form. It may modify it. */
@@ -152,19 +179,27 @@ public final class Migrations {
     Class<?> raw = type.getRawClass();
     var own = settingsOf(config, raw.getName()).stream().findFirst().map(config::getString);
     var subtypes = new ArrayList<Subtype>();
+    var skipped = new ArrayList<Class<?>>();
     if (!type.isFinal() && raw.getClassLoader() != null) {
       var names = new TreeSet<String>();
       sections(config).forEach(it -> names.addAll(config.getObject(it).keySet()));
       for (String name : names) {
         Class<?> subtype = load(name, loader).filter(raw::isAssignableFrom).orElse(raw);
         Optional<TypeDeserializer> ids = subtype == raw ? Optional.empty() : typeIds(mapper, type);
-        if (ids.isPresent() && own.isEmpty()) {
+        if (ids.isEmpty()) {
+          continue;
+        }
+        boolean differs =
+            own.isPresent() && !own.get().equals(config.getString(settingOf(config, subtype)));
+        boolean isUnstated = isUnstated(config, subtype);
+        if (isUnstated && (own.isEmpty() ? ids.get().getTypeInclusion() == null : differs)) {
+          skipped.add(subtype);
+        } else if (own.isEmpty() || (!isUnstated && isUnstated(config, raw))) {
           subtypes.add(
               new Subtype(
                   versions(config, loader, subtype),
                   recognizing(config, mapper, ids.get(), subtype)));
-        } else if (ids.isPresent()
-            && !own.get().equals(config.getString(settingOf(config, subtype)))) {
+        } else if (differs) {
           throw SettingsException.of(
               config,
               settingOf(config, subtype),
@@ -174,7 +209,15 @@ public final class Migrations {
       }
     }
     return new Migrations(
-        own.isPresent() ? versions(config, loader, raw) : Versions.FIRST, subtypes);
+        own.isPresent() ? versions(config, loader, raw) : Versions.FIRST, subtypes, skipped);
+  }
+
+  /**
+   * Returns whether a class's migration is only in the section of a binding, without a stated
+   * version. Release 0.5 ignored it, so it must neither displace nor contradict another migration.
+   */
+  private static boolean isUnstated(Config config, Class<?> type) {
+    return !config.hasPath(key(SETTING, type)) && !config.hasPath(key(UNMARKED, type));
   }
 
   Versions declared() {

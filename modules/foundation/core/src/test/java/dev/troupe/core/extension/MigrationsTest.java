@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.core.settings.SettingsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A migration is applied or refused wherever it is registered, and its output is checked. */
+/** A migration is applied once at most, wherever it is registered, and its output is checked. */
 class MigrationsTest {
   enum Kind {
     GIFT
@@ -68,14 +67,12 @@ class MigrationsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"jackson-json.migrations", "jackson-cbor.migrations"})
-  void migrationOfABindingIsRefusedWithoutTheStoredVersionUnlessOnlyPekkoStoresTheClass(
+  void migrationOfABindingIsNotAppliedWithoutTheStoredVersion(
       String section, @TempDir Path folder) {
     start(section, "");
 
     Compatibility.check(kit.system(), folder.resolve("types.txt"), Voucher.class);
-    assertThatThrownBy(this::vouchers)
-        .isInstanceOf(SettingsException.class)
-        .hasMessageContainingAll(section, "unmarked-versions");
+    assertThat(vouchers().read("{\"email\":\"a\"}\t").email()).isEqualTo("a");
   }
 
   @Test
