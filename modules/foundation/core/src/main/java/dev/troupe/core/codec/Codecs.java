@@ -62,9 +62,8 @@ public final class Codecs {
     var all = use == Codec.Use.PLAIN ? Migrations.NONE : migrations(type);
     // A check of compatibility must not rely on a migration that the stored values do not get.
     register(new Codec<>(with, type, use, all.applied(), initial));
-    if (use != Codec.Use.PLAIN && !checkedTypes.contains(type.toCanonical())) {
+    if (use != Codec.Use.PLAIN && checkedTypes.add(type.toCanonical())) {
       all.reportUnapplied(system.settings().config(), Monitoring.get(system));
-      checkedTypes.add(type.toCanonical());
     }
     return new Codec<>(with, type, use, all, initial);
   }

@@ -130,23 +130,21 @@ public final class Migrations {
     return settingsOf(config, type.getName()).getFirst();
   }
 
-  /**
-   * Warns of each registered migration that Troupe does not apply to the values that it stores.
-   *
-   * @throws SettingsException if a class has two migrations
-   */
+  /** Warns of each registered migration that Troupe does not apply to the values that it stores. */
   void reportUnapplied(Config config, Trace trace) {
     var unapplied = new ArrayList<>(skipped);
     for (Versions it :
         Stream.concat(Stream.of(declared), subtypes.stream().map(Subtype::versions)).toList()) {
       String ofJson = key(OF_JSON_BINDING, it.type());
-      if (config.hasPath(ofJson)
-          && !config.getString(ofJson).equals(config.getString(settingOf(config, it.type())))) {
-        throw SettingsException.of(
-            config,
-            ofJson,
-            SETTING + " has another migration for this class: register the same one in both");
-      } else if (it.isUnapplied()) {
+      if (config.hasPath(ofJson)) {
+        String used = config.getString(settingOf(config, it.type()));
+        String other = config.getString(ofJson);
+        if (!used.equals(other)) {
+          trace.emit(
+              "migrations-differ", "type", it.type().getName(), "used", used, "other", other);
+        }
+      }
+      if (it.isUnapplied()) {
         unapplied.add(it.type());
       }
     }
