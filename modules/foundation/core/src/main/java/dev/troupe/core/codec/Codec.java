@@ -255,7 +255,17 @@ public record Codec<T>(
     Conversions conversions =
         version == versions.current() ? conversionsOf(json) : Conversions.LOSSLESS;
     List<String> carried = metadata.path(CARRIED).valueStream().map(JsonNode::asText).toList();
-    var mismatch = new Mismatch(this, tree, value, conversions, carried, !isMarked(json));
+    Mismatch mismatch;
+    try {
+      mismatch = new Mismatch(this, tree, value, conversions, carried, !isMarked(json));
+    } catch (IllegalArgumentException differs) {
+      if (version == versions.current()) {
+        throw differs;
+      }
+      // Only as a second attempt, so that other pairs cannot stop a read that 0.6.0 allowed.
+      conversions = Conversions.LOSSLESS_IN_ANY_ORDER;
+      mismatch = new Mismatch(this, tree, value, conversions, carried, !isMarked(json));
+    }
     if (!mismatch.absent.isEmpty()) {
       supplied.addAll(mismatch.absent);
       value = hints.read(mapper, withInitial(tree, supplied::contains), type);

@@ -1,6 +1,8 @@
 package dev.troupe.core.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.regex.Pattern;
@@ -12,6 +14,12 @@ enum Conversions {
 
   /** An untyped client or a migration may have written the value, with {@code "5"} for a number. */
   LOSSLESS,
+
+  /**
+   * Accepts the same conversions as {@link #LOSSLESS}. It compares each element of a collection
+   * with the one that reads back as it, because a constructor or a set may have moved that element.
+   */
+  LOSSLESS_IN_ANY_ORDER,
 
   /** The value is an application's class as plain JSON. */
   ALL;
@@ -44,10 +52,10 @@ enum Conversions {
       return seen.intValue() >= 0 || seen.intValue() != stored.intValue() - 256; // as a byte
     } else if (stored.isTextual() && seen.isTextual()) {
       String cut = cutFromDate(stored.asText(), seen.asText());
-      return cut.isEmpty() || (this == LOSSLESS && MIDNIGHT_OR_UTC.matcher(cut).matches());
+      return cut.isEmpty() || (this != NONE && MIDNIGHT_OR_UTC.matcher(cut).matches());
     }
     return stored.getNodeType() == seen.getNodeType()
-        || (this == LOSSLESS && meansTheSame(stored, seen));
+        || (this != NONE && meansTheSame(stored, seen));
   }
 
   /** Returns whether a map's key was read unchanged, as far as that can be told. */
@@ -56,6 +64,21 @@ enum Conversions {
         || seen.has(stored)
         || !PREFIXED_DIGITS.matcher(stored).matches()
         || !seen.has(new BigInteger(stored).toString());
+  }
+
+  /**
+   * Returns the form by which a scalar is found among the elements that were read. It only selects
+   * the pairs: {@link #allow} still decides whether a pair has lost anything.
+   */
+  JsonNode forPairing(JsonNode value) {
+    if (this != LOSSLESS_IN_ANY_ORDER || !isScalar(value)) {
+      return value;
+    }
+    String text = value.asText().strip();
+    if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
+      return IntNode.valueOf(Boolean.parseBoolean(text) ? 1 : 0);
+    }
+    return NUMBER.matcher(text).matches() ? DecimalNode.valueOf(new BigDecimal(text)) : value;
   }
 
   private static boolean isScalar(JsonNode value) {

@@ -22,8 +22,10 @@ final class ElementKeys {
   private final Map<String, Integer> numbers = new LinkedHashMap<>();
   private final Set<Integer> common = new LinkedHashSet<>();
   private final Set<Integer> unchanged = new LinkedHashSet<>();
+  private final Conversions conversions;
 
-  ElementKeys(Collection<JsonNode> stored, Collection<JsonNode> seen) {
+  ElementKeys(Collection<JsonNode> stored, Collection<JsonNode> seen, Conversions conversions) {
+    this.conversions = conversions;
     var before = new LinkedHashMap<Integer, Map<String, Integer>>();
     var after = new LinkedHashMap<Integer, Map<String, Integer>>();
     stored.forEach(it -> countContents(it, ROOT, before));
@@ -86,7 +88,8 @@ final class ElementKeys {
     return numbers.computeIfAbsent(text, any -> numbers.size());
   }
 
-  private static String content(JsonNode node) {
+  private String content(JsonNode value) {
+    JsonNode node = conversions.forPairing(value);
     if (node instanceof NumericNode number && !number.isNaN()) {
       return number.decimalValue().stripTrailingZeros().toString();
     }

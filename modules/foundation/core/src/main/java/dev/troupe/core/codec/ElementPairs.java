@@ -37,14 +37,16 @@ final class ElementPairs {
 
   private final JsonNode stored;
   private final JsonNode seen;
+  private final Conversions conversions;
   private final Map<Integer, JsonNode> unpairedStored = new LinkedHashMap<>();
   private final Map<Integer, JsonNode> unpairedSeen = new LinkedHashMap<>();
   private final List<Pair> pairs = new ArrayList<>();
   private boolean mayBeReordered;
 
-  private ElementPairs(JsonNode stored, JsonNode seen, boolean isSet) {
+  private ElementPairs(JsonNode stored, JsonNode seen, boolean isSet, Conversions conversions) {
     this.stored = stored;
     this.seen = seen;
+    this.conversions = conversions;
     stored.forEach(it -> unpairedStored.put(unpairedStored.size(), it));
     seen.forEach(it -> unpairedSeen.put(unpairedSeen.size(), it));
     mayBeReordered = isSet;
@@ -55,8 +57,8 @@ final class ElementPairs {
    *
    * @param seen has at least as many elements
    */
-  static List<Pair> of(JsonNode stored, JsonNode seen, boolean isSet) {
-    var all = new ElementPairs(stored, seen, isSet);
+  static List<Pair> of(JsonNode stored, JsonNode seen, boolean isSet, Conversions conversions) {
+    var all = new ElementPairs(stored, seen, isSet, conversions);
     if (stored.equals(seen)) {
       all.pairByIndex(false);
     } else {
@@ -86,7 +88,7 @@ final class ElementPairs {
     if (unpairedStored.isEmpty() || unpairedSeen.size() == 1) {
       return;
     }
-    var keys = new ElementKeys(unpairedStored.values(), unpairedSeen.values());
+    var keys = new ElementKeys(unpairedStored.values(), unpairedSeen.values(), conversions);
     var candidatesByKey = indexesBy(unpairedSeen, it -> key.applyAsInt(keys, it));
     for (var group : indexesBy(unpairedStored, it -> key.applyAsInt(keys, it)).entrySet()) {
       List<Integer> candidates = candidatesByKey.getOrDefault(group.getKey(), List.of());

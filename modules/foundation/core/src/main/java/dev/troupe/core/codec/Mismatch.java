@@ -122,7 +122,7 @@ final class Mismatch {
     JsonNode before = containersAtOtherKeys(stored, seen);
     JsonNode after = containersAtOtherKeys(seen, stored);
     if (before.size() == after.size()) {
-      comparePairs(field, ElementPairs.of(before, after, true));
+      comparePairs(field, ElementPairs.of(before, after, true, conversions));
     }
   }
 
@@ -291,7 +291,7 @@ final class Mismatch {
       loses(field);
       return;
     }
-    comparePairs(field, ElementPairs.of(stored, seen, read.isSet(seen)));
+    comparePairs(field, ElementPairs.of(stored, seen, read.isSet(seen), conversions));
   }
 
   private void comparePairs(Place field, List<ElementPairs.Pair> pairs) {
