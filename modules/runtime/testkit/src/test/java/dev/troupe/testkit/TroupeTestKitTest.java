@@ -38,6 +38,20 @@ class TroupeTestKitTest {
 
   @Tag("slow")
   @Test
+  void stepRunsOnAVirtualThreadIfTheSettingSaysSo() {
+    try (var troupe = with("troupe.calls.threads = virtual")) {
+      var areVirtual = new CopyOnWriteArrayList<Boolean>();
+      var flow = new SagaFlow<>("threads", 1, String.class);
+      flow.step("look", it -> areVirtual.add(Thread.currentThread().isVirtual())).asPivot();
+      troupe.await(Transactions.get(troupe.system()).sagas(flow).start("key", "data"));
+      troupe.skip(Duration.ZERO);
+
+      assertThat(areVirtual).containsExactly(true);
+    }
+  }
+
+  @Tag("slow")
+  @Test
   void sagasAndJobsRunInTheOrderOfTheirDueTimes(TroupeTestKit troupe) {
     var timeline = new Timeline();
     var sagas = timeline.start(troupe.system());

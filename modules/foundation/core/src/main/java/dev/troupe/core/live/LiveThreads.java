@@ -14,7 +14,8 @@ import org.apiguardian.api.API;
  * interrupt reaches a later call, so a thread is reused only if its values can be erased.
  *
  * <p>A virtual thread would be cheaper, but an interrupt closes its socket. A call that times out
- * would then free its permit while the database still runs its statement.
+ * would then free its permit while the database still runs its statement. So an application gets
+ * {@link #virtual} threads only if it asks for them.
  */
 @API(status = API.Status.INTERNAL)
 public final class LiveThreads implements CallThreads {
@@ -49,5 +50,10 @@ public final class LiveThreads implements CallThreads {
   @Override
   public Runnable interrupter() {
     return Thread.currentThread()::interrupt;
+  }
+
+  @Override
+  public CallThreads virtual() {
+    return new VirtualThreads(classLoader);
   }
 }

@@ -12,6 +12,11 @@ public interface CallThreads {
   /** Returns what interrupts the calling thread, which {@link #start} has created. */
   Runnable interrupter();
 
+  /** Returns the threads for {@code troupe.calls.threads = virtual}. A simulation keeps its own. */
+  default CallThreads virtual() {
+    return this;
+  }
+
   /** Returns whether a simulated crash has ended the node, whose threads only unwind. */
   default boolean hasCrashed() {
     return false;

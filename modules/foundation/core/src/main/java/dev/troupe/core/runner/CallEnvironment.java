@@ -1,5 +1,6 @@
 package dev.troupe.core.runner;
 
+import com.typesafe.config.Config;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.actor.PerSystem;
@@ -33,19 +34,27 @@ final class CallEnvironment {
   private CallEnvironment(ActorSystem<?> system) {
     var keys = new Keys(system.settings().config());
     this.system = system;
-    this.threads =
+    CallThreads standard =
         system
             .settings()
             .setup()
             .get(CallThreads.Replacement.class)
             .map(it -> it.threads)
             .orElseGet(() -> new LiveThreads(system.dynamicAccess().classLoader()));
+    this.threads =
+        asksForVirtualThreads(system.settings().config()) ? standard.virtual() : standard;
     this.clock = ClockSetup.clock(system);
     this.monitoring = Monitoring.get(system);
     this.gauges = new Gauges(monitoring);
     this.rejectsDroppedStages = DroppedStageCheck.rejects(system);
     this.abandonAfter = keys.duration("troupe.calls.abandon-after", Duration.ZERO);
     system.classicSystem().registerOnTermination((Runnable) this::terminate);
+  }
+
+  /** No value is rejected, because release 0.6.0 accepted any. */
+  private static boolean asksForVirtualThreads(Config config) {
+    String key = "troupe.calls.threads";
+    return config.hasPath(key) && config.getAnyRef(key).equals("virtual");
   }
 
   /** Returns false if the actor system has terminated, so that the call must not start. */

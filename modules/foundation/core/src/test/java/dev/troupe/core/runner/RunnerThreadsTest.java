@@ -19,6 +19,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -53,7 +55,7 @@ class RunnerThreadsTest {
 
   /** On a virtual thread, the interrupt would close the socket while the server goes on working. */
   @ParameterizedTest
-  @ValueSource(strings = {"auto", "virtual", "platform"})
+  @ValueSource(strings = {"auto", "platform"})
   void interruptedCallStillAwaitsTheReplyOfItsServer(String threads) throws IOException {
     var node = ActorTestKit.create(ConfigFactory.parseString("troupe.calls.threads = " + threads));
     try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -76,6 +78,32 @@ class RunnerThreadsTest {
               });
 
       assertThat(call.result()).succeedsWithin(TIMEOUT).isEqualTo(42);
+    } finally {
+      node.shutdownTestKit();
+    }
+  }
+
+  @Test
+  @EnabledForJreRange(min = JRE.JAVA_24) // An older JDK cannot add carrier threads.
+  void callsThatComputeOnVirtualThreadsDoNotStopOthers() throws InterruptedException {
+    int moreThanCarriers = Runtime.getRuntime().availableProcessors() + 2;
+    var allStarted = new CountDownLatch(moreThanCarriers);
+    var node = ActorTestKit.create(ConfigFactory.parseString("troupe.calls.threads = virtual"));
+    try {
+      var jobs = new Runner(node.system(), "job", "compute", CallLimit.NONE);
+      for (int i = 0; i < moreThanCarriers; i++) {
+        jobs.call(
+            new Attempt("" + i, "run", 1, TIMEOUT),
+            () -> {
+              allStarted.countDown();
+              while (allStarted.getCount() > 0 && !Thread.currentThread().isInterrupted()) {
+                Thread.onSpinWait();
+              }
+              return true;
+            });
+      }
+
+      assertThat(allStarted.await(30, TimeUnit.SECONDS)).isTrue();
     } finally {
       node.shutdownTestKit();
     }

@@ -12,10 +12,20 @@ final class WatchedThreads implements CallThreads {
   private static final int MAX_STACK_TRACES = 3;
 
   private final CallThreads threads;
-  private final Set<Thread> open = ConcurrentHashMap.newKeySet();
+  private final Set<Thread> open;
 
   WatchedThreads(CallThreads threads) {
+    this(threads, ConcurrentHashMap.newKeySet());
+  }
+
+  private WatchedThreads(CallThreads threads, Set<Thread> open) {
     this.threads = threads;
+    this.open = open;
+  }
+
+  @Override
+  public CallThreads virtual() {
+    return new WatchedThreads(threads.virtual(), open);
   }
 
   @Override
