@@ -187,7 +187,7 @@ public final class GossipState {
 
   /** Applies what earlier incarnations have stored. With a slow disk, that is after joining. */
   List<Effect> recover(Remembered stored, long now) {
-    former.add(stored.members(), now + settings.tombstoneTime().toNanos());
+    former.add(membersToRejoin(stored), now + settings.tombstoneTime().toNanos());
     formerPosition = stored.lastPosition();
     if (me().incarnation() <= stored.incarnation()) {
       members.write(me().refuting(stored.incarnation()), now);
@@ -196,6 +196,20 @@ public final class GossipState {
       members.write(me().with(Status.UP, members.positionAfter(formerPosition)), now);
     }
     return output.take();
+  }
+
+  private List<NodeId> membersToRejoin(Remembered stored) {
+    if (stored.members().isEmpty() || stored.isSameCluster(settings.contacts())) {
+      return stored.members();
+    }
+    output.add(
+        new Effect.Report(
+            "gossip-contacts-changed",
+            "before",
+            stored.contacts().toString(),
+            "contacts",
+            settings.contacts().toString()));
+    return List.of();
   }
 
   /**
@@ -214,7 +228,8 @@ public final class GossipState {
             .distinct()
             .limit(Remembered.MAX_MEMBERS)
             .sorted()
-            .toList());
+            .toList(),
+        settings.contacts());
   }
 
   /**

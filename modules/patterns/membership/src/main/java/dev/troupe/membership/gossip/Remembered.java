@@ -3,17 +3,35 @@ package dev.troupe.membership.gossip;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
+import java.util.TreeSet;
 
 /**
  * The event with what a member needs after a restart. Each supersedes the earlier ones.
  *
  * @param lastPosition the highest position in the join order that the member has seen
  * @param members other members that have not left, sorted
+ * @param contacts those in the member's settings, sorted. Release 0.6.0 ignores this field, and
+ *     writes events without it
  */
-record Remembered(long incarnation, long lastPosition, List<NodeId> members)
+record Remembered(long incarnation, long lastPosition, List<NodeId> members, List<NodeId> contacts)
     implements Wire, GossipJournal.Command {
   /** One running member is enough to rejoin, so a large cluster is not stored in full. */
   static final int MAX_MEMBERS = 32;
 
-  static final Remembered NOTHING = new Remembered(0, 0, List.of());
+  static final Remembered NOTHING = new Remembered(0, 0, List.of(), List.of());
+
+  Remembered {
+    contacts = contacts == null ? List.of() : contacts.stream().distinct().sorted().toList();
+  }
+
+  /**
+   * Returns whether a member with these contacts is still meant to join the stored members. To
+   * split a cluster, an operator removes the contacts of the other part. Adding contacts, or
+   * replacing one of several, is routine maintenance.
+   */
+  boolean isSameCluster(List<NodeId> current) {
+    var now = new TreeSet<>(current);
+    long removed = contacts.stream().filter(it -> !now.contains(it)).count();
+    return removed == 0 || (removed == 1 && contacts.size() > 1 && now.size() >= contacts.size());
+  }
 }

@@ -6,7 +6,10 @@ import dev.troupe.core.node.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** New members join a converged cluster, with the default budget. */
 class JoinTest {
@@ -67,12 +70,39 @@ class JoinTest {
   void lateRecoveryRaisesIncarnationAndPositionAndItsMembersExpire() {
     var member = network.add(1, Entries.settings("tombstone-ttl = 10m"), View.EMPTY);
     network.run(Duration.ofSeconds(15));
-    network.enact(member.recover(new Remembered(7, 4, List.of(Entries.node(9))), network.now));
+    network.enact(
+        member.recover(new Remembered(7, 4, List.of(Entries.node(9)), List.of()), network.now));
 
     assertThat(member.view().entries()).singleElement().matches(it -> it.joined() == 5);
-    assertThat(member.remembered()).isEqualTo(new Remembered(8, 5, List.of(Entries.node(9))));
+    assertThat(member.remembered())
+        .isEqualTo(new Remembered(8, 5, List.of(Entries.node(9)), List.of()));
     network.run(Duration.ofMinutes(11));
     assertThat(member.remembered().members()).isEmpty();
+  }
+
+  /** An event of release 0.6.0 has no contacts. */
+  @ParameterizedTest
+  @CsvSource({
+    "'', n2, true",
+    "n2 n3, n3 n2 n2, true",
+    "n2, n2 n3 n4, true",
+    "n2 n3 n4, n2 n3 n5, true",
+    "n2, n3, false",
+    "n2 n3, n2 n2, false",
+    "n2 n3 n4, n2 n3, false",
+    "n2 n3 n4, n2 n5 n6, false"
+  })
+  void storedMembersAreKeptUnlessAContactWasRemoved(String before, String now, boolean areKept) {
+    var contacts = Entries.settings("contacts = [%s]".formatted(now.replace(' ', ',')));
+    var member = network.add(1, contacts, View.EMPTY);
+    var former = Stream.of(before.split(" ")).filter(it -> !it.isEmpty()).map(NodeId::new).toList();
+    network.enact(
+        member.recover(new Remembered(7, 4, List.of(Entries.node(9)), former), network.now));
+
+    assertThat(member.remembered())
+        .isEqualTo(
+            new Remembered(
+                8, 4, areKept ? List.of(Entries.node(9)) : List.of(), contacts.contacts()));
   }
 
   /** Their first exchanges may be with each other, which must not give them the first positions. */
