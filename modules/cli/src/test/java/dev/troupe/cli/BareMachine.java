@@ -1,5 +1,8 @@
 package dev.troupe.cli;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.troupe.mutants.ProjectCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 /** What a command finds on a machine with a few tools: no Maven, no home, no locale. */
@@ -61,6 +65,13 @@ final class BareMachine {
     program(tool(tool), script);
   }
 
+  /** Returns a script of the project that looks for installed JDKs only below this folder. */
+  String script(String name) throws IOException {
+    String text = Files.readString(ProjectCopy.HOME.resolve("scripts").resolve(name));
+    String root = Matcher.quoteReplacement(" '" + folder + "'");
+    return text.replaceAll(" (?=/(usr|opt|Library)/)", root).replaceAll(" ~/", root + "/home/");
+  }
+
   private Path tool(String name) {
     return folder.resolve("tools").resolve(name);
   }
@@ -96,8 +107,9 @@ final class BareMachine {
   static List<String> asAUser(String... command) {
     var whole = new ArrayList<String>();
     if (System.getProperty("user.name").equals("root")) {
-      whole.addAll(
-          List.of("/usr/bin/setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "--"));
+      String setpriv = "/usr/bin/setpriv";
+      assumeTrue(Files.exists(Path.of(setpriv)), "as root, this test needs Linux's " + setpriv);
+      whole.addAll(List.of(setpriv, "--reuid=65534", "--regid=65534", "--clear-groups", "--"));
     }
     whole.addAll(List.of(command));
     return whole;

@@ -70,15 +70,12 @@ class LauncherTest {
 
   @BeforeEach
   void builtCheckout() throws IOException {
-    checkout = folder.resolve("Träger büro/troupe");
+    // The launcher prints real paths, and on macOS the temporary folder is behind a link.
+    checkout = folder.toRealPath().resolve("Träger büro/troupe");
     stamp = checkout.resolve("modules/cli/target/built");
     machine = new BareMachine(folder);
     for (String script : List.of("troupe", "jdk", "class-data")) {
-      // Only the stub may be found, whatever is installed on this machine.
-      String text = Files.readString(ProjectCopy.HOME.resolve("scripts").resolve(script));
-      program(
-          checkout.resolve("scripts").resolve(script),
-          text.replace("/usr/lib/jvm/*", "").replace("/opt/*jdk*", ""));
+      program(checkout.resolve("scripts").resolve(script), machine.script(script));
     }
     String options = "conf/jvm.options";
     program(checkout.resolve(options), Files.readString(ProjectCopy.HOME.resolve(options)));
