@@ -1,8 +1,11 @@
 package com.example.shop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +33,17 @@ class ThreeJvmsTest {
 
   private final HttpClient client = HttpClient.newHttpClient();
   private int port;
+
+  @BeforeEach
+  void skipWithoutTheNodesAddresses() throws IOException {
+    for (String host : LocalCluster.HOSTS) {
+      try {
+        new ServerSocket(0, 1, InetAddress.getByName(host)).close();
+      } catch (BindException missing) {
+        abort("This system lacks %1$s. On macOS: sudo ifconfig lo0 alias %1$s".formatted(host));
+      }
+    }
+  }
 
   @Test
   void shopKeepsServingWhenANodeIsKilled(@TempDir Path data) throws Exception {

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class LoopbackTest {
 
+  @NeedsLoopbackNetwork
   @Test
   void networkThatAnotherRunHoldsIsNotTakenAndOneThatWasFreedIs() {
     String first;

@@ -3,6 +3,7 @@ package dev.troupe.harness.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.harness.cluster.NeedsLoopbackNetwork;
 import dev.troupe.harness.proxy.Wires.Wire;
 import dev.troupe.harness.world.WorldException;
 import dev.troupe.simulation.fault.LinkRule;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+@NeedsLoopbackNetwork // The proxy recognizes a node by its address.
 @Timeout(60)
 class FaultProxyTest {
 
