@@ -13,6 +13,8 @@
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <troupe.version>0.6.0</troupe.version>
+    <!-- If Maven runs on a JDK before 21, this name means the java of the toolchain. -->
+    <shop.java>java</shop.java>
   </properties>
 
   <dependencies>
@@ -112,7 +114,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.4</version>
         <configuration>
-          <executable>java</executable>
+          <executable>${shop.java}</executable>
           <arguments>
             <argument>-classpath</argument>
             <classpath/>
@@ -124,6 +126,16 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Maven's own JDK compiles the shop, and no toolchain is selected. The PATH may have an older java. -->
+      <id>without-toolchain</id>
+      <activation>
+        <jdk>[21,)</jdk>
+      </activation>
+      <properties>
+        <shop.java>${java.home}/bin/java</shop.java>
+      </properties>
+    </profile>
     <profile>
       <!-- -Dtroupe.repository=URL takes Troupe from that Maven repository, if it is not installed. -->
       <id>troupe-repository</id>
