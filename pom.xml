@@ -92,8 +92,8 @@
     <lincheck.version>3.7</lincheck.version>
     <asm.version>9.10.1</asm.version>
     <byte-buddy.version>1.18.14</byte-buddy.version>
-    <jackson.version>2.21.6</jackson.version>
-    <jackson-3.version>3.1.8</jackson-3.version>
+    <jackson.version>2.21.10</jackson.version>
+    <jackson-3.version>3.1.10</jackson-3.version>
     <spring.version>7.0.11</spring.version>
     <pcollections.version>4.0.2</pcollections.version>
     <pekko.projection.version>1.0.0</pekko.projection.version>
@@ -102,7 +102,7 @@
     <postgresql.version>42.7.13</postgresql.version>
     <mariadb.version>3.5.6</mariadb.version>
     <edn.version>0.7.1</edn.version>
-    <config.version>1.4.9</config.version>
+    <config.version>1.4.10</config.version>
     <logback.version>1.5.38</logback.version>
     <micrometer.version>1.15.5</micrometer.version>
     <opentelemetry.version>1.66.0</opentelemetry.version>
@@ -113,7 +113,7 @@
     <java-diff-utils.version>4.16</java-diff-utils.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <kubernetes-model.version>7.5.2</kubernetes-model.version>
-    <jackson-yaml.version>2.23.0</jackson-yaml.version>
+    <jackson-yaml.version>2.23.1</jackson-yaml.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.0</jspecify.version>
     <error-prone.version>2.50.0</error-prone.version>
@@ -191,11 +191,13 @@
         <artifactId>apiguardian-api</artifactId>
         <version>${apiguardian.version}</version>
       </dependency>
-      <!-- The versions that Pekko itself brings. -->
+      <!-- The latest patch of the minor version that Pekko brings. -->
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-databind</artifactId>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.apache.pekko</groupId>
