@@ -31,6 +31,9 @@ sealed interface Action {
   /** Logs a setback that no receiver has logged. */
   record Log(Progress saga, Setback setback) implements Action {}
 
+  /** Warns that a repeated wait has counted a signal without an id, after an equal one. */
+  record LogEqualSignal(Progress saga, String step) implements Action {}
+
   /** Follows {@link Input.Drain}, when no attempt is open any more. */
   record Drained() implements Action {}
 }

@@ -1,5 +1,8 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.core.actor.PerSystem;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -11,12 +14,19 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * nothing.
  */
 final class ActionRunner {
+  /**
+   * Equal signals may be intended and frequent, so a node warns once for each wait of a definition.
+   */
+  private static final PerSystem<Set<String>> WAITS_WITH_EQUAL_SIGNALS =
+      new PerSystem<>(it -> new ConcurrentSkipListSet<>());
+
   private final SagaShard.Spec spec;
   private final Consumer<Input> shard;
   private final TimerScheduler<SagaShard.Message> timers;
   private final Delivery delivery;
   private final SagaTrace trace;
   private final Waiters waiters;
+  private final Set<String> waitsWithEqualSignals;
   private Runnable drained = () -> {};
   private int deadLetters = -1;
 
@@ -31,6 +41,7 @@ final class ActionRunner {
     this.timers = timers;
     this.trace = new SagaTrace(spec.node().trace());
     this.waiters = waiters;
+    this.waitsWithEqualSignals = WAITS_WITH_EQUAL_SIGNALS.in(context.getSystem());
     var external = new ExternalDelivery(spec, replyAddress(context));
     this.delivery =
         spec.host().<Delivery>map(it -> new HostedDelivery(it, external, shard)).orElse(external);
@@ -71,6 +82,7 @@ final class ActionRunner {
       case Action.Reply<?> it -> it.send();
       case Action.Enqueue it -> shard.accept(it.input());
       case Action.Log it -> log(it.saga(), it.setback());
+      case Action.LogEqualSignal it -> logEqualSignal(it.saga(), it.step());
       case Action.Drained it -> drained.run();
     }
   }
@@ -102,6 +114,12 @@ final class ActionRunner {
       spec.host()
           .ifPresent(
               it -> it.failures().attemptFailed(saga.id(), new TimeoutException(setback.reason())));
+    }
+  }
+
+  private void logEqualSignal(Progress saga, String wait) {
+    if (waitsWithEqualSignals.add(saga.definition() + " " + wait)) {
+      trace.equalSignal(saga, wait.substring(LocalStep.SIGNAL.length()));
     }
   }
 

@@ -27,6 +27,7 @@ final class HeldSignals {
 
   private final SagaState state;
   private final Map<RequestKey, List<Held>> bySaga = new LinkedHashMap<>();
+  private final EqualSignals equal = new EqualSignals();
 
   HeldSignals(SagaState state) {
     this.state = state;
@@ -63,11 +64,25 @@ final class HeldSignals {
           && remaining.size() < MAX_PER_SAGA) {
         remaining.add(it);
       } else {
+        if (decision.reply().verdict() == Verdict.ACCEPTED) {
+          reportIfEqual(it.signal(), !decision.events().isEmpty(), out);
+        }
         out.answer(it.caller(), decision);
       }
     }
     if (!remaining.isEmpty()) {
       bySaga.put(saga, List.copyOf(remaining));
+    }
+  }
+
+  /**
+   * @param counts false for a resend, and for a signal that was stored with its saga's start
+   */
+  private void reportIfEqual(Intervention.Signal signal, boolean counts, Output out) {
+    Progress saga = state.table().find(signal.id()).orElseThrow();
+    boolean isEqual = equal.add(saga, signal);
+    if (isEqual && counts) {
+      out.perform(new Action.LogEqualSignal(saga, signal.step()));
     }
   }
 

@@ -21,6 +21,7 @@ public sealed interface Intervention extends Saga.Input {
    * Completes a step that waits for a signal, also before the saga has reached it.
    *
    * @param fingerprint of the value's id, or else a number that is new for each call
+   * @param withoutId whether the caller gave no id; false from versions up to 0.6.0
    * @param holdMillis how long the shard may hold it for the next round; 0 from version 0.5
    */
   record Signal(
@@ -28,6 +29,7 @@ public sealed interface Intervention extends Saga.Input {
       String step,
       Facts value,
       long fingerprint,
+      boolean withoutId,
       long holdMillis,
       ActorRef<Reply> replyTo)
       implements Intervention {
@@ -40,7 +42,8 @@ public sealed interface Intervention extends Saga.Input {
     }
 
     public Signal heldFor(Duration time) {
-      return new Signal(id, step, value, fingerprint, Math.max(0, time.toMillis()), replyTo);
+      return new Signal(
+          id, step, value, fingerprint, withoutId, Math.max(0, time.toMillis()), replyTo);
     }
   }
 

@@ -134,6 +134,14 @@ public final class Rounds {
     return KEPT_RESULT + round + ":" + declared;
   }
 
+  /** Returns the result that a step has kept from the previous round. */
+  static Optional<Facts> previousResult(Progress saga, String declared) {
+    return saga.steps().stream()
+        .filter(it -> it.name().startsWith(KEPT_RESULT) && it.name().endsWith(":" + declared))
+        .map(StepProgress::results)
+        .findAny();
+  }
+
   /** Returns whether the step has succeeded, and was dropped with its round. */
   static boolean hasPassed(Progress saga, String step) {
     List<String> names = saga.stepNames();

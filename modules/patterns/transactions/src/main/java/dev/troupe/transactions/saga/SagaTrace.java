@@ -60,6 +60,11 @@ record SagaTrace(Trace trace) {
     trace.emit("saga-waiting", "saga", id, "definition", saga.definition(), "reason", reason);
   }
 
+  void equalSignal(Progress saga, String signal) {
+    String id = saga.id().toString();
+    trace.emit("saga-equal-signal", "saga", id, "definition", saga.definition(), "signal", signal);
+  }
+
   private void saga(String what, Event event, String name, Object detail) {
     trace.emit(what, "saga", event.saga().toString(), name, detail);
   }

@@ -56,7 +56,7 @@ record Signals(SagaState state, Instant now) {
   }
 
   /** A value that an earlier release has stored does not mark its version. */
-  private static Optional<String> jsonOf(Facts value) {
+  static Optional<String> jsonOf(Facts value) {
     return value.find(LocalStep.JSON).map(String::stripTrailing);
   }
 

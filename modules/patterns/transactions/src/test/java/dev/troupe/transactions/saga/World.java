@@ -242,6 +242,7 @@ final class World {
       }
       case Action.Enqueue it -> add(new Queued(it.input()));
       case Action.Log it -> {}
+      case Action.LogEqualSignal it -> {}
       case Action.Drained it -> {} // A drain can also time out, so the shard moves at any time.
     }
   }
