@@ -6,10 +6,12 @@ import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.core.retention.PersistentActor;
+import dev.troupe.core.retention.Plugins;
 import dev.troupe.core.settings.SettingsException;
+import dev.troupe.replication.antientropy.AntiEntropySettings;
 import dev.troupe.replication.hints.HintedStore;
 import dev.troupe.replication.hints.HintsSettings;
+import dev.troupe.replication.partition.Sharing;
 import dev.troupe.replication.store.Level;
 import dev.troupe.replication.store.Ring;
 import dev.troupe.replication.store.Store;
@@ -66,9 +68,17 @@ public final class Replication implements Extension {
     }
     var settings = StoreSettings.from(config);
     boolean health = !config.getStringList("troupe.heartbeat.nodes").isEmpty();
-    var behavior = HintedStore.create(troupe.node(), settings, HintsSettings.from(config), health);
+    var behavior =
+        HintedStore.create(
+            troupe.node(),
+            settings,
+            HintsSettings.from(config),
+            AntiEntropySettings.from(config),
+            Sharing.fixed(settings.ring().directory()),
+            health,
+            Plugins.EMBEDDED);
     this.system = system;
-    this.store = troupe.spawnEssential(behavior, PersistentActor.NODE_LOCAL + "store");
+    this.store = troupe.spawnEssential(behavior, "node-local-store");
     this.ring = settings.ring();
     this.updates = new StoreCalls(system, settings);
     this.calls = new StoreCalls(system, settings);

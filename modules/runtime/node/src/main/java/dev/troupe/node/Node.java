@@ -87,10 +87,11 @@ public final class Node {
     RequestTimeout.check(config);
     TlsStores.check(config);
     var contacts = Addresses.contacts(settings, config);
+    var storeJournal = new StoreJournal(settings.data(), config);
     settings.data().check(config);
     Addresses.check(settings, config);
     var context = new CompletableFuture<NodeContext>();
-    system = createSystem(guardian(starters, context), instrumentation);
+    system = createSystem(guardian(starters, context), storeJournal, instrumentation);
     Formation.start(system, contacts, context.join());
     Watchdog.start(system, context.join(), false);
     LinkWatch.start(system, contacts, context.join());
@@ -141,7 +142,8 @@ public final class Node {
     return hints.compareTo(usual) > 0 ? hints : usual;
   }
 
-  private ActorSystem<Void> createSystem(Behavior<Void> guardian, Instrumentation instrumentation) {
+  private ActorSystem<Void> createSystem(
+      Behavior<Void> guardian, StoreJournal storeJournal, Instrumentation instrumentation) {
     var trace = open("troupe.node.trace", settings.trace());
     var messages = open("troupe.node.messages", settings.messages());
     // Cluster roles publish the node's id and roles to the other members.
@@ -171,6 +173,7 @@ public final class Node {
       var setup =
           base.and(new JournalFailureSetup(cause -> listener.ended("journal", cause)))
               .and(new NodeSetup(it -> instrumentation.over(LiveNode.of(settings.id(), it, trace))))
+              .and(storeJournal)
               .and(settings.data().storage(metrics, instrumentation));
       return ActorSystem.create(guardian, "troupe", setup);
     } catch (RemoteTransportException e) {

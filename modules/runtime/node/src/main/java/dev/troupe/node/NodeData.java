@@ -95,7 +95,7 @@ record NodeData(Path folder) {
   void check(Config config) {
     writable();
     try {
-      var owner = owner();
+      var owner = read(OWNER);
       String id = config.getString("troupe.node-name");
       if (owner.isPresent() && !owner.get().equals(id)) {
         throw SettingsException.of(
@@ -121,7 +121,7 @@ record NodeData(Path folder) {
           .close();
       SnapshotFolder.open(FileStorage.open(snapshots()), LOG::warn).close();
       if (owner.isEmpty()) {
-        own(id);
+        write(OWNER, id);
       }
     } catch (IllegalArgumentException e) {
       throw new SettingsException(e.getMessage());
@@ -130,22 +130,36 @@ record NodeData(Path folder) {
     }
   }
 
-  /** Returns the owning node's id; empty if the folder is new or predates the owner file. */
-  private Optional<String> owner() throws IOException {
-    Path file = folder.resolve(OWNER);
-    return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
+  /** Returns whether a node has started on this folder before. */
+  boolean wasUsed() {
+    return Files.exists(journal());
   }
 
-  private void own(String id) throws IOException {
-    var storage = FileStorage.open(folder);
-    String temporary = OWNER + ".tmp";
-    Files.deleteIfExists(folder.resolve(temporary));
-    try (var file = storage.openForAppend(temporary)) {
-      file.append(ByteBuffer.wrap((id + "\n").getBytes(StandardCharsets.UTF_8)));
-      file.force();
+  /** Returns the line in a file of the folder; empty if the folder is new or predates that file. */
+  Optional<String> read(String name) {
+    Path file = folder.resolve(name);
+    try {
+      return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
+    } catch (IOException e) {
+      throw unusable(e);
     }
-    storage.rename(temporary, OWNER);
-    storage.forceFolder();
+  }
+
+  /** Replaces a file of the folder with this line, atomically and durably. */
+  void write(String name, String line) {
+    String temporary = name + ".tmp";
+    try {
+      var storage = FileStorage.open(folder);
+      Files.deleteIfExists(folder.resolve(temporary));
+      try (var file = storage.openForAppend(temporary)) {
+        file.append(ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.UTF_8)));
+        file.force();
+      }
+      storage.rename(temporary, name);
+      storage.forceFolder();
+    } catch (IOException e) {
+      throw unusable(e);
+    }
   }
 
   private SettingsException unusable(IOException e) {

@@ -3,6 +3,7 @@ package dev.troupe.node;
 import com.typesafe.config.Config;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.core.retention.Plugins;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.management.endpoints.CoordinationEndpoints;
@@ -15,6 +16,8 @@ import dev.troupe.replication.partition.Plan;
 import dev.troupe.replication.partition.Sharing;
 import dev.troupe.replication.store.Store;
 import dev.troupe.replication.store.StoreSettings;
+import java.util.Optional;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
@@ -54,16 +57,17 @@ public record StoreRole(Start start, Plan plan) implements Roles.Role {
       HintsSettings hints,
       AntiEntropySettings antiEntropy,
       Sharing sharing,
-      boolean health) {
+      boolean health,
+      Plugins plugins) {
 
     /** Returns these parts with another node context. */
     public Parts on(NodeContext other) {
-      return new Parts(other, settings, hints, antiEntropy, sharing, health);
+      return new Parts(other, settings, hints, antiEntropy, sharing, health, plugins);
     }
 
     /** Creates the real store. */
     public Behavior<Store.Command> store() {
-      return HintedStore.create(node, settings, hints, antiEntropy, sharing, health);
+      return HintedStore.create(node, settings, hints, antiEntropy, sharing, health, plugins);
     }
   }
 
@@ -90,14 +94,21 @@ public record StoreRole(Start start, Plan plan) implements Roles.Role {
           isAgreed
               ? Sharing.agreed(new AgreedRing(spawner.system()), plan)
               : Sharing.fixed(store.ring().directory());
-      var parts = new Parts(node, store, hints, antiEntropy, sharing, beats);
-      if (isAgreed) { // The extension supports only a fixed ring.
-        spawner.spawn(start.create(parts), "store");
-        spawner.spawn(VoteHandover.create(node), "vote-handover");
-      } else if (equals(STANDARD)) {
+      Function<Plugins, Behavior<Store.Command>> on =
+          plugins ->
+              start.create(new Parts(node, store, hints, antiEntropy, sharing, beats, plugins));
+      Optional<Behavior<Store.Command>> elsewhere =
+          StoreJournal.unlessEmbedded(spawner.system(), on);
+      if (!isAgreed && equals(STANDARD) && elsewhere.isEmpty()) {
         spawner.start(Replication::get);
+        return;
+      }
+      var behavior = elsewhere.orElseGet(() -> on.apply(Plugins.EMBEDDED));
+      if (isAgreed) { // The extension supports only a fixed ring.
+        spawner.spawn(behavior, "store");
+        spawner.spawn(VoteHandover.create(node), "vote-handover");
       } else {
-        spawner.replacing("node-local-store", start.create(parts)).start(Replication::get);
+        spawner.replacing("node-local-store", behavior).start(Replication::get);
       }
     };
   }

@@ -6,6 +6,7 @@ import dev.troupe.node.StoreRole.Parts;
 import dev.troupe.replication.antientropy.AntiEntropy;
 import dev.troupe.replication.antientropy.AntiEntropySettings;
 import dev.troupe.replication.partition.Directory;
+import dev.troupe.replication.partition.Sharing;
 import dev.troupe.replication.store.HealthFeed;
 import dev.troupe.replication.store.Hinting;
 import dev.troupe.replication.store.Store;
@@ -38,7 +39,9 @@ public final class StoreWithoutHints {
                     back -> self.tell(new Store.Back(back))),
                 "health");
           }
-          return StoreKeeper.create(parts.node(), parts.settings(), Hinting.none());
+          var ring = Sharing.fixed(parts.settings().ring().directory());
+          return StoreKeeper.create(
+              parts.node(), parts.settings(), Hinting.none(), ring, parts.plugins());
         });
   }
 

@@ -22,12 +22,6 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public abstract class PersistentActor<C, E, S> extends EventSourcedBehavior<C, E, S> {
 
-  /**
-   * The prefix of the name of an essential actor whose data belongs to its node. Its descendants
-   * use the embedded journal, whatever the default journal is.
-   */
-  public static final String NODE_LOCAL = "node-local-";
-
   /** The snapshot interval of an actor that takes no snapshots. */
   protected static final long NO_SNAPSHOTS = Long.MAX_VALUE;
 
@@ -36,13 +30,20 @@ public abstract class PersistentActor<C, E, S> extends EventSourcedBehavior<C, E
 
   private final ActorContext<?> context;
   private final long snapshotEvery;
+  private final Plugins plugins;
   private Retention retention;
 
   /**
    * @param snapshotEvery the number of events between two snapshots of a small state
    */
   protected PersistentActor(PersistenceId id, ActorContext<?> context, long snapshotEvery) {
+    this(id, context, snapshotEvery, Plugins.DEFAULT);
+  }
+
+  protected PersistentActor(
+      PersistenceId id, ActorContext<?> context, long snapshotEvery, Plugins plugins) {
     super(id);
+    this.plugins = plugins;
     this.context = context;
     this.snapshotEvery = snapshotEvery;
   }
@@ -117,26 +118,23 @@ public abstract class PersistentActor<C, E, S> extends EventSourcedBehavior<C, E
     };
   }
 
-  /** Uses the embedded journal if the application has configured none, or for node-local data. */
   @Override
   public String journalPluginId() {
-    return usesEmbeddedJournal() ? "troupe.journal" : "";
+    return plugins().journal();
   }
 
   @Override
   public String snapshotPluginId() {
-    return usesEmbeddedJournal() ? "troupe.snapshot-store" : "";
+    return plugins().snapshots();
   }
 
-  private boolean usesEmbeddedJournal() {
+  /** The embedded plugins are the default if the application has configured none. */
+  private Plugins plugins() {
     var config = context.getSystem().settings().config();
-    return context
-            .getSelf()
-            .path()
-            .toStringWithoutAddress()
-            .startsWith("/system/troupe-" + NODE_LOCAL)
-        || config.getString("pekko.persistence.journal.plugin").isEmpty()
+    boolean hasNoDefault =
+        config.getString("pekko.persistence.journal.plugin").isEmpty()
             && config.hasPath("troupe.journal.class");
+    return plugins.equals(Plugins.DEFAULT) && hasNoDefault ? Plugins.EMBEDDED : plugins;
   }
 
   @Override

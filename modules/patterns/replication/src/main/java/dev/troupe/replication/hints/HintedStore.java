@@ -3,6 +3,7 @@ package dev.troupe.replication.hints;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.core.retention.Plugins;
 import dev.troupe.replication.antientropy.AntiEntropyKeeper;
 import dev.troupe.replication.antientropy.AntiEntropySettings;
 import dev.troupe.replication.antientropy.MarkedRepair;
@@ -19,10 +20,11 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apiguardian.api.API;
 
 /**
  * Starts a node's store, hinted handoff and anti-entropy, and connects them to each other and to
- * the failure detector.
+ * the failure detector. They use the default journal, which should be one on the node's own disk.
  */
 public final class HintedStore {
 
@@ -86,16 +88,29 @@ public final class HintedStore {
       AntiEntropySettings antiEntropy,
       Sharing sharing,
       boolean health) {
+    return create(node, store, hints, antiEntropy, sharing, health, Plugins.DEFAULT);
+  }
+
+  /** Creates a store that keeps its replicas and hints in these plugins. */
+  @API(status = API.Status.INTERNAL)
+  public static Behavior<Store.Command> create(
+      NodeContext node,
+      StoreSettings store,
+      HintsSettings hints,
+      AntiEntropySettings antiEntropy,
+      Sharing sharing,
+      boolean health,
+      Plugins plugins) {
     var directory = sharing.directory();
     return Behaviors.setup(
         context -> {
           var repair = AntiEntropyKeeper.create(node, directory, antiEntropy, store.timeout());
           ActorRef<MarkedRepair> repairs = context.spawn(repair, "anti-entropy").unsafeUpcast();
-          var shared = new HintsContext(node, hints, store.ring(), repairs::tell);
+          var shared = new HintsContext(node, hints, store.ring(), repairs::tell, plugins);
           var handoff = context.spawn(HintsKeeper.create(shared, directory), "hints");
           var keeper =
               context.spawn(
-                  StoreKeeper.create(node, store, new HintsOf(handoff), sharing), "store");
+                  StoreKeeper.create(node, store, new HintsOf(handoff), sharing, plugins), "store");
           if (health) {
             var feed =
                 HealthFeed.create(

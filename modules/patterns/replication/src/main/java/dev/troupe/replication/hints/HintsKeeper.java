@@ -4,6 +4,7 @@ import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
+import dev.troupe.core.retention.Plugins;
 import dev.troupe.replication.hints.Hints.Command;
 import dev.troupe.replication.hints.Hints.Figures;
 import dev.troupe.replication.hints.Hints.HandedOver;
@@ -71,7 +72,8 @@ public final class HintsKeeper {
    */
   public static Behavior<Command> create(
       NodeContext node, HintsSettings settings, Ring ring, Directory directory) {
-    return create(new HintsContext(node, settings, ring, request -> {}), directory);
+    return create(
+        new HintsContext(node, settings, ring, request -> {}, Plugins.DEFAULT), directory);
   }
 
   static Behavior<Command> create(HintsContext shared, Directory directory) {

@@ -1,6 +1,7 @@
 package dev.troupe.replication.hints;
 
 import dev.troupe.core.retention.PersistentActor;
+import dev.troupe.core.retention.Plugins;
 import dev.troupe.replication.hints.Hints.HintsKept;
 import dev.troupe.replication.hints.Hints.PageEvent;
 import java.time.Duration;
@@ -51,8 +52,9 @@ final class PageActor extends PersistentActor<PageActor.Command, PageEvent, Page
       String id,
       int slot,
       ActorRef<Target.Command> owner,
-      boolean isRead) {
-    super(PersistenceId.of("hint-page", id + "/" + slot), context, NO_SNAPSHOTS);
+      boolean isRead,
+      Plugins plugins) {
+    super(PersistenceId.of("hint-page", id + "/" + slot), context, NO_SNAPSHOTS, plugins);
     this.slot = slot;
     this.context = context;
     this.owner = owner;

@@ -82,7 +82,11 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
       NodeId target,
       ActorContext<Command> context,
       TimerScheduler<Command> timers) {
-    super(PersistenceId.of("hints", shared.node().id() + "/" + target), context, SNAPSHOT_EVERY);
+    super(
+        PersistenceId.of("hints", shared.node().id() + "/" + target),
+        context,
+        SNAPSHOT_EVERY,
+        shared.plugins());
     timers.startSingleTimer(new Target.Tick(), TICK);
     this.shared = shared;
     this.node = shared.node();
@@ -310,7 +314,9 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
   private ActorRef<PageActor.Command> spawnPage(int slot, boolean isRead) {
     var self = context.getSelf();
     Behavior<PageActor.Command> page =
-        Behaviors.setup(it -> new PageActor(it, node.id() + "/" + target, slot, self, isRead));
+        Behaviors.setup(
+            it ->
+                new PageActor(it, node.id() + "/" + target, slot, self, isRead, shared.plugins()));
     return Actors.spawnWatched(context, page, "page-" + ++children);
   }
 

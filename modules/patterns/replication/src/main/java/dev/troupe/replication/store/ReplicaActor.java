@@ -82,7 +82,8 @@ final class ReplicaActor extends PersistentActor<Command, Event, ReplicaState> {
     super(
         PersistenceId.of("store", local.node().id() + "/" + local.partition()),
         context,
-        local.settings().snapshotEvery());
+        local.settings().snapshotEvery(),
+        local.plugins());
     this.local = local;
     this.node = local.node();
     this.partition = local.partition();

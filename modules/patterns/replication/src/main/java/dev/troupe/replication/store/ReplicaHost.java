@@ -3,6 +3,7 @@ package dev.troupe.replication.store;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.core.retention.Plugins;
 import dev.troupe.replication.partition.Directory;
 import dev.troupe.replication.partition.Homes;
 import dev.troupe.replication.store.Replica.Command;
@@ -38,6 +39,7 @@ final class ReplicaHost {
 
   private final NodeContext node;
   private final StoreSettings settings;
+  private final Plugins plugins;
   private final Directory directory;
   private final Optional<Ring> began;
   private final Consumer<CopiesFrom> copying;
@@ -57,12 +59,14 @@ final class ReplicaHost {
   ReplicaHost(
       NodeContext node,
       StoreSettings settings,
+      Plugins plugins,
       Directory directory,
       Optional<Ring> began,
       Consumer<CopiesFrom> copying,
       ActorContext<Object> context) {
     this.node = node;
     this.settings = settings;
+    this.plugins = plugins;
     this.directory = directory;
     this.began = began;
     this.copying = copying;
@@ -108,7 +112,7 @@ final class ReplicaHost {
             .map(this::others)
             .orElse(now);
     now.removeAll(directory.gone());
-    var local = new ReplicaContext(node, settings, directory, partition);
+    var local = new ReplicaContext(node, settings, directory, partition, plugins);
     Behavior<Command> replica =
         Behaviors.setup(it -> new ReplicaActor(local, then, began.map(ring -> now), copying, it));
     partitions.put(partition, Actors.spawnWatched(context, replica, "partition-" + partition));

@@ -3,6 +3,7 @@ package dev.troupe.replication.store;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.retention.PersistentActor;
+import dev.troupe.core.retention.Plugins;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.replication.partition.Homes;
 import java.util.Optional;
@@ -61,13 +62,18 @@ final class RingKeeper
       NodeId self,
       Ring ring,
       boolean isFixed,
+      Plugins plugins,
       Consumer<Known> fits) {
-    super(PersistenceId.of("store", self.name()), context, NO_SNAPSHOTS);
+    super(idOf(self), context, NO_SNAPSHOTS, plugins);
     this.self = self;
     this.ring = ring;
     this.isFixed = isFixed;
     this.fits = fits;
     context.getSelf().tell(new Check());
+  }
+
+  static PersistenceId idOf(NodeId node) {
+    return PersistenceId.of("store", node.name());
   }
 
   @Override

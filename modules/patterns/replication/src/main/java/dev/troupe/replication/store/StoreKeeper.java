@@ -4,6 +4,7 @@ import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
+import dev.troupe.core.retention.Plugins;
 import dev.troupe.replication.partition.Directory;
 import dev.troupe.replication.partition.Partitioning;
 import dev.troupe.replication.partition.PartitioningActor;
@@ -46,6 +47,7 @@ import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apiguardian.api.API;
 
 /** The store on one node: its coordinator, and the parent of its replicas. */
 public final class StoreKeeper {
@@ -59,6 +61,7 @@ public final class StoreKeeper {
   private final StoreSettings settings;
   private final Hinting hinting;
   private final Sharing sharing;
+  private final Plugins plugins;
   private final Directory directory;
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
@@ -100,9 +103,16 @@ public final class StoreKeeper {
    */
   public static Behavior<Command> create(
       NodeContext node, StoreSettings settings, Hinting hinting, Sharing sharing) {
+    return create(node, settings, hinting, sharing, Plugins.DEFAULT);
+  }
+
+  /** Creates a store that keeps its replicas in these plugins. */
+  @API(status = API.Status.INTERNAL)
+  public static Behavior<Command> create(
+      NodeContext node, StoreSettings settings, Hinting hinting, Sharing sharing, Plugins plugins) {
     return Actors.withTimers(
         (context, timers) -> {
-          var keeper = new StoreKeeper(node, settings, hinting, sharing, context, timers);
+          var keeper = new StoreKeeper(node, settings, hinting, sharing, plugins, context, timers);
           keeper.start();
           return Behaviors.receive(Command.class)
               .onAnyMessage(keeper::receive)
@@ -116,12 +126,14 @@ public final class StoreKeeper {
       StoreSettings settings,
       Hinting hinting,
       Sharing sharing,
+      Plugins plugins,
       ActorContext<Command> context,
       TimerScheduler<Command> timers) {
     this.node = node;
     this.settings = settings;
     this.hinting = hinting;
     this.sharing = sharing;
+    this.plugins = plugins;
     this.directory = sharing.directory();
     this.context = context;
     this.timers = timers;
@@ -136,7 +148,8 @@ public final class StoreKeeper {
       boolean isFixed = sharing.agreement().isEmpty();
       Consumer<RingKeeper.Known> fits = known -> self.tell(new Fits(known));
       Behavior<RingKeeper.Command> check =
-          Behaviors.setup(it -> new RingKeeper(it, node.id(), settings.ring(), isFixed, fits));
+          Behaviors.setup(
+              it -> new RingKeeper(it, node.id(), settings.ring(), isFixed, plugins, fits));
       ring = Actors.spawnWatched(context, check, "ring");
       var itself = new TreeSet<>(List.of(node.id()));
       directory.partitionsOf(node.id()).forEach(it -> copying.put(it, itself));
@@ -204,7 +217,8 @@ public final class StoreKeeper {
     var began = sharing.agreement().map(any -> known.settled().orElseThrow());
     Behavior<Object> host =
         Behaviors.setup(
-            it -> new ReplicaHost(node, settings, directory, began, self::tell, it).start());
+            it ->
+                new ReplicaHost(node, settings, plugins, directory, began, self::tell, it).start());
     var replicas = Actors.spawnWatched(context, host, "replicas");
     if (began.isPresent()) {
       Partitioning.Home adopt =

@@ -8,6 +8,7 @@ import dev.troupe.core.Bytes;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.TestNode;
+import dev.troupe.core.retention.Plugins;
 import dev.troupe.replication.store.Content;
 import dev.troupe.replication.store.Replica;
 import dev.troupe.replication.store.Ring;
@@ -54,7 +55,8 @@ class TargetActorTest {
     new TestNode("n2", nodes, 1).discovery().announce(Replica.KEY, replica.ref());
     var n1 = new TestNode("n1", nodes, 1, clock::get);
     var ring = new Ring(List.of(n1.id(), N2), 8, 2);
-    var context = new HintsContext(n1, HintsSettings.from(CONFIG), ring, repair -> {});
+    var context =
+        new HintsContext(n1, HintsSettings.from(CONFIG), ring, repair -> {}, Plugins.DEFAULT);
     hints =
         EventSourcedBehaviorTestKit.create(
             kit.system(),

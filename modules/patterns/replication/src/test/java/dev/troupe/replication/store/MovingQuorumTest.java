@@ -3,6 +3,7 @@ package dev.troupe.replication.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.node.NodeId;
+import dev.troupe.core.retention.Plugins;
 import dev.troupe.replication.hints.Cluster;
 import dev.troupe.replication.partition.Directory;
 import dev.troupe.replication.partition.Homes;
@@ -111,6 +112,7 @@ class MovingQuorumTest {
                         new ReplicaHost(
                                 node,
                                 settings,
+                                Plugins.DEFAULT,
                                 directory,
                                 Optional.of(settings.ring()),
                                 from -> {},

@@ -7,6 +7,7 @@ import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.TestNode;
+import dev.troupe.core.retention.Plugins;
 import dev.troupe.replication.partition.Directory;
 import dev.troupe.replication.partition.Homes;
 import dev.troupe.replication.store.Replica.Command;
@@ -238,7 +239,7 @@ class ReplicaActorTest {
             Behaviors.<Command>setup(
                 actor ->
                     new ReplicaActor(
-                        new ReplicaContext(node, Settings.store(""), directory, 7),
+                        new ReplicaContext(node, Settings.store(""), directory, 7, Plugins.DEFAULT),
                         List.of(n2),
                         Optional.of(List.of(n2)),
                         from.ref()::tell,
@@ -273,7 +274,7 @@ class ReplicaActorTest {
     return Behaviors.<Command>setup(
         actor ->
             new ReplicaActor(
-                new ReplicaContext(node, settings, settings.ring().directory(), 7),
+                new ReplicaContext(node, settings, settings.ring().directory(), 7, Plugins.DEFAULT),
                 others,
                 Optional.empty(),
                 from -> {},

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.core.retention.Plugins;
 import dev.troupe.core.settings.SettingsException;
 import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -47,6 +48,7 @@ class RingKeeperTest {
                                   new NodeId("n1"),
                                   ring,
                                   true,
+                                  Plugins.DEFAULT,
                                   known -> told.getRef().tell("fits")));
                   context.watch(context.spawn(keeper, "ring"));
                   return Behaviors.receive(Object.class)
