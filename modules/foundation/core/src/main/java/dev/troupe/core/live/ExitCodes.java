@@ -3,12 +3,14 @@ package dev.troupe.core.live;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigUtil;
+import dev.troupe.core.settings.ApplicationConf;
 import dev.troupe.core.settings.ProductionSettings;
 import dev.troupe.core.settings.SettingsException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -81,6 +83,10 @@ public final class ExitCodes implements Extension {
           () -> Thread.ofPlatform().name("troupe-exit").daemon(false).start(() -> exit(shutdown));
       Adapter.toClassic(system).registerOnTermination(exit);
       ExitDeadline.start(system, this::failureCode);
+    }
+    if (system.settings().setup().get(BootstrapSetup.class).stream()
+        .allMatch(it -> it.config().isEmpty())) {
+      ApplicationConf.check(system.dynamicAccess().classLoader()); // Pekko has loaded the settings.
     }
     ProductionSettings.check(system.settings().config());
   }

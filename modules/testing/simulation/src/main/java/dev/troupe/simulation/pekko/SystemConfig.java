@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.core.settings.ApplicationConf;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -80,6 +81,7 @@ public final class SystemConfig {
   public static synchronized Config of(Config users, List<String> hosts) {
     if (!users.equals(newestUsers)) { // a sweep repeats the same settings for every seed
       if (classPath == null || !REUSE) {
+        ApplicationConf.check(Thread.currentThread().getContextClassLoader());
         classPath =
             ConfigFactory.load(); // parses again, because each node's start clears its cache
       }
