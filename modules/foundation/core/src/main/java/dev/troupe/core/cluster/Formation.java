@@ -2,6 +2,7 @@ package dev.troupe.core.cluster;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.live.Exit;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.node.formation.Greeting;

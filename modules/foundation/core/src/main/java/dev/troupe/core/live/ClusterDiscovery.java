@@ -62,13 +62,21 @@ public final class ClusterDiscovery implements Discovery {
           var receptionist = system.receptionist();
           var registration = Receptionist.register(key, actor);
           context.watch(actor);
-          receptionist.tell(registration);
+          Optional<NameGuard> guard = NameGuard.of(system, self);
+          Runnable register =
+              () -> {
+                if (!hasEnded(actor) && guard.map(NameGuard::mayServe).orElse(true)) {
+                  receptionist.tell(registration);
+                }
+              };
+          guard.ifPresentOrElse(it -> it.afterHold(register), register);
           receptionist.tell(Receptionist.subscribe(key, context.getSelf()));
           return Behaviors.receive(Receptionist.Listing.class)
               .onAnyMessage(
                   listing -> {
-                    if (!listing.getAllServiceInstances(key).contains(actor) && !hasEnded(actor)) {
-                      receptionist.tell(registration);
+                    guard.ifPresent(it -> it.check(listing.getServiceInstances(key)));
+                    if (!listing.getAllServiceInstances(key).contains(actor)) {
+                      register.run();
                     }
                     return Behaviors.same();
                   })
@@ -91,8 +99,7 @@ public final class ClusterDiscovery implements Discovery {
   @Override
   public <M> Peers<M> peers(ProtocolKey<M> protocol) {
     Map<NodeId, Watcher<M>> known = new ConcurrentHashMap<>(); // read for every message sent
-    return node ->
-        known.computeIfAbsent(node, peer -> watchers.of(serviceKey(protocol, peer))).newest;
+    return node -> known.computeIfAbsent(node, peer -> watchers.of(protocol, peer)).newest;
   }
 
   private static <M> ServiceKey<M> serviceKey(ProtocolKey<M> protocol, NodeId node) {
@@ -110,15 +117,17 @@ public final class ClusterDiscovery implements Discovery {
       this.system = system;
     }
 
-    <M> Watcher<M> of(ServiceKey<M> key) {
+    <M> Watcher<M> of(ProtocolKey<M> protocol, NodeId node) {
+      ServiceKey<M> key = serviceKey(protocol, node);
+      boolean isOwn = NameGuard.isOwnName(system, node);
       @SuppressWarnings(
           "unchecked") // the key's id includes the protocol, which determines the type
-      var watcher = (Watcher<M>) byKey.computeIfAbsent(key.id(), id -> watch(key));
+      var watcher = (Watcher<M>) byKey.computeIfAbsent(key.id(), id -> watch(key, isOwn));
       return watcher;
     }
 
-    private <M> Watcher<M> watch(ServiceKey<M> key) {
-      var watcher = new Watcher<M>();
+    private <M> Watcher<M> watch(ServiceKey<M> key, boolean isOwn) {
+      var watcher = new Watcher<M>(isOwn);
       var listener = OwnThreads.start(system, "find-" + key.id(), watcher.behavior(key));
       system.receptionist().tell(Receptionist.subscribe(key, listener));
       return watcher;
@@ -130,13 +139,29 @@ public final class ClusterDiscovery implements Discovery {
     private volatile Optional<ActorRef<M>> newest = Optional.empty();
     private Set<ActorRef<M>> known = Set.of();
 
+    /** Whether the key has this member's name, which another member may be using by mistake. */
+    private final boolean isOwn;
+
+    Watcher(boolean isOwn) {
+      this.isOwn = isOwn;
+    }
+
     Behavior<Receptionist.Listing> behavior(ServiceKey<M> key) {
       return Behaviors.receiveMessage(
           listing -> {
-            update(listing.getAllServiceInstances(key));
-            preferReachable(listing.getServiceInstances(key));
+            update(candidates(listing.getAllServiceInstances(key)));
+            preferReachable(candidates(listing.getServiceInstances(key)));
             return Behaviors.same();
           });
+    }
+
+    private Set<ActorRef<M>> candidates(Set<ActorRef<M>> listed) {
+      if (!isOwn) {
+        return listed;
+      }
+      var local = new LinkedHashSet<>(listed);
+      local.removeIf(it -> it.path().address().hasGlobalScope());
+      return local.isEmpty() ? listed : local;
     }
 
     /**

@@ -1,4 +1,4 @@
-package dev.troupe.core.cluster;
+package dev.troupe.core.live;
 
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.actor.PerSystem;
