@@ -60,7 +60,10 @@ public final class HintEndpoints {
    * @throws RequestFailed if this cluster has no store
    */
   public CompletionStage<Response> figures() {
-    return hints.ask(Hints.GetFigures::new).thenApply(HintEndpoints::body).thenApply(Response::ok);
+    return hints
+        .query(Hints.GetFigures::new)
+        .thenApply(HintEndpoints::body)
+        .thenApply(Response::ok);
   }
 
   private static HintsBody body(Figures it) {
@@ -92,7 +95,7 @@ public final class HintEndpoints {
           404, "'%s' is not a node of the store. Its nodes are %s.".formatted(target, nodes));
     }
     return hints
-        .<LeftOver>ask(to -> new Hints.GetLeftOver(new NodeId(target), to))
+        .<LeftOver>query(to -> new Hints.GetLeftOver(new NodeId(target), to))
         .thenApply(it -> Response.ok(new LeftOverBody(target, it.keys(), it.partitions())));
   }
 }

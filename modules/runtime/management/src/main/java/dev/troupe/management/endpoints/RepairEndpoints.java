@@ -11,8 +11,6 @@ import dev.troupe.replication.antientropy.AntiEntropy.Repair;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The HTTP endpoints that start anti-entropy on this node and show its progress. */
@@ -28,9 +26,13 @@ public final class RepairEndpoints {
                   Endpoint.post(
                       RepairBody.class,
                       "/repair",
-                      (endpoints, params) -> endpoints.ask(Repair::new)))),
+                      (endpoints, params) ->
+                          endpoints.respond(endpoints.antiEntropy.ask(Repair::new))))),
           Endpoint.get(
-              RepairBody.class, "/repair", (endpoints, params) -> endpoints.ask(GetProgress::new)));
+              RepairBody.class,
+              "/repair",
+              (endpoints, params) ->
+                  endpoints.respond(endpoints.antiEntropy.query(GetProgress::new))));
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -49,9 +51,8 @@ public final class RepairEndpoints {
             .runningIf(isReplica, 400, off);
   }
 
-  private CompletionStage<Response> ask(
-      Function<ActorRef<Progress>, AntiEntropy.Command> question) {
-    return antiEntropy.ask(question).thenApply(this::body).thenApply(Response::ok);
+  private CompletionStage<Response> respond(CompletionStage<Progress> reply) {
+    return reply.thenApply(this::body).thenApply(Response::ok);
   }
 
   private RepairBody body(Progress it) {

@@ -122,7 +122,7 @@ public final class DecreeEndpoints {
   /** Returns this node's local state of the decree, for operators. */
   public CompletionStage<Response> status(String decree) {
     return paxos
-        .<Paxos.Status>ask(replyTo -> new Paxos.GetStatus(decree, replyTo))
+        .<Paxos.Status>query(replyTo -> new Paxos.GetStatus(decree, replyTo))
         .thenApply(
             status ->
                 Response.ok(

@@ -99,7 +99,7 @@ public final class GossipEndpoints {
     Profile before = own.profile();
     var after = new Profile(before.roles(), before.release(), before.load(), properties);
     node.discovery().peers(Gossip.KEY).tell(node.id(), new Gossip.Describe(after));
-    return member.ask(Gossip.GetMembership::new);
+    return member.query(Gossip.GetMembership::new);
   }
 
   private Entry me(Membership membership) {

@@ -36,7 +36,10 @@ public final class RingEndpoints {
 
   static final List<Endpoint<RingEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get(RingBody.class, "/ring", (endpoints, params) -> endpoints.ask(GetRing::new)),
+          Endpoint.get(
+              RingBody.class,
+              "/ring",
+              (endpoints, params) -> endpoints.respond(endpoints.partitioning.query(GetRing::new))),
           Endpoint.admin(
               Endpoint.idempotent(
                   Endpoint.post(
@@ -94,16 +97,18 @@ public final class RingEndpoints {
 
   private CompletionStage<Response> leave(NodeId node, boolean gone) {
     return partitioning
-        .ask(GetRing::new)
+        .query(GetRing::new)
         .thenApply(ring -> ring.kept().stream().anyMatch(kept -> kept.node().equals(node)))
         .thenAccept(isKnown -> RequestFailed.unless(isKnown, 404, node + " is not in the ring"))
         .thenCompose(known -> ask(to -> new Leave(node, gone, to)));
   }
 
   private CompletionStage<Response> ask(Function<ActorRef<Ring>, Partitioning.Command> question) {
-    return partitioning
-        .ask(question)
-        .thenCompose(ring -> leavingVoters(ring).thenApply(voters -> answer(ring, voters)));
+    return respond(partitioning.ask(question));
+  }
+
+  private CompletionStage<Response> respond(CompletionStage<Ring> reply) {
+    return reply.thenCompose(ring -> leavingVoters(ring).thenApply(voters -> answer(ring, voters)));
   }
 
   /**

@@ -15,6 +15,7 @@ import dev.troupe.management.endpoints.HintEndpoints;
 import dev.troupe.management.endpoints.StoreBody;
 import dev.troupe.management.endpoints.StoreEndpoints;
 import dev.troupe.replication.hints.HintedStore;
+import dev.troupe.replication.hints.Hints;
 import dev.troupe.replication.hints.HintsSettings;
 import dev.troupe.replication.store.StoreSettings;
 import java.time.Duration;
@@ -59,6 +60,17 @@ class StoreEndpointsTest {
     assertThatThrownBy(() -> hints.leftOver("n3"))
         .isInstanceOfSatisfying(
             RequestFailed.class, it -> assertThat(it.answer().status()).isEqualTo(404));
+  }
+
+  @Test
+  void readOfTheHintsThatTimesOutSaysThatNothingWasDone() {
+    node.discovery().announce(Hints.KEY, kit.<Hints.Command>createTestProbe().getRef());
+
+    var response =
+        hints.figures().exceptionally(RequestFailed::responseTo).toCompletableFuture().join();
+
+    assertThat(response.status()).isEqualTo(503);
+    assertThat(response.fields().get("error")).asString().contains("within 1 s: nothing was done");
   }
 
   /** The other home was there once: a new one counts when it knows what all others have. */
