@@ -72,7 +72,13 @@ final class Feed {
   private void remember(TraceEvent event) {
     String kind =
         switch (event.what()) {
-          case "crashed", "restarted", "node-restarted", "node-exited", "node-ready" -> "life";
+          case "crashed",
+              "restarted",
+              "node-restarted",
+              "node-exited",
+              "node-started",
+              "node-ready" ->
+              "life";
           case "paused", "resumed" -> "pause";
           case "leader-elected", "stepped-down" -> "leader";
           case "link" -> "link " + event.text("to");

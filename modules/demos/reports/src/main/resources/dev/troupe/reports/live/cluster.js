@@ -56,8 +56,10 @@ function take({ at, node: name, what, details, sentence }) {
       for (const kind of ['reign', 'pause', 'start']) until(node, kind, at);
       from(node, 'crash', at);
       break;
+    case 'node-started': // the only sign that the launcher has restarted a node that had exited
     case 'restarted':
     case 'node-restarted':
+      if (what === 'node-started' && !holds(node, 'crash')) break;
       until(node, 'crash', at);
       // A real JVM takes seconds to start, and reports when it is ready.
       if (cluster.about.addresses[name]) from(node, 'start', at);

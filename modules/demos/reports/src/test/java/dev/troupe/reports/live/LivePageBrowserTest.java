@@ -160,6 +160,14 @@ class LivePageBrowserTest {
   }
 
   @Test
+  void nodeThatHasExitedIsStartingOnceItsNextProcessRuns() throws Exception {
+    world.tell("node-2", "node-exited", "code", 1L);
+    browser.until(SAID + ".includes('node-2 is down.')");
+    world.tell("node-2", "node-started");
+    browser.until(SAID + ".includes('node-2 is starting.')");
+  }
+
+  @Test
   void linksAndClocksAreHealedByClick() throws Exception {
     browser.click("From node-1 to node-2: passes. Break");
     browser.until(SAID + ".includes('node-1 has a faulty link')");
