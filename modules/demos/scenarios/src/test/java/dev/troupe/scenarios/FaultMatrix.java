@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Verdict;
 import dev.troupe.harness.script.FaultKeyword;
+import dev.troupe.harness.script.Overrides;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.ScriptException;
 import dev.troupe.harness.script.ScriptWriter;
@@ -90,8 +91,9 @@ abstract class FaultMatrix {
   private String run(String pair, Script template, FaultKeyword fault) throws IOException {
     var checks = JobRegistry.vocabulary().kinds().get(template.workload().kind()).checkers();
     String text =
-        ScriptWriter.text(template.withFaults(List.of()))
-            + "reached = [], expect = %s, faults = [%s]%n".formatted(checks, faults(fault));
+        Overrides.apply(
+            ScriptWriter.text(template),
+            "reached = [], expect = %s, faults = [%s]".formatted(checks, faults(fault)));
     Script script;
     try {
       script =

@@ -66,6 +66,7 @@ public final class Runs {
         new Workload("invoicing", ConfigFactory.empty()),
         ConfigFactory.empty(),
         List.of(),
+        Duration.ZERO,
         Duration.ofSeconds(10),
         expect,
         reached,

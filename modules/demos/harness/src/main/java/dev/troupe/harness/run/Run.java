@@ -174,14 +174,18 @@ public final class Run {
     }
   }
 
-  /** Runs the clients until shortly after the last fault is healed. */
+  /**
+   * Runs the clients for the script's duration, and until shortly after the last fault is healed.
+   */
   private void work(Clients workload) {
+    Duration end = world.now().plus(script.duration());
     workload.begin();
     faults.begin();
     if (!world.runUntil(faults::over, faults.timeout())) {
       faults.end();
     }
-    world.runUntil(() -> false, AFTERMATH);
+    Duration left = end.minus(world.now());
+    world.runUntil(() -> false, left.compareTo(AFTERMATH) > 0 ? left : AFTERMATH);
   }
 
   /** Records the result, if the nodes respond, and returns whether it was final in time. */

@@ -93,6 +93,10 @@ public enum FaultKeyword {
     };
   }
 
+  static List<String> keys() {
+    return Stream.of(values()).map(FaultKeyword::key).toList();
+  }
+
   static FaultKeyword withKey(String key) {
     return valueOf(key.toUpperCase(Locale.ROOT).replace('-', '_'));
   }

@@ -27,8 +27,7 @@ import java.util.stream.Stream;
  */
 record FaultParser(Vocabulary.Words words, Optional<Integer> nodes, Problems problems) {
   private static final List<String> TRIGGERS = List.of("at", "when");
-  private static final List<String> ACTIONS =
-      Stream.of(FaultKeyword.values()).map(FaultKeyword::key).toList();
+  private static final List<String> ACTIONS = FaultKeyword.keys();
   private static final List<String> KEYS =
       Stream.of(
               TRIGGERS,
@@ -39,13 +38,20 @@ record FaultParser(Vocabulary.Words words, Optional<Integer> nodes, Problems pro
           .toList();
   private static final Pattern NODE = Pattern.compile("node-(\\d{1,6})");
 
-  Optional<Fault> parse(ConfigValue value) {
+  /** Returns two faults for a link in both directions, and none if the element is invalid. */
+  List<Fault> parse(ConfigValue value) {
     if (!(value instanceof ConfigObject object)) {
       problems.add(
           value.origin(),
           "'faults' must be a list of objects such as { at = 3s, pause = leader, for = 5s }, but has %s",
           Values.shown(value));
-      return Optional.empty();
+      return List.of();
+    }
+    if (object.containsKey("restart")) { // the word of troupe up
+      problems.add(
+          object.get("restart").origin(),
+          "'restart' is not a fault. To restart a node, give the time that it stays down, as in { at = 3s, kill = node-2, for = 5s }");
+      return List.of();
     }
     Section fault = new Section("a fault", object, problems).allow(KEYS);
     Optional<Fault.Trigger> trigger = oneOf(fault, TRIGGERS).flatMap(key -> trigger(fault, key));
@@ -61,16 +67,21 @@ record FaultParser(Vocabulary.Words words, Optional<Integer> nodes, Problems pro
           supported(fault, key);
         });
     if (trigger.isEmpty() || action.isEmpty()) {
-      return Optional.empty();
+      return List.of();
     }
     if (trigger.get() instanceof Fault.At
         && action.get().targets().stream().anyMatch(target -> target.names("there"))) {
       problems.add(
           fault.origin(kind.get()),
           "'there' is the node that reported a trace point: it goes with 'when', not 'at'");
-      return Optional.empty();
+      return List.of();
     }
-    return Optional.of(new Fault(trigger.get(), action.get(), lasts, value.origin().lineNumber()));
+    var first = new Fault(trigger.get(), action.get(), lasts, value.origin().lineNumber());
+    return action.get() instanceof Fault.Link(var from, var to, var rule)
+            && !from.equals(to)
+            && fault.section(kind.get()).filter(FaultParser::isSymmetric).isPresent()
+        ? List.of(first, first.withAction(new Fault.Link(to, from, rule)))
+        : List.of(first);
   }
 
   private Optional<String> oneOf(Section fault, List<String> keys) {
@@ -171,9 +182,10 @@ record FaultParser(Vocabulary.Words words, Optional<Integer> nodes, Problems pro
 
   private Optional<Fault.Action> link(Section link, String key) {
     boolean slow = key.equals("slow");
-    link.allow(slow ? List.of("from", "to", "latency", "jitter") : List.of("from", "to"));
-    Optional<Target> from = target(link, "from");
-    Optional<Target> to = target(link, "to");
+    List<String> ends = isSymmetric(link) ? List.of("between", "and") : List.of("from", "to");
+    link.allow(slow ? List.of(ends.get(0), ends.get(1), "latency", "jitter") : ends);
+    Optional<Target> from = target(link, ends.get(0));
+    Optional<Target> to = target(link, ends.get(1));
     Optional<LinkRule> rule =
         switch (FaultKeyword.withKey(key)) {
           case PARTITION -> Optional.of(new LinkRule.Stall());
@@ -187,13 +199,17 @@ record FaultParser(Vocabulary.Words words, Optional<Integer> nodes, Problems pro
     }
     if (from.equals(to) && single(from.get())) {
       problems.add(
-          link.origin("to"),
+          link.origin(ends.get(1)),
           "'%s' needs two different ends, but both are '%s'",
           key,
           to.get().label());
       return Optional.empty();
     }
     return Optional.of(new Fault.Link(from.get(), to.get(), rule.get()));
+  }
+
+  private static boolean isSymmetric(Section link) {
+    return link.has("between") || link.has("and");
   }
 
   private static Optional<LinkRule> slow(Section link) {

@@ -12,6 +12,8 @@ import java.util.List;
 final class Problems {
   private record Problem(int line, String text) {}
 
+  private static final int SHORT_LIST = 12;
+
   private final Path file;
   private final List<Problem> found = new ArrayList<>();
 
@@ -20,14 +22,26 @@ final class Problems {
   }
 
   void add(ConfigOrigin origin, String format, Object... values) {
-    found.add(new Problem(origin.lineNumber(), format.formatted(values)));
+    add(origin.lineNumber(), format.formatted(values));
   }
 
-  /** Reports an unknown name, with the known names and the nearest one. */
+  void add(int line, String text) {
+    found.add(new Problem(line, text));
+  }
+
+  /**
+   * Reports an unknown name, with the nearest known one. A long list would hide that suggestion.
+   */
   void unknown(ConfigOrigin origin, String what, String name, Collection<String> known) {
     String guess = SpellingSuggestion.hint(name, known);
     String all = known.isEmpty() ? "; none is known" : "; known: " + String.join(", ", known);
-    add(origin, "%s '%s' is not known%s%s", what, name, guess, all);
+    add(
+        origin,
+        "%s '%s' is not known%s%s",
+        what,
+        name,
+        guess,
+        guess.isEmpty() || known.size() <= SHORT_LIST ? all : "");
   }
 
   boolean none() {

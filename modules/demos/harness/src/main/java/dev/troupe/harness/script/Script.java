@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param workload what the nodes and clients do
  * @param settings settings for all nodes, which override those of the workload
  * @param faults the faults, in file order
+ * @param duration how long the clients run, or longer if a fault is healed later; may be zero
  * @param settle how long the system may take to recover after the last fault is healed
  * @param expect the checks that must hold, at least one
  * @param reached the conditions that must occur for the run to be conclusive
@@ -30,6 +31,7 @@ public record Script(
     Workload workload,
     Config settings,
     List<Fault> faults,
+    Duration duration,
     Duration settle,
     List<String> expect,
     List<String> reached,
@@ -46,29 +48,36 @@ public record Script(
   /** Returns a copy with other faults. */
   public Script withFaults(List<Fault> others) {
     return new Script(
-        name, patterns, story, nodes, workload, settings, others, settle, expect, reached, twin,
-        source);
+        name, patterns, story, nodes, workload, settings, others, duration, settle, expect, reached,
+        twin, source);
   }
 
   /** Returns a copy with another number of nodes. */
   public Script withNodes(int others) {
     return new Script(
-        name, patterns, story, others, workload, settings, faults, settle, expect, reached, twin,
-        source);
+        name, patterns, story, others, workload, settings, faults, duration, settle, expect,
+        reached, twin, source);
   }
 
   /** Returns a copy with another workload. */
   public Script withWorkload(Workload other) {
     return new Script(
-        name, patterns, story, nodes, other, settings, faults, settle, expect, reached, twin,
-        source);
+        name, patterns, story, nodes, other, settings, faults, duration, settle, expect, reached,
+        twin, source);
+  }
+
+  /** Returns a copy with another duration. */
+  public Script withDuration(Duration other) {
+    return new Script(
+        name, patterns, story, nodes, workload, settings, faults, other, settle, expect, reached,
+        twin, source);
   }
 
   /** Returns a copy with another description. */
   public Script told(String other) {
     return new Script(
-        name, patterns, other, nodes, workload, settings, faults, settle, expect, reached, twin,
-        source);
+        name, patterns, other, nodes, workload, settings, faults, duration, settle, expect, reached,
+        twin, source);
   }
 
   /** Returns a script with these manual faults, the same workload and checks, and no conditions. */
@@ -82,6 +91,7 @@ public record Script(
         workload,
         settings,
         others,
+        duration,
         settle,
         expect,
         List.of(),
@@ -92,8 +102,8 @@ public record Script(
   /** Returns a copy with another source file. */
   Script from(Path file) {
     return new Script(
-        name, patterns, story, nodes, workload, settings, faults, settle, expect, reached, twin,
-        file);
+        name, patterns, story, nodes, workload, settings, faults, duration, settle, expect, reached,
+        twin, file);
   }
 
   /**

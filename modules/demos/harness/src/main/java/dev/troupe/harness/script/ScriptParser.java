@@ -3,9 +3,11 @@ package dev.troupe.harness.script;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import dev.troupe.text.NotUtf8Exception;
+import dev.troupe.text.SpellingSuggestion;
 import dev.troupe.text.Utf8;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -35,6 +37,7 @@ public final class ScriptParser {
           "workload",
           "settings",
           "faults",
+          "duration",
           "settle",
           "expect",
           "reached",
@@ -65,7 +68,9 @@ public final class ScriptParser {
    */
   public Script parse(Path file) {
     Problems problems = new Problems(file);
-    Config config = config(text(file, problems), problems);
+    String text = text(file, problems);
+    Config config = config(text, problems);
+    RepeatedKeys.check(text, problems);
     Section root = new Section("the script", config.root(), problems).allow(KEYS);
     Optional<String> name = root.has("name") ? kebab(root, "name") : Optional.of(nameOf(file));
     List<String> patterns =
@@ -78,8 +83,10 @@ public final class ScriptParser {
     Optional<Workload> workload = root.section("workload").flatMap(this::workload);
     Optional<Section> settings = root.has("settings") ? root.section("settings") : Optional.empty();
     settings.map(SettingsBlock::new).ifPresent(SettingsBlock::checkAllKeys);
-    var words = vocabulary.of(workload.map(Workload::kind));
+    var words = vocabulary.of(workload.map(Workload::kind).or(() -> nearestKind(config)));
     List<Fault> faults = faults(root, words, nodes, problems);
+    Optional<Duration> duration =
+        root.has("duration") ? root.duration("duration", false) : Optional.of(Duration.ZERO);
     Optional<Duration> settle =
         root.has("settle") ? root.duration("settle", true) : Optional.of(SETTLE);
     List<String> expect = root.names("expect", "checker", Optional.of(words.checkers()), 1);
@@ -103,6 +110,7 @@ public final class ScriptParser {
             workload.orElseThrow(),
             settings.map(it -> it.values().toConfig()).orElse(ConfigFactory.empty()),
             faults,
+            duration.orElseThrow(),
             settle.orElseThrow(),
             expect,
             reached,
@@ -113,6 +121,17 @@ public final class ScriptParser {
       throw problems.exception();
     }
     return script;
+  }
+
+  /**
+   * With a mistyped workload, the other names are checked against the one that was likely meant.
+   */
+  private Optional<String> nearestKind(Config script) {
+    return script.root().get("workload") instanceof ConfigObject workload
+        ? Optional.ofNullable(workload.get("kind"))
+            .flatMap(Values::text)
+            .flatMap(kind -> SpellingSuggestion.to(kind, vocabulary.kinds().keySet()))
+        : Optional.empty();
   }
 
   /** Returns the file's name in kebab case, without its extension. */
@@ -165,7 +184,7 @@ public final class ScriptParser {
     FaultParser parser = new FaultParser(words, nodes, problems);
     return root.list("faults", "a list of faults", 0).orElse(List.of()).stream()
         .map(parser::parse)
-        .flatMap(Optional::stream)
+        .flatMap(List::stream)
         .toList();
   }
 

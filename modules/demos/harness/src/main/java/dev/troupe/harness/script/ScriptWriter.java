@@ -51,6 +51,9 @@ public final class ScriptWriter {
     }
     var faults = script.faults().stream().map(fault -> "  " + fault(fault) + "\n");
     line(text, "faults", faults.collect(Collectors.joining("", "[\n", "]")));
+    if (!script.duration().isZero()) {
+      line(text, "duration", time(script.duration()));
+    }
     line(text, "settle", time(script.settle()));
     line(text, "expect", names(script.expect()));
     line(text, "reached", names(script.reached()));

@@ -29,19 +29,22 @@ final class Values {
   }
 
   static Optional<Integer> integer(ConfigValue value) {
-    return value.unwrapped() instanceof Integer number ? Optional.of(number) : Optional.empty();
+    return number(value).filter(it -> it == it.intValue()).map(Double::intValue);
   }
 
+  /** Like HOCON, it accepts a number in quotes. */
   static Optional<Double> number(ConfigValue value) {
-    return value.unwrapped() instanceof Number number
-        ? Optional.of(number.doubleValue())
-        : Optional.empty();
+    try {
+      return Optional.of(value.atKey("it").getDouble("it"));
+    } catch (ConfigException notANumber) {
+      return Optional.empty();
+    }
   }
 
   static Optional<List<Integer>> numbers(ConfigValue value) {
     return value instanceof ConfigList list
-            && list.stream().allMatch(it -> it.unwrapped() instanceof Integer n && n >= 1)
-        ? Optional.of(list.stream().map(it -> (Integer) it.unwrapped()).toList())
+            && list.stream().allMatch(it -> integer(it).filter(n -> n >= 1).isPresent())
+        ? Optional.of(list.stream().map(it -> integer(it).orElseThrow()).toList())
         : Optional.empty();
   }
 

@@ -45,6 +45,7 @@ class RunTest {
   private final FakeWorld world = FakeWorld.virtualTime("node-1", "node-2", "node-3", "ledger");
   private final FakeClients clients = new FakeClients();
   private final List<String> progress = new ArrayList<>();
+  private Duration duration = Duration.ZERO;
 
   @BeforeEach
   void nodeOneIsElected() {
@@ -387,6 +388,20 @@ class RunTest {
   }
 
   @Test
+  void clientsRunForTheScriptsDuration() {
+    duration = Duration.ofSeconds(30);
+    var run = play(at(3, new Fault.OnNodes(LEADER, ProcessFault.PAUSE), 5)).recording();
+    assertThat(run.duration()).isEqualTo(duration);
+  }
+
+  @Test
+  void clientsRunBeyondTheDurationUntilAfterTheLastFault() {
+    duration = Duration.ofSeconds(4);
+    var run = play(at(3, new Fault.OnNodes(LEADER, ProcessFault.PAUSE), 5)).recording();
+    assertThat(run.duration()).isEqualTo(Duration.ofSeconds(3 + 5 + 2));
+  }
+
+  @Test
   void waitForTheFinalStateIsBounded() {
     clients.settled = false;
     clients.settledByGivingUp = false;
@@ -418,6 +433,7 @@ class RunTest {
             new Workload("invoicing", ConfigFactory.empty()),
             ConfigFactory.empty(),
             faults,
+            duration,
             Duration.ofSeconds(10),
             List.of("every-invoice-once"),
             List.of(),

@@ -199,6 +199,79 @@ class ScriptParserTest {
   }
 
   @Test
+  void linkBetweenTwoTargetsIsAFaultInEachDirection() throws Exception {
+    String both =
+        GOOD.replace("from = leader, to = followers", "between = leader, and = followers");
+
+    assertThat(parse(both).faults())
+        .filteredOn(it -> it.line() == 9)
+        .allMatch(it -> it.trigger().equals(new Fault.At(Duration.ofSeconds(14))))
+        .map(Fault::action)
+        .containsExactly(
+            link("leader", "followers", new LinkRule.Stall()),
+            link("followers", "leader", new LinkRule.Stall()));
+    assertThat(refusal(both.replace("and = followers", "to = followers")).getMessage())
+        .contains("'partition' needs 'and'");
+  }
+
+  @Test
+  void numberInQuotesIsThatNumber() throws Exception {
+    Script script = parse(GOOD.replaceAll("= (3|2|20)\\b(?=[,\\n])", "= \"$1\""));
+
+    assertThat(Files.readString(file())).contains("nodes    = \"3\"", "batch = \"20\"");
+    assertThat(script.nodes()).isEqualTo(3);
+    assertThat(script.workload().count("batch", 1)).isEqualTo(20);
+    assertThat(script.faults()).isEqualTo(parse(GOOD).faults());
+    assertThat(refusal(GOOD.replace("nodes    = 3", "nodes = \"3.5\"")).getMessage())
+        .contains("must be a whole number");
+  }
+
+  @Test
+  void durationIsReadAndWrittenAgain() throws Exception {
+    Script script = parse(GOOD + "duration = 90s");
+
+    assertThat(script.duration()).isEqualTo(Duration.ofSeconds(90));
+    assertThat(parse(ScriptWriter.text(script)).duration()).isEqualTo(script.duration());
+    assertThat(parse(GOOD).duration()).isZero();
+  }
+
+  @Test
+  void secondListOfFaultsIsRejected() throws Exception {
+    assertThat(refusal(GOOD + "faults = []").problems())
+        .containsExactly(
+            file()
+                + ":18: 'faults' is set again, which would discard its value in line 7: put all entries into one list");
+  }
+
+  @Test
+  void restartIsOneProblemThatShowsAKill() throws Exception {
+    assertThat(refusal(GOOD.replace("crash = node-2", "restart = node-2")).problems())
+        .singleElement()
+        .asString()
+        .contains("kill = node-2, for = 5s");
+  }
+
+  @Test
+  void suggestionIsNotFollowedByALongList() throws Exception {
+    assertThat(refusal(GOOD.replace("nth = 2", "nht = 2, nt = 2")).problems())
+        .anyMatch(it -> it.endsWith("'nt' is not known; did you mean 'at'?"));
+  }
+
+  @Test
+  void checksAreThoseOfTheWorkloadThatWasLikelyMeant() throws Exception {
+    var kinds = new LinkedHashMap<>(words().kinds());
+    var none = List.<String>of();
+    kinds.put(
+        "mailing",
+        new Vocabulary.Words(Map.of(), List.of("mailed-once"), none, none, none, none, none));
+    Files.writeString(file(), "nodes = 1, workload.kind = maling, expect = [xyz]");
+
+    assertThatThrownBy(() -> new ScriptParser(new Vocabulary(kinds)).parse(file()))
+        .hasMessageContaining("did you mean 'mailing'?")
+        .hasMessageEndingWith("checker 'xyz' is not known; known: mailed-once");
+  }
+
+  @Test
   void oneMistakeIsOneProblem() throws Exception {
     for (BadScripts.Bad bad :
         BadScripts.bads().stream()

@@ -104,7 +104,9 @@ class ScriptWriterTest {
             "{ at = 9s, callback-throws = node-1, for = 90s }",
             "{ at = 10s, restart-actor = node-1 }");
     Path file = folder.resolve("environment.conf");
-    Files.writeString(file, BadScripts.GOOD + "faults = [%s]".formatted(String.join(",", faults)));
+    Files.writeString(
+        file,
+        Overrides.apply(BadScripts.GOOD, "faults = [%s]".formatted(String.join(",", faults))));
     Script script = new ScriptParser(ScriptParserTest.words()).parse(file);
     assertThat(ScriptWriter.text(script)).contains(faults);
   }

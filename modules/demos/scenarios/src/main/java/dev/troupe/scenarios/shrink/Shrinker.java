@@ -67,6 +67,7 @@ public final class Shrinker {
     Script before;
     do {
       before = script;
+      duration();
       faults();
       causes();
       nodes();
@@ -77,6 +78,13 @@ public final class Shrinker {
       times(); // last: with minimal durations, little else can be removed
     } while (!script.equals(before) && runs < maxRuns);
     return new Shrunk(script, seed, check, from, Size.of(script, lasted), runs);
+  }
+
+  /** A run that ends with its faults has fewer requests to remove. */
+  private void duration() {
+    if (!script.duration().isZero()) {
+      stillFails(script.withDuration(Duration.ZERO), 1);
+    }
   }
 
   /** Uses at most half of the remaining runs. A fault's id is its index, and a schedule a seed. */

@@ -105,6 +105,7 @@ class DiagramsTest {
             whole.workload(),
             whole.settings(),
             whole.faults().subList(0, Integer.parseInt(words[1])),
+            whole.duration(),
             SHORT_SETTLE,
             whole.expect(),
             whole.reached(),

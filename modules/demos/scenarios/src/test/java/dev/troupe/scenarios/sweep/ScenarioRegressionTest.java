@@ -3,6 +3,7 @@ package dev.troupe.scenarios.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.checkers.Verdict;
+import dev.troupe.harness.script.Overrides;
 import dev.troupe.harness.script.Script;
 import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.ScenarioRunner;
@@ -157,7 +158,7 @@ class ScenarioRegressionTest {
 
   private static void check(long seed, String scenario, String overrides) throws IOException {
     String text = Files.readString(ScriptsTest.FOLDER.resolve(scenario + ".conf"));
-    check(seed, script(scenario, text + overrides));
+    check(seed, script(scenario, Overrides.apply(text, overrides)));
   }
 
   /** Each script gets its own folder, because seeds can run in parallel. */
