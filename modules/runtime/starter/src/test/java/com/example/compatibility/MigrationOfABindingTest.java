@@ -16,6 +16,7 @@ import dev.troupe.core.extension.Compatibility;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,14 +33,13 @@ class MigrationOfABindingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {OF_JSON, "jackson-cbor.migrations"})
-  void valueIsReadAndWrittenUnmigratedWithOneWarning(String section) {
+  void valueIsReadUnmigratedWithOneWarning(String section) {
     try (var nodes = new Nodes(migration(section, Price.class, ToCents.class))) {
       nodes.put(Unmigrated.class, new Unmigrated(5));
       assertThat(nodes.get(Price.class)).isEqualTo(new Price(5));
 
       nodes.put(Price.class, new Price(7));
       assertThat(nodes.get(Price.class)).isEqualTo(new Price(7));
-      assertThat(nodes.get(Unmigrated.class)).isEqualTo(new Unmigrated(7));
       assertThat(nodes.warnings(Price.class.getName()))
           .singleElement()
           .asString()
@@ -54,6 +54,21 @@ class MigrationOfABindingTest {
 
       assertThat(nodes.get(Price.class)).isEqualTo(new Price(500));
       assertThat(nodes.warnings(Price.class.getName())).isEmpty();
+    }
+  }
+
+  @Test
+  void valueThatWasWrittenBeforeTheVersionIsStatedIsNotMigratedAfterwards() {
+    try (var nodes = new Nodes(migration(OF_JSON, Price.class, ToCents.class))) {
+      nodes.put(Price.class, new Price(700));
+
+      var node = nodes.sim.node("n1");
+      node.configure(storedAs(1));
+      node.crash();
+      node.restart();
+      nodes.sim.runFor(Duration.ofSeconds(10));
+
+      assertThat(nodes.get(Price.class)).isEqualTo(new Price(700));
     }
   }
 

@@ -73,9 +73,13 @@ public final class Migrations {
       return mark == 1 && isOfBinding ? unmarked.orElse(current()) : mark;
     }
 
-    /** Returns the number with which this build marks its values. */
+    /**
+     * Returns the number with which this build marks its values. While the migration is not
+     * applied, the settings may later state any version for the mark 1, so a new value gets its
+     * real one.
+     */
     int mark() {
-      return current() == ofMark(1) ? 1 : current();
+      return current() == ofMark(1) && !isUnapplied() ? 1 : current();
     }
 
     /** Returns the versions that a value may have if it has none stored. */
