@@ -58,6 +58,12 @@ class ConversionAfterMigrationTest {
     }
   }
 
+  record Days(List<LocalDate> value) {
+    Days {
+      value = value.stream().sorted().toList();
+    }
+  }
+
   record Line(int count, long article) {}
 
   record Order(List<Line> value) {
@@ -81,6 +87,7 @@ class ConversionAfterMigrationTest {
                 Time.class,
                 Ranking.class,
                 Weights.class,
+                Days.class,
                 Order.class,
                 Basket.class)
             .map(it -> Nodes.migration("migrations", it, Unchanged.class))
@@ -136,6 +143,9 @@ class ConversionAfterMigrationTest {
 
       nodes.put(Texts.class, new Texts(List.of("2.123456789", "1.123456789")));
       assertRefused(nodes, Weights.class);
+
+      nodes.put(Texts.class, new Texts(List.of("2024-02-01T17:00:00", "2024-01-01T09:30:00")));
+      assertRefused(nodes, Days.class);
 
       nodes.put(OldLines.class, new OldLines(List.of(new OldLine(1, "10"), new OldLine(1, "01"))));
       assertRefused(nodes, Order.class);

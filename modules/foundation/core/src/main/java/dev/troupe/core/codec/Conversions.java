@@ -24,6 +24,7 @@ enum Conversions {
   /** The value is an application's class as plain JSON. */
   ALL;
 
+  private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
   private static final Pattern DATE_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT");
   private static final Pattern TIME_OR_ZONE = Pattern.compile("[TZ+-]");
   private static final Pattern MIDNIGHT_OR_UTC = Pattern.compile("(T[0:.]+)?(Z|\\+00:00)?");
@@ -50,6 +51,11 @@ enum Conversions {
         && seen.isInt()
         && stored.intValue() > Byte.MAX_VALUE) {
       return seen.intValue() >= 0 || seen.intValue() != stored.intValue() - 256; // as a byte
+    } else if (DATE_TIME.matcher(stored.asText()).lookingAt()
+        && DATE.matcher(seen.asText()).matches()
+        && !MIDNIGHT_OR_UTC.matcher(stored.asText().substring(seen.asText().length())).matches()) {
+      return false; // also if it is paired with another day, in a list that a constructor has
+                    // sorted
     } else if (stored.isTextual() && seen.isTextual()) {
       String cut = cutFromDate(stored.asText(), seen.asText());
       return cut.isEmpty() || (this != NONE && MIDNIGHT_OR_UTC.matcher(cut).matches());
