@@ -39,9 +39,10 @@ class GossipContactsTest {
     nodes.sim.runFor(ofSeconds(30));
   }
 
-  @Test
-  void clusterThatIsSplitByItsContactsStaysSplit() {
-    try (var nodes = start("n1, n2, n3, n4")) {
+  @ParameterizedTest
+  @ValueSource(strings = {"n1, n2, n3, n4", "n1, n3"})
+  void clusterThatIsSplitByItsContactsStaysSplit(String before) {
+    try (var nodes = start(before)) {
       setContacts(nodes, "n1, n2", "n1", "n2");
       setContacts(nodes, "n3, n4", "n3", "n4");
 
@@ -72,8 +73,8 @@ class GossipContactsTest {
 
   /** Only its stored members lead n4 back, because the others have seen it leave. */
   @ParameterizedTest
-  @ValueSource(strings = {"n3, n2", "n2, n3, n9", "n2, n9"})
-  void memberRejoinsWithoutItsContactsIfTheyWereReorderedOrOneWasAddedOrReplaced(String contacts) {
+  @ValueSource(strings = {"n3, n2", "n2, n3, n9", "n2, n9", "n2", "mistyped"})
+  void memberRejoinsThroughItsStoredMembersIfNoContactAnswers(String contacts) {
     try (var nodes = start("n2, n3")) {
       for (String name : List.of("n4", "n3", "n2")) {
         nodes.sim.node(name).stop();
@@ -81,7 +82,7 @@ class GossipContactsTest {
       }
       setContacts(nodes, contacts, "n4");
       nodes.sim.node("n4").restart();
-      nodes.sim.runFor(ofSeconds(30));
+      nodes.sim.runFor(ofSeconds(45));
 
       assertThat(members(nodes, "n4")).containsExactly("n1", "n4");
       assertThat(nodes.warnings(DISCARDED)).isEmpty();

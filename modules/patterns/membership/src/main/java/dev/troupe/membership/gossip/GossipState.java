@@ -32,6 +32,7 @@ public final class GossipState {
   private final EffectBuffer output;
   private final long startedAt;
   private final FormerMembers former = new FormerMembers();
+  private Optional<ChangedContacts> changed = Optional.empty();
   private long formerPosition;
   private Signer signer;
   private long gossipAt;
@@ -102,6 +103,7 @@ public final class GossipState {
       double early = settings.jitter() * (2 * random.nextDouble() - 1);
       gossipAt = now + (long) (settings.period().toNanos() * (1 + early));
       members.sweep(now);
+      changed.ifPresent(it -> awaitContact(it, now));
       former.purge(it -> members.find(it).isPresent(), now);
       output.report(now);
       live(now);
@@ -187,7 +189,11 @@ public final class GossipState {
 
   /** Applies what earlier incarnations have stored. With a slow disk, that is after joining. */
   List<Effect> recover(Remembered stored, long now) {
-    former.add(membersToRejoin(stored), now + settings.tombstoneTime().toNanos());
+    if (ChangedContacts.isAnyRemoved(stored, settings.contacts())) {
+      changed = Optional.of(new ChangedContacts(stored, now + ChangedContacts.WAIT.toNanos()));
+    } else {
+      former.add(stored.members(), now + settings.tombstoneTime().toNanos());
+    }
     formerPosition = stored.lastPosition();
     if (me().incarnation() <= stored.incarnation()) {
       members.write(me().refuting(stored.incarnation()), now);
@@ -198,18 +204,22 @@ public final class GossipState {
     return output.take();
   }
 
-  private List<NodeId> membersToRejoin(Remembered stored) {
-    if (stored.members().isEmpty() || stored.isSameCluster(settings.contacts())) {
-      return stored.members();
+  /** A member that is a contact itself is in its own view, and the others will call it. */
+  private void awaitContact(ChangedContacts waiting, long now) {
+    if (settings.contacts().stream().anyMatch(it -> view().find(it).isPresent())) {
+      String before = waiting.stored().contacts().toString();
+      output.add(
+          new Effect.Report(
+              "gossip-contacts-changed",
+              "before",
+              before,
+              "contacts",
+              settings.contacts().toString()));
+      changed = Optional.empty();
+    } else if (now >= waiting.waitsUntil()) {
+      former.add(waiting.stored().members(), now + settings.tombstoneTime().toNanos());
+      changed = Optional.empty();
     }
-    output.add(
-        new Effect.Report(
-            "gossip-contacts-changed",
-            "before",
-            stored.contacts().toString(),
-            "contacts",
-            settings.contacts().toString()));
-    return List.of();
   }
 
   /**
@@ -219,7 +229,11 @@ public final class GossipState {
     Stream<NodeId> present =
         IntStream.range(0, view().size()).mapToObj(i -> view().get(i).origin());
     Stream<NodeId> lost =
-        Stream.concat(members.failed().stream(), former.missing().stream().sorted());
+        Stream.of(
+                members.failed().stream(),
+                former.missing().stream().sorted(),
+                changed.stream().flatMap(it -> it.stored().members().stream()))
+            .flatMap(some -> some);
     return new Remembered(
         me().incarnation(),
         Math.max(formerPosition, members.lastPosition()),
@@ -229,7 +243,7 @@ public final class GossipState {
             .limit(Remembered.MAX_MEMBERS)
             .sorted()
             .toList(),
-        settings.contacts());
+        changed.map(it -> it.stored().contacts()).orElse(settings.contacts()));
   }
 
   /**

@@ -3,7 +3,6 @@ package dev.troupe.membership.gossip;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
-import java.util.TreeSet;
 
 /**
  * The event with what a member needs after a restart. Each supersedes the earlier ones.
@@ -22,16 +21,5 @@ record Remembered(long incarnation, long lastPosition, List<NodeId> members, Lis
 
   Remembered {
     contacts = contacts == null ? List.of() : contacts.stream().distinct().sorted().toList();
-  }
-
-  /**
-   * Returns whether a member with these contacts is still meant to join the stored members. To
-   * split a cluster, an operator removes the contacts of the other part. Adding contacts, or
-   * replacing one of several, is routine maintenance.
-   */
-  boolean isSameCluster(List<NodeId> current) {
-    var now = new TreeSet<>(current);
-    long removed = contacts.stream().filter(it -> !now.contains(it)).count();
-    return removed == 0 || (removed == 1 && contacts.size() > 1 && now.size() >= contacts.size());
   }
 }

@@ -82,27 +82,18 @@ class JoinTest {
 
   /** An event of release 0.6.0 has no contacts. */
   @ParameterizedTest
-  @CsvSource({
-    "'', n2, true",
-    "n2 n3, n3 n2 n2, true",
-    "n2, n2 n3 n4, true",
-    "n2 n3 n4, n2 n3 n5, true",
-    "n2, n3, false",
-    "n2 n3, n2 n2, false",
-    "n2 n3 n4, n2 n3, false",
-    "n2 n3 n4, n2 n5 n6, false"
-  })
-  void storedMembersAreKeptUnlessAContactWasRemoved(String before, String now, boolean areKept) {
+  @CsvSource({"'', n2, n2", "n2 n3, n3 n2 n2, n2 n3", "n2, n2 n3, n2 n3", "n2 n3, n2 n4, n2 n3"})
+  void removedContactStaysStoredUntilANewOneHasAnswered(String before, String now, String stored) {
     var contacts = Entries.settings("contacts = [%s]".formatted(now.replace(' ', ',')));
     var member = network.add(1, contacts, View.EMPTY);
     var former = Stream.of(before.split(" ")).filter(it -> !it.isEmpty()).map(NodeId::new).toList();
     network.enact(
         member.recover(new Remembered(7, 4, List.of(Entries.node(9)), former), network.now));
 
-    assertThat(member.remembered())
-        .isEqualTo(
-            new Remembered(
-                8, 4, areKept ? List.of(Entries.node(9)) : List.of(), contacts.contacts()));
+    assertThat(member.remembered().members()).containsExactly(Entries.node(9));
+    assertThat(member.remembered().contacts())
+        .map(NodeId::name)
+        .containsExactly(stored.split(" ", -1));
   }
 
   /** Their first exchanges may be with each other, which must not give them the first positions. */
