@@ -158,7 +158,10 @@ final class Signatures {
       }
     }
     Stream.of(type.getDeclaredFields())
-        .filter(field -> Modifier.isPublic(field.getModifiers()))
+        .filter(
+            field ->
+                Modifier.isPublic(field.getModifiers())
+                    || open && Modifier.isProtected(field.getModifiers()))
         .forEach(members::add);
     return members;
   }

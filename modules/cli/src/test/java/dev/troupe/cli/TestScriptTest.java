@@ -29,6 +29,7 @@ class TestScriptTest {
         <testcase name="adds" classname="com.example.CartTest" time="0.1"/>
         <testcase name="removes(long)[1]" classname="com.example.CartTest" time="0.1"/>
       END
+      echo "[INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: ${SKIPPED:-0}"
       """;
 
   @TempDir private Path project;
@@ -53,7 +54,7 @@ class TestScriptTest {
     Ended ended =
         test(
             "-Dtest=CartTest, com.example.CartTest#adds+rem*,com/**/*Test,Cart?est.java,"
-                + "**/example/*,#adds,!OtherTest,%regex[.*Cart.*]");
+                + "**/example/*,**/CartTest.*,#adds,!OtherTest,%regex[.*Cart.*]");
 
     assertThat(ended.code()).as(ended.err()).isZero();
   }
@@ -72,6 +73,18 @@ class TestScriptTest {
 
     assertThat(ended.code()).isEqualTo(2);
     assertThat(ended.err()).contains("no test ran for -Dtest=" + mistyped + ". ");
+  }
+
+  @Test
+  void nameAfterASeparateFlagIsCheckedToo() throws Exception {
+    assertThat(test("--define", "test=CarTest").code()).isEqualTo(2);
+  }
+
+  @Test
+  void runWhoseNamedTestsAreAllSkippedFails() throws Exception {
+    machine.environment.put("SKIPPED", "2");
+
+    assertThat(test("-Dtest=CartTest").err()).contains("every test of -Dtest=CartTest was skipped");
   }
 
   @Test

@@ -68,6 +68,9 @@ record Verdict(List<String> summary, List<String> problems) {
         report(release, test, "was selected, but has no result. Look for its class in the log.");
       }
     }
+    if (!outcomes.containsValue(Outcome.PASSED)) {
+      problems.add(release + " has no test that passed, so nothing was checked.");
+    }
     summary.add(
         "%s: %d passed, %d failed, %d skipped; %d listed as corrected"
             .formatted(

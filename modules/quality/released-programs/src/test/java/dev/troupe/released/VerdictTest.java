@@ -87,6 +87,13 @@ class VerdictTest {
   }
 
   @Test
+  void releaseWithoutAPassedTestIsAProblem() throws IOException {
+    Files.createDirectory(release.resolveSibling("0.5.0"));
+
+    assertThat(verdict(REFUND).problems()).singleElement().asString().contains("0.5.0 has no test");
+  }
+
+  @Test
   void correctionNeedsAReason() {
     assertThatThrownBy(() -> verdict("0.6.0 a.ShopTest#refunds\n"))
         .hasMessageContaining("at '0.6.0 a.ShopTest#refunds'");
