@@ -16,8 +16,10 @@ import java.util.List;
 record ChangedContacts(Remembered stored, long waitsUntil) {
   static final Duration WAIT = Duration.ofSeconds(30);
 
-  /** An event of release 0.6.0 has no contacts, and so never counts. */
+  /** An event of release 0.6.0 has no contacts. A member without any has none to wait for. */
   static boolean isAnyRemoved(Remembered stored, List<NodeId> contacts) {
-    return !stored.members().isEmpty() && !contacts.containsAll(stored.contacts());
+    return !stored.members().isEmpty()
+        && !contacts.isEmpty()
+        && !contacts.containsAll(stored.contacts());
   }
 }
