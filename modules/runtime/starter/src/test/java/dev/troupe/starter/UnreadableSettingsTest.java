@@ -72,14 +72,21 @@ class UnreadableSettingsTest {
   }
 
   @Test
-  void extensionsDoNotStartIfTheApplicationLoadsTheSettingsItself() throws IOException {
+  void actorSystemDoesNotStartIfTheApplicationLoadsTheSettingsItself() throws IOException {
     write("application.conf", MISSPELLED);
     var settings =
         ConfigFactory.parseString("shop.name = anvils").withFallback(ConfigFactory.load());
-    var started = ActorSystem.<Void>create(Behaviors.empty(), "shop", settings);
+
+    assertRefused(() -> system = ActorSystem.create(Behaviors.empty(), "shop", settings));
+  }
+
+  @Test
+  void actorSystemThatReadsOtherSettingsStarts() throws IOException {
+    write("application.conf", MISSPELLED);
+    var started = ActorSystem.<Void>create(Behaviors.empty(), "shop", ConfigFactory.empty());
     system = started;
 
-    assertRefused(() -> Troupe.get(started));
+    assertThat(Troupe.get(started).node().id().name()).isEqualTo("local");
   }
 
   @Test

@@ -10,7 +10,6 @@ import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.node.Delegated;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.core.settings.ApplicationConf;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.core.trace.Trace;
@@ -77,19 +76,13 @@ public final class Troupe implements Extension {
     this.node = new Monitored(plain, plain.trace().andThen(Monitoring.get(system)));
     var listed = keys.texts(VOTERS);
     listed.forEach(voter -> nodeId(keys, VOTERS, voter));
-    // The application may have called ConfigFactory.load() itself. Troupe's test kits do not.
-    if ((listed.size() < 2 || system.address().hasLocalScope())
-        && keys.flag("troupe.warn-if-single")
-        && system.settings().setup().get(NodeSetup.class).isEmpty()) {
-      ApplicationConf.check(system.dynamicAccess().classLoader());
-    }
     boolean isAlone = listed.isEmpty() && system.address().hasLocalScope();
     this.voters = isAlone ? List.of(node.id().name()) : listed;
     if (voters.equals(List.of(node.id().name())) && keys.flag("troupe.warn-if-single")) {
       system
           .log()
           .warn(
-              "Troupe runs as the single node '{}', which is for development: nothing is replicated. List three nodes in {} to tolerate a failure",
+              "Troupe runs as the single node '{}', which is for development: nothing is replicated. List three nodes in {} to tolerate a failure. If your settings do list them, check their includes: Config skips a file whose required include is missing",
               node.id(),
               VOTERS);
     }

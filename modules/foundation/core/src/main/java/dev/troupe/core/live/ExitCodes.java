@@ -84,11 +84,23 @@ public final class ExitCodes implements Extension {
       Adapter.toClassic(system).registerOnTermination(exit);
       ExitDeadline.start(system, this::failureCode);
     }
-    if (system.settings().setup().get(BootstrapSetup.class).stream()
-        .allMatch(it -> it.config().isEmpty())) {
-      ApplicationConf.check(system.dynamicAccess().classLoader()); // Pekko has loaded the settings.
+    if (hasLoadedSettings(system) && !isOfATestKit(system)) {
+      ApplicationConf.check(system.dynamicAccess().classLoader());
     }
     ProductionSettings.check(system.settings().config());
+  }
+
+  /** Returns whether Pekko or the application has called {@code ConfigFactory.load}. */
+  private static boolean hasLoadedSettings(ActorSystem<?> system) {
+    return system.settings().setup().get(BootstrapSetup.class).stream()
+        .allMatch(it -> it.config().forall(given -> given.hasPath("pekko.version")));
+  }
+
+  /** A test kit loads other files, so application.conf may require one that only production has. */
+  private static boolean isOfATestKit(ActorSystem<?> system) {
+    return system.settings().setup().get(ClockSetup.class).isPresent()
+        || StackWalker.getInstance()
+            .walk(frames -> frames.anyMatch(it -> it.getClassName().contains(".testkit.")));
   }
 
   private static void exitAfterFailedStart(CoordinatedShutdown shutdown) {
