@@ -2,11 +2,13 @@ package dev.troupe.testkit;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.coordination.extension.KeyValues;
 import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.ProtocolKey;
 import java.io.IOException;
@@ -71,6 +73,24 @@ class DuplicateNameTest {
     assertThat(keys(first).get("price").toCompletableFuture().get(60, SECONDS).value())
         .contains("9");
     assertThat(CoordinatedShutdown.get(first).getShutdownReason()).isEmpty();
+  }
+
+  /** As with Cluster Bootstrap. A second node with the default name would be its own only voter. */
+  @Test
+  void nodeWithTheDefaultNameThatJoinsByCodeServesOnlyOnceItIsAMember() throws Exception {
+    var node =
+        start(
+            """
+            pekko.remote.artery.canonical.hostname = localhost
+            pekko.cluster.seed-nodes = []
+            troupe.cluster.formation = off
+            """);
+    var early = keys(node).put("price", "9").toCompletableFuture();
+    assertThatThrownBy(() -> early.get(60, SECONDS)).hasCauseInstanceOf(TroupeException.class);
+
+    Cluster.get(node).join(node.address());
+
+    assertThat(keys(node).put("price", "9")).succeedsWithin(TIMEOUT);
   }
 
   @Test

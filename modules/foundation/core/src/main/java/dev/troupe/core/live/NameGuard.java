@@ -40,8 +40,7 @@ final class NameGuard {
   /** In this time a new member receives the registrations of the others, and probes them. */
   private static final Duration HOLD_AFTER_JOIN = Duration.ofSeconds(3);
 
-  /** The other seed nodes may not exist, and must not keep a single node from serving. */
-  private static final Duration MAX_HOLD = Duration.ofSeconds(8);
+  private static final Duration WARN_AFTER = Duration.ofSeconds(20);
 
   private static final List<MemberStatus> DEPARTING =
       List.of(MemberStatus.leaving(), MemberStatus.exiting(), MemberStatus.down());
@@ -63,10 +62,8 @@ final class NameGuard {
   private NameGuard(ActorSystem<?> system) {
     this.system = system;
     if (joinsWithDefaultName()) {
-      Runnable release = () -> released.complete(true);
-      Actors.schedule(system, MAX_HOLD, release);
-      Cluster.get(system)
-          .registerOnMemberUp(() -> Actors.schedule(system, HOLD_AFTER_JOIN, release));
+      Cluster.get(system).registerOnMemberUp(this::releaseAsMember);
+      Actors.schedule(system, WARN_AFTER, this::warnIfHeld);
     } else {
       released.complete(true);
     }
@@ -105,12 +102,38 @@ final class NameGuard {
     }
   }
 
-  /** The default name is also the default voter, so such a node needs no other node to serve. */
+  /**
+   * The default name is also the default voter, so such a node could serve its own data before it
+   * has even joined the cluster in which another node has that name.
+   */
   private boolean joinsWithDefaultName() {
     var config = system.settings().config();
-    return "troupe.conf".equals(config.getValue(NAME).origin().resource())
-        && config.getStringList("pekko.cluster.seed-nodes").stream()
+    boolean hasOtherSeeds =
+        config.getStringList("pekko.cluster.seed-nodes").stream()
             .anyMatch(it -> !it.equals(system.address().toString()));
+    // As with Cluster Bootstrap. On the default host, a single node may never join any cluster.
+    boolean joinsByCode =
+        !config.getBoolean("troupe.cluster.formation")
+            && !system.address().getHost().equals(Optional.of(nameOf(system)));
+    return "troupe.conf".equals(config.getValue(NAME).origin().resource())
+        && (hasOtherSeeds || joinsByCode);
+  }
+
+  /** The oldest member keeps its name in any case, and the others need to see its registrations. */
+  private void releaseAsMember() {
+    boolean isOldest = members().stream().noneMatch(this::hasPrecedence);
+    Actors.schedule(
+        system, isOldest ? Duration.ZERO : HOLD_AFTER_JOIN, () -> released.complete(true));
+  }
+
+  private void warnIfHeld() {
+    if (!released.isDone() && !isRefused) {
+      system
+          .log()
+          .warn(
+              "This node has the default {}, so Troupe serves nothing until the node has joined its Pekko cluster, where another member may have that name. Give each node its own name",
+              NAME);
+    }
   }
 
   private Behavior<Message> probe(ActorRef<?> rival) {
@@ -143,9 +166,11 @@ final class NameGuard {
   }
 
   private Optional<Member> memberAt(Address address) {
-    return CollectionConverters.asJava(Cluster.get(system).state().members().toList()).stream()
-        .filter(it -> it.address().equals(address))
-        .findFirst();
+    return members().stream().filter(it -> it.address().equals(address)).findFirst();
+  }
+
+  private List<Member> members() {
+    return CollectionConverters.asJava(Cluster.get(system).state().members().toList());
   }
 
   /** Both members decide alike, so exactly one of them exits. */
@@ -165,7 +190,7 @@ final class NameGuard {
     system
         .log()
         .error(
-            "The member {} already has the node name '{}', so this node exits. Give each node its own {}, and list the names of the nodes that store the data in troupe.voters",
+            "The member {} already has the node name '{}', so this node exits. Give each process its own {}. If that is not its hostname, set pekko.remote.artery.canonical.hostname too",
             older.address(),
             nameOf(system),
             NAME);
