@@ -27,13 +27,17 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class StoreJournal extends Setup {
 
   private static final String SETTING = "troupe.node.store-journal";
+  private static final String JOURNAL = "pekko.persistence.journal.plugin";
   private static final String RESTORE = "troupe.cluster-journal.restore-from";
   private static final String FILE = "store-journal";
   private static final String EMBEDDED = "embedded";
   private static final String DEFAULT = "default";
 
-  /** How long a node with a new disk waits for the default journal, which may lack a quorum. */
-  private static final Duration WAIT_OF_A_NEW_NODE = Duration.ofSeconds(10);
+  /**
+   * How long a voter with a new disk waits for the cluster journal. If that has no quorum by then,
+   * it is most likely as new as the disk. Any other node waits until its default journal answers.
+   */
+  private static final Duration WAIT_OF_A_NEW_VOTER = Duration.ofSeconds(10);
 
   /** Further requests time out. */
   private static final int MAX_WAITING_REQUESTS = 1000;
@@ -47,9 +51,14 @@ final class StoreJournal extends Setup {
     this.data = data;
     this.isEmbeddedAnyway =
         new Keys(config).choice(SETTING, "auto", EMBEDDED).equals(EMBEDDED)
-            || config.getString("pekko.persistence.journal.plugin").equals("troupe.journal");
+            || config.getString(JOURNAL).equals("troupe.journal");
+    boolean isVoter =
+        config.getString(JOURNAL).equals("troupe.cluster-journal")
+            && config
+                .getStringList("troupe.cluster-journal.nodes")
+                .contains(config.getString("troupe.cluster-journal.node"));
     this.mustReachDefaultJournal =
-        data.wasUsed() || (config.hasPath(RESTORE) && !config.getString(RESTORE).isEmpty());
+        !isVoter || data.wasUsed() || !config.getString(RESTORE).isEmpty();
   }
 
   /**
@@ -84,8 +93,16 @@ final class StoreJournal extends Setup {
     Behavior<?> search =
         StoreSearch.inDefaultJournal(
             Troupe.get(system).node().id(),
-            mustReachDefaultJournal ? Optional.empty() : Optional.of(WAIT_OF_A_NEW_NODE),
-            isFound -> data.write(FILE, isFound ? DEFAULT : EMBEDDED));
+            mustReachDefaultJournal ? Optional.empty() : Optional.of(WAIT_OF_A_NEW_VOTER),
+            result -> {
+              data.write(FILE, result == StoreSearch.Result.FOUND ? DEFAULT : EMBEDDED);
+              if (result == StoreSearch.Result.TIMED_OUT) {
+                Troupe.get(system)
+                    .node()
+                    .trace()
+                    .emit("store-search-timed-out", "file", data.folder().resolve(FILE).toString());
+              }
+            });
     return Behaviors.withStash(
         MAX_WAITING_REQUESTS,
         waiting ->

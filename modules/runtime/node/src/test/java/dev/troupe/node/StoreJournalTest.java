@@ -61,6 +61,23 @@ class StoreJournalTest {
             + "troupe.cluster-journal.restore-from = \"%s\"".formatted(folder.resolve("backup")));
   }
 
+  /** Such a node may have no volume, and its only replicas in the journal. */
+  @Test
+  void newNodeThatIsNoVoterWaitsForTheClusterJournal() throws Exception {
+    Path client = Files.createDirectory(folder.resolve("client"));
+    String absentVoter = ONLY_VOTER + "troupe.cluster-journal.nodes = [b]";
+    try (var waiting = new LocalCluster(client, absentVoter)) {
+      waiting.start("node-1", 1, "store");
+      try (var voter = start(WITHOUT_QUORUM)) { // It starts later, and gives up first.
+        voter.await("node-1", "/store/cart?level=one", 404, "");
+      }
+
+      assertThat(client.resolve("node-1/store-journal")).doesNotExist();
+      assertThat(waiting.get("node-1", "/store/cart?level=one").statusCode()).isEqualTo(503);
+      assertThat(waiting.ended()).isEmpty();
+    }
+  }
+
   @Test
   void settingLeavesTheClusterJournalPermanently() throws Exception {
     extract("node-1");

@@ -20,9 +20,11 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class StoreSearch {
 
-  private enum Result {
+  /** The outcome of a search. */
+  public enum Result {
     FOUND,
-    NOT_FOUND
+    NOT_FOUND,
+    TIMED_OUT
   }
 
   private StoreSearch() {}
@@ -30,17 +32,17 @@ public final class StoreSearch {
   /**
    * Returns an actor that reports the result and stops. It retries while the journal fails.
    *
-   * @param timeout after which it reports that it has found nothing; empty to wait indefinitely
+   * @param timeout after which it gives up; empty to wait indefinitely
    */
   public static Behavior<?> inDefaultJournal(
-      NodeId node, Optional<Duration> timeout, Consumer<Boolean> isFound) {
+      NodeId node, Optional<Duration> timeout, Consumer<Result> report) {
     return Actors.<Result>withTimers(
         (context, timers) -> {
-          timeout.ifPresent(it -> timers.startSingleTimer(Result.NOT_FOUND, it));
+          timeout.ifPresent(it -> timers.startSingleTimer(Result.TIMED_OUT, it));
           Actors.spawnWatched(context, new RingReader(node, context.getSelf()), "ring");
           return Behaviors.receiveMessage(
               result -> {
-                isFound.accept(result == Result.FOUND);
+                report.accept(result);
                 return Behaviors.stopped();
               });
         });
