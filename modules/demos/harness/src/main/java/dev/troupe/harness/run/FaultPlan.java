@@ -50,6 +50,7 @@ final class FaultPlan {
   private final Map<String, Integer> seen = new LinkedHashMap<>();
   private final List<AppliedFault> applied = new ArrayList<>();
   private boolean begun;
+  private Duration begin = Duration.ZERO;
 
   FaultPlan(World world, Leader leader, List<Fault> faults, Consumer<String> progress) {
     this.world = world;
@@ -75,6 +76,7 @@ final class FaultPlan {
   /** Marks the start of the workload, from which times and trace points are counted. */
   void begin() {
     begun = true;
+    begin = world.now();
     for (Injection injection : injections) {
       if (injection.fault.trigger() instanceof At(var delay)) {
         world.after(delay.plus(injection.later), () -> injection.begin(Optional.empty()));
@@ -123,9 +125,11 @@ final class FaultPlan {
 
   /**
    * Returns the time limit of the fault phase, so that a missing trace point cannot block the run.
+   *
+   * @param duration the script's duration, throughout which a trace point may occur
    */
-  Duration timeout() {
-    Duration timed = Duration.ZERO;
+  Duration timeout(Duration duration) {
+    Duration timed = duration;
     Duration awaited = Duration.ZERO;
     for (Injection injection : injections) {
       Duration lasts = injection.later.plus(injection.fault.lasts().orElse(Duration.ZERO));
@@ -161,7 +165,8 @@ final class FaultPlan {
           "the node that reported %s was no longer the leader".formatted(point);
       case When(var point, var nth) ->
           "%s was reported %d of %d times within %d s"
-              .formatted(point, seen.getOrDefault(point, 0), nth, timeout().toSeconds());
+              .formatted(
+                  point, seen.getOrDefault(point, 0), nth, world.now().minus(begin).toSeconds());
     };
   }
 

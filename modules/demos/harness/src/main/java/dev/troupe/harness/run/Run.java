@@ -181,7 +181,7 @@ public final class Run {
     Duration end = world.now().plus(script.duration());
     workload.begin();
     faults.begin();
-    if (!world.runUntil(faults::over, faults.timeout())) {
+    if (!world.runUntil(faults::over, faults.timeout(script.duration()))) {
       faults.end();
     }
     Duration left = end.minus(world.now());

@@ -183,7 +183,12 @@ record FaultParser(Vocabulary.Words words, Optional<Integer> nodes, Problems pro
   private Optional<Fault.Action> link(Section link, String key) {
     boolean slow = key.equals("slow");
     List<String> ends = isSymmetric(link) ? List.of("between", "and") : List.of("from", "to");
-    link.allow(slow ? List.of(ends.get(0), ends.get(1), "latency", "jitter") : ends);
+    var keys =
+        new ArrayList<>(link.has(ends.get(0)) ? ends : List.of("from", "to", "between", "and"));
+    if (slow) {
+      keys.addAll(List.of("latency", "jitter"));
+    }
+    link.allow(keys);
     Optional<Target> from = target(link, ends.get(0));
     Optional<Target> to = target(link, ends.get(1));
     Optional<LinkRule> rule =

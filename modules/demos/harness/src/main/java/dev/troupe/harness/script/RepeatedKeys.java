@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
  * so a second {@code faults} would silently drop the first, and the run would pass without it.
  *
  * <p>Config's parser does not show repeated keys, so this class scans the text after that parser
- * has accepted it. It allows what loses nothing: objects that merge, {@code +=}, and a value with a
- * substitution, which can include the earlier one. In {@code settings}, overriding is customary.
+ * has accepted it. It allows what loses nothing: objects that merge, {@code +=}, and a value that
+ * substitutes the earlier one. In {@code settings}, overriding is customary.
  */
 final class RepeatedKeys {
 
@@ -89,7 +89,7 @@ final class RepeatedKeys {
         parent = assign(parent, key, Kind.OBJECT, line);
       }
       Kind kind =
-          appends || hasSubstitution()
+          appends || mayKeepEarlierValue(path.getLast())
               ? Kind.UNKNOWN
               : peek().equals("{") ? Kind.OBJECT : Kind.OTHER;
       value(assign(parent, path.getLast(), kind, line));
@@ -107,14 +107,17 @@ final class RepeatedKeys {
     return ConfigUtil.splitPath(text.substring(start, end));
   }
 
-  /**
-   * Returns whether the value that begins here has a substitution outside its braces and brackets.
-   */
-  private boolean hasSubstitution() {
+  /** Returns whether the value that begins here is only a substitution, or substitutes its key. */
+  private boolean mayKeepEarlierValue(String key) {
+    List<Token> rest = tokens.subList(next, tokens.size());
+    if (peek().startsWith("${")
+        && (rest.size() == 1 || ENDS_OF_VALUE.contains(rest.get(1).text()))) {
+      return peek().startsWith("${?") || substitutes(peek(), key);
+    }
     int depth = 0;
-    for (Token token : tokens.subList(next, tokens.size())) {
-      if (depth == 0 && (token.text().startsWith("${") || ENDS_OF_VALUE.contains(token.text()))) {
-        return token.text().startsWith("${");
+    for (Token token : rest) {
+      if (depth == 0 && (substitutes(token.text(), key) || ENDS_OF_VALUE.contains(token.text()))) {
+        return substitutes(token.text(), key);
       }
       switch (token.text()) {
         case "{", "[" -> depth++;
@@ -123,6 +126,10 @@ final class RepeatedKeys {
       }
     }
     return false;
+  }
+
+  private static boolean substitutes(String token, String key) {
+    return token.matches("\\$\\{\\??(.*\\.)?\\s*" + Pattern.quote(key) + "\\s*}");
   }
 
   private Value assign(Value object, String key, Kind kind, int line) {
@@ -159,8 +166,8 @@ final class RepeatedKeys {
   private static String remedy(String key) {
     return List.of("faults", "expect", "reached", "pattern").contains(key)
         ? "put all entries into one list"
-        : FaultKeyword.keys().contains(key)
-            ? "give each fault its own braces, or list several targets as in [node-1, node-2]"
+        : FaultKeyword.keys().contains(key) || List.of("at", "when", "for").contains(key)
+            ? "give each fault its own braces"
             : "keep only one of them";
   }
 

@@ -395,6 +395,14 @@ class RunTest {
   }
 
   @Test
+  void triggerIsAwaitedThroughoutTheDuration() {
+    duration = Duration.ofMinutes(4);
+    world.emitAfter(Duration.ofMinutes(3), "node-2", "batch-half-sent");
+    var pause = new Fault.OnNodes(new Role("there"), ProcessFault.PAUSE);
+    assertThat(play(when("batch-half-sent", 1, pause, 5)).notInjected()).isEmpty();
+  }
+
+  @Test
   void clientsRunBeyondTheDurationUntilAfterTheLastFault() {
     duration = Duration.ofSeconds(4);
     var run = play(at(3, new Fault.OnNodes(LEADER, ProcessFault.PAUSE), 5)).recording();

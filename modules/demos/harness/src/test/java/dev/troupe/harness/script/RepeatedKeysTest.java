@@ -28,6 +28,7 @@ class RepeatedKeysTest {
         "faults = [ { kill = node-1, kill = node-2 } ]",
         "workload { rate = 1/s }\nworkload.rate = 2/s",
         "workload.rate = 1/s, workload = x",
+        "faults = [a]\nfaults = [b] ${?extra}",
         "{ \"nodes\": 3, \"nodes\": 5 }",
         "\uFEFFnodes = 3\r\nnodes = 5"
       })
