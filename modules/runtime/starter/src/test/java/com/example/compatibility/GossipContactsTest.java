@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.membership.Membership;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,7 +37,7 @@ class GossipContactsTest {
     nodes.sim.nodes().forEach(it -> it.crash());
     nodes.sim.nodes().forEach(it -> it.restart());
     nodes.sim.eventually(Nodes.TIMEOUT, "a cluster", nodes.sim.cluster()::isWhole);
-    nodes.sim.runFor(ofSeconds(30));
+    nodes.sim.runFor(ofSeconds(60));
   }
 
   @ParameterizedTest
@@ -56,24 +57,26 @@ class GossipContactsTest {
   }
 
   @Test
-  void memberThatLeftWithOtherContactsDoesNotReturn() {
+  void membersThatLeftWithTheirOwnContactDoNotReturn() {
     try (var nodes = start("n1")) {
-      var leaving = nodes.sim.node("n4");
-      leaving.stop();
-      nodes.sim.eventually(Nodes.TIMEOUT, "the exit of n4", () -> !leaving.isUp());
-      setContacts(nodes, "n4", "n4");
-      leaving.restart();
+      var leaving = List.of(nodes.sim.node("n3"), nodes.sim.node("n4"));
+      for (var node : leaving) {
+        node.stop();
+        nodes.sim.eventually(Nodes.TIMEOUT, "an exit", () -> !node.isUp());
+      }
+      setContacts(nodes, "n4", "n3", "n4");
+      leaving.forEach(it -> it.restart());
       nodes.sim.eventually(Nodes.TIMEOUT, "a cluster", nodes.sim.cluster()::isWhole);
-      nodes.sim.runFor(ofSeconds(30));
+      nodes.sim.runFor(ofSeconds(60));
 
-      assertThat(members(nodes, "n4")).containsExactly("n4");
-      assertThat(members(nodes, "n1")).containsExactly("n1", "n2", "n3");
+      assertThat(members(nodes, "n4")).containsExactly("n3", "n4");
+      assertThat(members(nodes, "n1")).containsExactly("n1", "n2");
     }
   }
 
   /** Only its stored members lead n4 back, because the others have seen it leave. */
   @ParameterizedTest
-  @ValueSource(strings = {"n3, n2", "n2, n3, n9", "n2, n9", "n2", "mistyped"})
+  @ValueSource(strings = {"n3, n2", "n2, n3, n9", "n2, n9", "n2", "mistyped", "n2, n4", "n4"})
   void memberRejoinsThroughItsStoredMembersIfNoContactAnswers(String contacts) {
     try (var nodes = start("n2, n3")) {
       for (String name : List.of("n4", "n3", "n2")) {
@@ -82,7 +85,11 @@ class GossipContactsTest {
       }
       setContacts(nodes, contacts, "n4");
       nodes.sim.node("n4").restart();
-      nodes.sim.runFor(ofSeconds(45));
+      for (int seconds = 0; seconds < 45; seconds += 5) {
+        nodes.sim.runFor(ofSeconds(5));
+        assertThat(nodes.await("n4", it -> Membership.get(it).current()).leader())
+            .isNotEqualTo(Optional.of("n4"));
+      }
 
       assertThat(members(nodes, "n4")).containsExactly("n1", "n4");
       assertThat(nodes.warnings(DISCARDED)).isEmpty();

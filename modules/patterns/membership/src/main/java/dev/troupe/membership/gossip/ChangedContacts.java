@@ -9,7 +9,8 @@ import java.util.List;
  *
  * <p>The operator may be splitting the cluster, and one message to a stored member would join the
  * parts again. Or a contact was retired, the others happen to be down, and only the stored members
- * lead back. So the member leaves them alone while it waits for one of its new contacts.
+ * lead back. So the member leaves them alone, and stays joining, while it waits to meet any other
+ * member. If it does, it has a cluster, and discards them.
  *
  * @param waitsUntil when the member falls back on the stored members
  */

@@ -30,7 +30,7 @@ public final class GossipState {
   private final Members members;
   private final Prober prober;
   private final EffectBuffer output;
-  private final long startedAt;
+  private long searchBeganAt;
   private final FormerMembers former = new FormerMembers();
   private Optional<ChangedContacts> changed = Optional.empty();
   private long formerPosition;
@@ -63,7 +63,7 @@ public final class GossipState {
     Entry first = Entry.joining(self, incarnation, profile);
     this.members = new Members(first, known, settings, signer, output, now);
     this.prober = new Prober(self, settings, now, random);
-    this.startedAt = now;
+    this.searchBeganAt = now;
     this.gossipAt = now + random.nextLong(settings.period().toNanos());
   }
 
@@ -204,9 +204,9 @@ public final class GossipState {
     return output.take();
   }
 
-  /** A member that is a contact itself is in its own view, and the others will call it. */
+  /** The stored members get as long to answer as the contacts of a new member do. */
   private void awaitContact(ChangedContacts waiting, long now) {
-    if (settings.contacts().stream().anyMatch(it -> view().find(it).isPresent())) {
+    if (view().size() > 1) {
       String before = waiting.stored().contacts().toString();
       output.add(
           new Effect.Report(
@@ -217,6 +217,7 @@ public final class GossipState {
               settings.contacts().toString()));
       changed = Optional.empty();
     } else if (now >= waiting.waitsUntil()) {
+      searchBeganAt = now;
       former.add(waiting.stored().members(), now + settings.tombstoneTime().toNanos());
       changed = Optional.empty();
     }
@@ -269,7 +270,7 @@ public final class GossipState {
             !settings.contacts().equals(List.of(self))
                 && settings.contacts().stream().allMatch(c -> view().find(c).isPresent());
         boolean some = view().entries().stream().anyMatch(e -> e.status() == Status.UP);
-        boolean alone = now - startedAt >= settings.aloneAfter().toNanos();
+        boolean alone = changed.isEmpty() && now - searchBeganAt >= settings.aloneAfter().toNanos();
         if (all || some || alone) {
           members.write(me().with(Status.UP, position(some)), now);
         }
