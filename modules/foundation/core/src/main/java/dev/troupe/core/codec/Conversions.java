@@ -26,6 +26,11 @@ enum Conversions {
 
   private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
   private static final Pattern DATE_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT");
+
+  /** Not midnight. With a zone, the application's own code may turn it into another day's start. */
+  private static final Pattern LOCAL_TIME_OF_DAY =
+      Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[0:.]*[1-9][\\d:.]*");
+
   private static final Pattern TIME_OR_ZONE = Pattern.compile("[TZ+-]");
   private static final Pattern MIDNIGHT_OR_UTC = Pattern.compile("(T[0:.]+)?(Z|\\+00:00)?");
   private static final Pattern NUMBER =
@@ -51,11 +56,10 @@ enum Conversions {
         && seen.isInt()
         && stored.intValue() > Byte.MAX_VALUE) {
       return seen.intValue() >= 0 || seen.intValue() != stored.intValue() - 256; // as a byte
-    } else if (DATE_TIME.matcher(stored.asText()).lookingAt()
-        && DATE.matcher(seen.asText()).matches()
-        && !MIDNIGHT_OR_UTC.matcher(stored.asText().substring(seen.asText().length())).matches()) {
+    } else if (LOCAL_TIME_OF_DAY.matcher(stored.asText().strip()).matches()
+        && DATE.matcher(seen.asText()).matches()) {
       return false; // also if it is paired with another day, in a list that a constructor has
-                    // sorted
+      // sorted
     } else if (stored.isTextual() && seen.isTextual()) {
       String cut = cutFromDate(stored.asText(), seen.asText());
       return cut.isEmpty() || (this != NONE && MIDNIGHT_OR_UTC.matcher(cut).matches());
