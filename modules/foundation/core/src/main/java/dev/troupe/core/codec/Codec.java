@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.text.JsonSurrogates;
 import dev.troupe.text.Texts;
 import java.io.IOException;
 import java.io.Serial;
@@ -242,7 +243,7 @@ public record Codec<T>(
     var supplied = new TreeSet<String>();
     T value;
     try {
-      value = isAsWritten ? parse(json) : hints.read(mapper, tree, type);
+      value = isAsWritten ? parse(JsonSurrogates.unescaped(json)) : hints.read(mapper, tree, type);
     } catch (JsonProcessingException e) { // The constructor may reject null for a new field.
       supplied.addAll(fieldsThatTheConstructorNeeds(tree, hints));
       value = hints.read(mapper, withInitial(tree, supplied::contains), type);

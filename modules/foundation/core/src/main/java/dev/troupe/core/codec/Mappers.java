@@ -22,6 +22,7 @@ import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.CollectionType;
 import com.fasterxml.jackson.databind.type.MapType;
+import dev.troupe.text.JsonSurrogates;
 import java.io.IOException;
 import java.io.Serial;
 import java.math.BigDecimal;
@@ -86,7 +87,7 @@ public final class Mappers {
   static JsonNode tree(ObjectMapper mapper, String json) throws IOException {
     return read(
         mapper,
-        json,
+        JsonSurrogates.unescaped(json),
         mapper.constructType(JsonNode.class),
         it -> Double.valueOf(it).toString().equals(it));
   }

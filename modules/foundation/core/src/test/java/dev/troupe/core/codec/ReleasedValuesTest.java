@@ -88,6 +88,18 @@ class ReleasedValuesTest {
     assertThat(texts.read(texts.writeResult(KIT.system(), cut))).isEqualTo(cut);
   }
 
+  record Counts(Map<String, Integer> byTitle) {}
+
+  @Test
+  void resultKeepsHalfAnEmojiInAKey() {
+    var counts = JsonValues.of(KIT.system(), Counts.class);
+    var value = new Counts(Map.of("gift 😀".substring(0, 6), 1, "\\ud83d is text", 2));
+    String ofRelease = "{\"byTitle\":{\"gift \\ud83d\":1,\"\\\\ud83d is text\":2}}\t";
+
+    assertThat(counts.read(ofRelease)).isEqualTo(value);
+    assertThat(counts.read(counts.writeResult(KIT.system(), value))).isEqualTo(value);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"2027-03-04T05:06:07.000456Z", "1969-12-31T23:59:59.999999999Z"})
   void timestampKeepsItsPrecision(Instant time) {

@@ -22,6 +22,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import dev.troupe.text.JsonSurrogates;
 import dev.troupe.text.NotUtf8Exception;
 import dev.troupe.text.Texts;
 import dev.troupe.text.Utf8;
@@ -188,7 +189,7 @@ public final class Json {
 
   private static JsonNode tree(byte[] body) {
     try {
-      return MAPPER.readTree(Utf8.decode(body));
+      return MAPPER.readTree(JsonSurrogates.unescaped(Utf8.decode(body)));
     } catch (NotUtf8Exception e) {
       throw new BadRequest("the body: " + e.getMessage());
     } catch (JsonProcessingException e) {
