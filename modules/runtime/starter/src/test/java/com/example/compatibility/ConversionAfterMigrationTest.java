@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.serialization.jackson.JacksonMigration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A migration leaves the conversion of a field to Jackson. */
+@Tag("slow")
 class ConversionAfterMigrationTest {
   public static final class Unchanged extends JacksonMigration {
     @Override

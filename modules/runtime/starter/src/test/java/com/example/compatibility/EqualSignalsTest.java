@@ -17,9 +17,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A loop counts every signal without an id. Troupe 0.5 took an equal one for a duplicate. */
+@Tag("slow")
 class EqualSignalsTest {
   private static final Signal<String> PAID = new Signal<>("paid", String.class);
   private static final Signal<String> OPENED = new Signal<>("opened", String.class);

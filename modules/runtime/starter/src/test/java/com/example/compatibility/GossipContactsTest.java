@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.membership.Membership;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Gossip members restart with other contacts, while all of them stay in one Pekko cluster. */
+@Tag("slow")
 class GossipContactsTest {
   private static final String DISCARDED = "discards the members";
 

@@ -7,9 +7,11 @@ import com.example.compatibility.Prices.Price;
 import com.example.compatibility.Prices.ToCents;
 import com.example.compatibility.Prices.ToMills;
 import com.example.compatibility.Prices.Unmigrated;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A class has a migration in the common section, and one in that of {@code jackson-json}. */
+@Tag("slow")
 class TwoMigrationsTest {
   private static Nodes start(Class<?> ofJson) {
     return new Nodes(
