@@ -111,6 +111,6 @@ class VerdictTest {
 
   private Verdict verdict(String list) throws IOException {
     Path file = Files.writeString(folder.resolve("corrections.txt"), list);
-    return Verdict.of(release.getParent(), Correction.read(file));
+    return Verdict.of(folder.resolve("reports"), Correction.read(file));
   }
 }

@@ -156,7 +156,7 @@ class DuplicateNameTest {
 
   private ActorSystem<Void> start(String settings) throws IOException {
     int port;
-    try (var free = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();
     }
     seedPort = systems.isEmpty() ? port : seedPort;

@@ -28,6 +28,8 @@ public final class ApplicationConf {
   private ApplicationConf() {}
 
   /**
+   * Parses the settings that Config loads by default.
+   *
    * @throws SettingsException if {@code application.conf}, the file that replaces it, or a file
    *     that it includes lacks a required include
    */
