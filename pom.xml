@@ -125,6 +125,9 @@
     <tests.seeds>-Dtroupe.max-seeds=2</tests.seeds>
     <tests.cluster.skip>true</tests.cluster.skip>
     <tests.unit.skip>${skipTests}</tests.unit.skip>
+    <!-- scripts/test-released supplies the compiled tests of a release. -->
+    <tests.are-compiled>${maven.test.skip}</tests.are-compiled>
+    <maven.test.skip>false</maven.test.skip>
     <tests.forks>2</tests.forks>
     <!-- For modules whose tests share the cores with another module in a parallel build, or use both by themselves. -->
     <tests.forks.shared>2</tests.forks.shared>
@@ -575,6 +578,14 @@
               <arg>-Werror</arg>
             </compilerArgs>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-testCompile</id>
+              <configuration>
+                <skip>${tests.are-compiled}</skip>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
