@@ -62,7 +62,8 @@ public final class ClusterDiscovery implements Discovery {
           var receptionist = system.receptionist();
           var registration = Receptionist.register(key, actor);
           context.watch(actor);
-          Optional<NameGuard> guard = NameGuard.of(system, self);
+          Optional<NameGuard> guard =
+              isOwnName(system, self) ? Optional.of(NameGuard.of(system)) : Optional.empty();
           Runnable register =
               () -> {
                 if (!hasEnded(actor) && guard.map(NameGuard::mayServe).orElse(true)) {
@@ -88,6 +89,19 @@ public final class ClusterDiscovery implements Discovery {
                   })
               .build();
         });
+  }
+
+  /**
+   * Returns whether this is the name of the cluster member itself. Any other name may move, and be
+   * on two members for a while. It loads no class of Pekko Cluster, which is optional.
+   */
+  private static boolean isOwnName(ActorSystem<?> system, NodeId name) {
+    return system.classicSystem().settings().HasCluster() && name.name().equals(nameOf(system));
+  }
+
+  static String nameOf(ActorSystem<?> system) {
+    String name = system.settings().config().getString("troupe.node-name");
+    return name.isEmpty() ? system.address().getHost().orElse("") : name;
   }
 
   /** True before watchers are notified. A listing without the actor can overtake its Terminated. */
@@ -119,7 +133,7 @@ public final class ClusterDiscovery implements Discovery {
 
     <M> Watcher<M> of(ProtocolKey<M> protocol, NodeId node) {
       ServiceKey<M> key = serviceKey(protocol, node);
-      boolean isOwn = NameGuard.isOwnName(system, node);
+      boolean isOwn = isOwnName(system, node);
       @SuppressWarnings(
           "unchecked") // the key's id includes the protocol, which determines the type
       var watcher = (Watcher<M>) byKey.computeIfAbsent(key.id(), id -> watch(key, isOwn));

@@ -2,7 +2,6 @@ package dev.troupe.core.live;
 
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.actor.PerSystem;
-import dev.troupe.core.node.NodeId;
 import dev.troupe.core.trace.Trace;
 import java.time.Duration;
 import java.util.List;
@@ -69,18 +68,9 @@ final class NameGuard {
     }
   }
 
-  /** Returns the guard of this name. Any other may move, and be on two members for a while. */
-  static Optional<NameGuard> of(ActorSystem<?> system, NodeId name) {
-    return isOwnName(system, name) ? Optional.of(INSTANCE.in(system)) : Optional.empty();
-  }
-
-  static boolean isOwnName(ActorSystem<?> system, NodeId name) {
-    return system.classicSystem().settings().HasCluster() && name.name().equals(nameOf(system));
-  }
-
-  private static String nameOf(ActorSystem<?> system) {
-    String name = system.settings().config().getString(NAME);
-    return name.isEmpty() ? system.address().getHost().orElse("") : name;
+  /** Returns the guard of a system that is a member of a Pekko cluster. */
+  static NameGuard of(ActorSystem<?> system) {
+    return INSTANCE.in(system);
   }
 
   /** Runs the task at once, unless this node first has to look for a member with its name. */
@@ -114,7 +104,7 @@ final class NameGuard {
     // As with Cluster Bootstrap. On the default host, a single node may never join any cluster.
     boolean joinsByCode =
         !config.getBoolean("troupe.cluster.formation")
-            && !system.address().getHost().equals(Optional.of(nameOf(system)));
+            && !system.address().getHost().equals(Optional.of(ClusterDiscovery.nameOf(system)));
     return "troupe.conf".equals(config.getValue(NAME).origin().resource())
         && (hasOtherSeeds || joinsByCode);
   }
@@ -192,7 +182,7 @@ final class NameGuard {
         .error(
             "The member {} already has the node name '{}', so this node exits. Give each process its own {}. If that is not its hostname, set pekko.remote.artery.canonical.hostname too",
             older.address(),
-            nameOf(system),
+            ClusterDiscovery.nameOf(system),
             NAME);
     return Exit.because(system, Trace.none(), "Another member has this node's name");
   }
