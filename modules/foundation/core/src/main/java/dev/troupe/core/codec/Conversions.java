@@ -58,8 +58,8 @@ enum Conversions {
       return seen.intValue() >= 0 || seen.intValue() != stored.intValue() - 256; // as a byte
     } else if (LOCAL_TIME_OF_DAY.matcher(stored.asText().strip()).matches()
         && DATE.matcher(seen.asText()).matches()) {
-      return false; // also if it is paired with another day, in a list that a constructor has
-      // sorted
+      // The time of day is lost. The dates may differ, because a constructor can sort a list.
+      return false;
     } else if (stored.isTextual() && seen.isTextual()) {
       String cut = cutFromDate(stored.asText(), seen.asText());
       return cut.isEmpty() || (this != NONE && MIDNIGHT_OR_UTC.matcher(cut).matches());
