@@ -21,7 +21,6 @@ public sealed interface Intervention extends Saga.Input {
    * Completes a step that waits for a signal, also before the saga has reached it.
    *
    * @param fingerprint of the value's id, or else a number that is new for each call
-   * @param withoutId whether the caller gave no id; false from versions up to 0.6.0
    * @param holdMillis how long the shard may hold it for the next round; 0 from version 0.5
    */
   record Signal(
@@ -29,10 +28,12 @@ public sealed interface Intervention extends Saga.Input {
       String step,
       Facts value,
       long fingerprint,
-      boolean withoutId,
       long holdMillis,
       ActorRef<Reply> replyTo)
       implements Intervention {
+    /** The upper 16 bits of the fingerprint of a signal without an id, after version 0.6.0. */
+    private static final long WITHOUT_ID = 0x7a3c;
+
     /** The time to hold counts down from this, from the moment of the call. */
     public static final Duration MAX_HOLD = Duration.ofSeconds(55);
 
@@ -41,9 +42,21 @@ public sealed interface Intervention extends Saga.Input {
       return holdMillis == 0 ? Duration.ZERO : MAX_HOLD.minusMillis(holdMillis);
     }
 
+    /**
+     * Returns the fingerprint of a call without an id. The mark is part of the number, because a
+     * node of version 0.6.0 may be set to reject a message with a new field.
+     */
+    public static long fingerprintOfCall(long number) {
+      return (WITHOUT_ID << 48) | (number & 0xffff_ffff_ffffL);
+    }
+
+    /** The hash of one id in 65,536 has the mark too, so this may only decide on a warning. */
+    boolean withoutId() {
+      return fingerprint >>> 48 == WITHOUT_ID;
+    }
+
     public Signal heldFor(Duration time) {
-      return new Signal(
-          id, step, value, fingerprint, withoutId, Math.max(0, time.toMillis()), replyTo);
+      return new Signal(id, step, value, fingerprint, Math.max(0, time.toMillis()), replyTo);
     }
   }
 

@@ -282,9 +282,7 @@ public final class Sagas<T> {
   private <V> SignalSender<V> sender(
       Resender actor, String key, Signal<V> signal, V value, Optional<Signal.Identified> id) {
     long fingerprint = signal.fingerprint(placement.system(), id.isPresent() ? id.get() : value);
-    boolean withoutId = id.isEmpty() && !(value instanceof Signal.Identified);
-    return new SignalSender<>(
-        actor, id(key), about(key, ""), signal, value, fingerprint, withoutId);
+    return new SignalSender<>(actor, id(key), about(key, ""), signal, value, fingerprint);
   }
 
   /**

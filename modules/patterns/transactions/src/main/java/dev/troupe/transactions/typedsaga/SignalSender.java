@@ -54,18 +54,11 @@ final class SignalSender<V> {
   private final V value;
   private final Facts facts;
   private final long fingerprint;
-  private final boolean withoutId;
   private final Deadline deadline;
 
   /** The subject is the start of each error message. */
   SignalSender(
-      Resender actor,
-      RequestKey id,
-      String subject,
-      Signal<V> signal,
-      V value,
-      long fingerprint,
-      boolean withoutId) {
+      Resender actor, RequestKey id, String subject, Signal<V> signal, V value, long fingerprint) {
     this.actor = actor;
     this.system = actor.placement().system();
     this.id = id;
@@ -74,12 +67,11 @@ final class SignalSender<V> {
     this.value = value;
     this.facts = Sagas.facts(JsonValues.of(system, signal.type()), value);
     this.fingerprint = fingerprint;
-    this.withoutId = withoutId;
     this.deadline = Deadline.in(system, Resender.TIMEOUT);
   }
 
   static long newId(ActorSystem<?> system) {
-    return IDS.in(system).incrementAndGet();
+    return Intervention.Signal.fingerprintOfCall(IDS.in(system).incrementAndGet());
   }
 
   Choice.FirstSignal asFirstSignal() {
@@ -121,7 +113,7 @@ final class SignalSender<V> {
     return actor
         .<Intervention.Reply>ask(
             it ->
-                new Intervention.Signal(id, signal.step(), facts, fingerprint, withoutId, 0, it)
+                new Intervention.Signal(id, signal.step(), facts, fingerprint, 0, it)
                     .heldFor(timeToHold()),
             Optional.of(it -> ((Intervention.Signal) it).heldFor(timeToHold())),
             deadline.left(),

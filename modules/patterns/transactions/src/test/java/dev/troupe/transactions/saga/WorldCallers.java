@@ -28,8 +28,7 @@ final class WorldCallers {
 
   static void addMoves(World now, List<Move> moves) {
     for (long id = 1; id <= now.flow.signals(); id++) {
-      var signal =
-          new Intervention.Signal(SAGA, CheckedFlow.SIGNAL, VALUE, id, false, 55_000, null);
+      var signal = new Intervention.Signal(SAGA, CheckedFlow.SIGNAL, VALUE, id, 55_000, null);
       var unanswered = new Unanswered(id);
       boolean isResent = now.has(unanswered) || answerTo(now, id).isPresent();
       moves.add(
