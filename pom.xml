@@ -102,7 +102,8 @@
     <postgresql.version>42.7.13</postgresql.version>
     <mariadb.version>3.5.6</mariadb.version>
     <edn.version>0.7.1</edn.version>
-    <config.version>1.4.10</config.version>
+    <!-- 1.4.10 rejects files that 1.4.9 reads, and resolves others differently: see ReleasedSyntaxTest. -->
+    <config.version>1.4.9</config.version>
     <logback.version>1.5.38</logback.version>
     <micrometer.version>1.15.5</micrometer.version>
     <opentelemetry.version>1.66.0</opentelemetry.version>

@@ -127,11 +127,6 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <dependency>
-        <groupId>com.typesafe</groupId>
-        <artifactId>config</artifactId>
-        <version>1.4.10</version>
-      </dependency>
     </dependencies>
   </dependencyManagement>
 

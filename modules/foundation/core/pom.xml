@@ -38,11 +38,7 @@
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-serialization-jackson_${scala.binary}</artifactId>
     </dependency>
-    <!-- Pekko brings older patches of Config and Jackson. Maven gives an application the nearest declared version. -->
-    <dependency>
-      <groupId>com.typesafe</groupId>
-      <artifactId>config</artifactId>
-    </dependency>
+    <!-- Pekko brings an older patch of Jackson. Maven gives an application the nearest declared version. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>

@@ -43,11 +43,6 @@
       <artifactId>pekko-slf4j_${scala.binary}</artifactId>
     </dependency>
     <dependency>
-      <!-- Otherwise the older patch that Pekko brings would be nearer to an application, and Maven would choose it. -->
-      <groupId>com.typesafe</groupId>
-      <artifactId>config</artifactId>
-    </dependency>
-    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>

@@ -3,7 +3,6 @@ package dev.troupe.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.cfg.PackageVersion;
-import com.typesafe.config.Config;
 import dev.troupe.mutants.Modules;
 import dev.troupe.mutants.ProjectCopy;
 import java.io.IOException;
@@ -92,15 +91,12 @@ class PublicApiTest {
   }
 
   @Test
-  void bomHasTheVersionsOfPekkoJacksonAndConfigThatTheBuildUses() throws IOException {
+  void bomHasTheVersionsOfPekkoAndJacksonThatTheBuildUses() throws IOException {
     String bom = Files.readString(Path.of("../bom/pom.xml"));
     assertThat(bom)
         .containsPattern("pekko-bom_2.13</artifactId>\\s+<version>%s<".formatted(Version.current()))
         .containsPattern(
-            "jackson-bom</artifactId>\\s+<version>%s<".formatted(PackageVersion.VERSION))
-        .containsPattern(
-            ">config</artifactId>\\s+<version>%s<"
-                .formatted(Config.class.getPackage().getImplementationVersion()));
+            "jackson-bom</artifactId>\\s+<version>%s<".formatted(PackageVersion.VERSION));
   }
 
   @Test
