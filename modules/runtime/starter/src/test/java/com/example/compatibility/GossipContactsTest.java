@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Gossip members restart with other contacts, while all of them stay in one Pekko cluster. */
 @Tag("slow")
 class GossipContactsTest {
-  private static final String DISCARDED = "discards the members";
 
   private static Nodes start(String contacts) {
     var nodes = new Nodes(4, "troupe.gossip.contacts = [%s]".formatted(contacts), system -> {});
@@ -42,38 +41,29 @@ class GossipContactsTest {
     nodes.sim.runFor(ofSeconds(60));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"n1, n2, n3, n4", "n1, n3"})
-  void clusterThatIsSplitByItsContactsStaysSplit(String before) {
-    try (var nodes = start(before)) {
-      setContacts(nodes, "n1, n2", "n1", "n2");
-      setContacts(nodes, "n3, n4", "n3", "n4");
+  /**
+   * Its contacts cannot tell this from a deliberate split, so a member keeps its stored members.
+   */
+  @Test
+  void replacingTheOnlyContactKeepsOneCluster() {
+    try (var nodes = start("n2")) {
+      stop(nodes, "n4");
+      nodes.sim.node("n4").disk().replace();
+      stop(nodes, "n2");
+      setContacts(nodes, "n4", "n3", "n4");
+      nodes.sim.node("n4").restart();
+      nodes.sim.runFor(ofSeconds(120));
+      stop(nodes, "n3");
+      nodes.sim.node("n3").restart();
+      nodes.sim.runFor(ofSeconds(120));
 
-      for (int restart = 1; restart <= 2; restart++) {
-        restartAll(nodes);
-        assertThat(members(nodes, "n1")).containsExactly("n1", "n2");
-        assertThat(members(nodes, "n3")).containsExactly("n3", "n4");
-      }
-      assertThat(nodes.warnings(DISCARDED)).hasSize(4);
+      assertThat(members(nodes, "n1")).containsExactly("n1", "n3", "n4");
     }
   }
 
-  @Test
-  void membersThatLeftWithTheirOwnContactDoNotReturn() {
-    try (var nodes = start("n1")) {
-      var leaving = List.of(nodes.sim.node("n3"), nodes.sim.node("n4"));
-      for (var node : leaving) {
-        node.stop();
-        nodes.sim.eventually(Nodes.TIMEOUT, "an exit", () -> !node.isUp());
-      }
-      setContacts(nodes, "n4", "n3", "n4");
-      leaving.forEach(it -> it.restart());
-      nodes.sim.eventually(Nodes.TIMEOUT, "a cluster", nodes.sim.cluster()::isWhole);
-      nodes.sim.runFor(ofSeconds(60));
-
-      assertThat(members(nodes, "n4")).containsExactly("n3", "n4");
-      assertThat(members(nodes, "n1")).containsExactly("n1", "n2");
-    }
+  private static void stop(Nodes nodes, String name) {
+    nodes.sim.node(name).stop();
+    nodes.sim.eventually(Nodes.TIMEOUT, "an exit", () -> !nodes.sim.node(name).isUp());
   }
 
   /** Only its stored members lead n4 back, because the others have seen it leave. */
@@ -81,10 +71,7 @@ class GossipContactsTest {
   @ValueSource(strings = {"n3, n2", "n2, n3, n9", "n2, n9", "n2", "mistyped", "n2, n4", "n4"})
   void memberRejoinsThroughItsStoredMembersIfNoContactAnswers(String contacts) {
     try (var nodes = start("n2, n3")) {
-      for (String name : List.of("n4", "n3", "n2")) {
-        nodes.sim.node(name).stop();
-        nodes.sim.eventually(Nodes.TIMEOUT, "an exit", () -> !nodes.sim.node(name).isUp());
-      }
+      List.of("n4", "n3", "n2").forEach(name -> stop(nodes, name));
       setContacts(nodes, contacts, "n4");
       nodes.sim.node("n4").restart();
       for (int seconds = 0; seconds < 45; seconds += 5) {
@@ -94,7 +81,6 @@ class GossipContactsTest {
       }
 
       assertThat(members(nodes, "n4")).containsExactly("n1", "n4");
-      assertThat(nodes.warnings(DISCARDED)).isEmpty();
     }
   }
 

@@ -77,8 +77,7 @@ public final class GossipKeeper {
 
   /**
    * Creates a member that also stores its incarnation and the members that it knows, and rejoins
-   * through those after a restart. If a contact was removed from its settings, it uses them only if
-   * it meets no other member within 30 s. It never waits for the disk. It stores nothing if {@code
+   * through those after a restart. It never waits for the disk. It stores nothing if {@code
    * troupe.gossip.persistence} is off, or {@code troupe-journal} is not on the class path.
    */
   public static Behavior<Command> persistent(

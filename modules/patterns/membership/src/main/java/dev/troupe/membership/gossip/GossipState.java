@@ -30,9 +30,8 @@ public final class GossipState {
   private final Members members;
   private final Prober prober;
   private final EffectBuffer output;
-  private long searchBeganAt;
+  private final long startedAt;
   private final FormerMembers former = new FormerMembers();
-  private Optional<ChangedContacts> changed = Optional.empty();
   private long formerPosition;
   private Signer signer;
   private long gossipAt;
@@ -63,7 +62,7 @@ public final class GossipState {
     Entry first = Entry.joining(self, incarnation, profile);
     this.members = new Members(first, known, settings, signer, output, now);
     this.prober = new Prober(self, settings, now, random);
-    this.searchBeganAt = now;
+    this.startedAt = now;
     this.gossipAt = now + random.nextLong(settings.period().toNanos());
   }
 
@@ -103,7 +102,6 @@ public final class GossipState {
       double early = settings.jitter() * (2 * random.nextDouble() - 1);
       gossipAt = now + (long) (settings.period().toNanos() * (1 + early));
       members.sweep(now);
-      changed.ifPresent(it -> awaitContact(it, now));
       former.purge(it -> members.find(it).isPresent(), now);
       output.report(now);
       live(now);
@@ -189,11 +187,7 @@ public final class GossipState {
 
   /** Applies what earlier incarnations have stored. With a slow disk, that is after joining. */
   List<Effect> recover(Remembered stored, long now) {
-    if (ChangedContacts.isAnyRemoved(stored, settings.contacts())) {
-      changed = Optional.of(new ChangedContacts(stored, now + ChangedContacts.WAIT.toNanos()));
-    } else {
-      former.add(stored.members(), now + settings.tombstoneTime().toNanos());
-    }
+    former.add(stored.members(), now + settings.tombstoneTime().toNanos());
     formerPosition = stored.lastPosition();
     if (me().incarnation() <= stored.incarnation()) {
       members.write(me().refuting(stored.incarnation()), now);
@@ -204,25 +198,6 @@ public final class GossipState {
     return output.take();
   }
 
-  /** The stored members get as long to answer as the contacts of a new member do. */
-  private void awaitContact(ChangedContacts waiting, long now) {
-    if (view().size() > 1) {
-      String before = waiting.stored().contacts().toString();
-      output.add(
-          new Effect.Report(
-              "gossip-contacts-changed",
-              "before",
-              before,
-              "contacts",
-              settings.contacts().toString()));
-      changed = Optional.empty();
-    } else if (now >= waiting.waitsUntil()) {
-      searchBeganAt = now;
-      former.add(waiting.stored().members(), now + settings.tombstoneTime().toNanos());
-      changed = Optional.empty();
-    }
-  }
-
   /**
    * Returns what to store. Failed members count, because this one may be the one that is cut off.
    */
@@ -230,11 +205,7 @@ public final class GossipState {
     Stream<NodeId> present =
         IntStream.range(0, view().size()).mapToObj(i -> view().get(i).origin());
     Stream<NodeId> lost =
-        Stream.of(
-                members.failed().stream(),
-                former.missing().stream().sorted(),
-                changed.stream().flatMap(it -> it.stored().members().stream()))
-            .flatMap(some -> some);
+        Stream.concat(members.failed().stream(), former.missing().stream().sorted());
     return new Remembered(
         me().incarnation(),
         Math.max(formerPosition, members.lastPosition()),
@@ -243,8 +214,7 @@ public final class GossipState {
             .distinct()
             .limit(Remembered.MAX_MEMBERS)
             .sorted()
-            .toList(),
-        changed.map(it -> it.stored().contacts()).orElse(settings.contacts()));
+            .toList());
   }
 
   /**
@@ -270,7 +240,7 @@ public final class GossipState {
             !settings.contacts().equals(List.of(self))
                 && settings.contacts().stream().allMatch(c -> view().find(c).isPresent());
         boolean some = view().entries().stream().anyMatch(e -> e.status() == Status.UP);
-        boolean alone = changed.isEmpty() && now - searchBeganAt >= settings.aloneAfter().toNanos();
+        boolean alone = now - startedAt >= settings.aloneAfter().toNanos();
         if (all || some || alone) {
           members.write(me().with(Status.UP, position(some)), now);
         }

@@ -9,17 +9,11 @@ import java.util.List;
  *
  * @param lastPosition the highest position in the join order that the member has seen
  * @param members other members that have not left, sorted
- * @param contacts those in the member's settings, sorted. Release 0.6.0 ignores this field, and
- *     writes events without it
  */
-record Remembered(long incarnation, long lastPosition, List<NodeId> members, List<NodeId> contacts)
+record Remembered(long incarnation, long lastPosition, List<NodeId> members)
     implements Wire, GossipJournal.Command {
   /** One running member is enough to rejoin, so a large cluster is not stored in full. */
   static final int MAX_MEMBERS = 32;
 
-  static final Remembered NOTHING = new Remembered(0, 0, List.of(), List.of());
-
-  Remembered {
-    contacts = contacts == null ? List.of() : contacts.stream().distinct().sorted().toList();
-  }
+  static final Remembered NOTHING = new Remembered(0, 0, List.of());
 }

@@ -88,14 +88,13 @@
  * gossip-refused} with reason, sender and origin, for the first eight rejections in every ten
  * seconds, and {@code gossip-rejections} with their number by reason; {@code gossip-stored} with
  * the highest join position, when an event is durable; {@code gossip-not-stored} when the journal
- * starts to fail; {@code gossip-contacts-changed} when a restarted member discards the stored
- * members.
+ * starts to fail.
  *
  * <p><b>Persisted.</b> With {@code GossipKeeper.persistent}, an event in {@code
- * troupe.gossip-journal} for each change of the incarnation, the highest join position, the
- * contacts, or the names of up to 32 members. Entries would be stale after a restart. A member
- * starts without waiting for the disk, with the wall-clock time in milliseconds as its incarnation,
- * and raises that above the stored one, and above its old entry in other views.
+ * troupe.gossip-journal} for each change of the incarnation, the highest join position, or the
+ * names of up to 32 members. Entries would be stale after a restart. A member starts without
+ * waiting for the disk, with the wall-clock time in milliseconds as its incarnation, and raises
+ * that above the stored one, and above its old entry in other views.
  *
  * <p><b>Settings.</b> {@code troupe.gossip} in {@code reference.conf}.
  *

@@ -47,7 +47,7 @@ class GossipJournalTest {
   }
 
   private static Remembered event(long incarnation) {
-    return new Remembered(incarnation, 3, List.of(Entries.node(2), Entries.node(3)), List.of());
+    return new Remembered(incarnation, 3, List.of(Entries.node(2), Entries.node(3)));
   }
 
   private void store(long incarnation) {

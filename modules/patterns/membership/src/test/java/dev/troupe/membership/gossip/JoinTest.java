@@ -6,10 +6,7 @@ import dev.troupe.core.node.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** New members join a converged cluster, with the default budget. */
 class JoinTest {
@@ -70,30 +67,12 @@ class JoinTest {
   void lateRecoveryRaisesIncarnationAndPositionAndItsMembersExpire() {
     var member = network.add(1, Entries.settings("tombstone-ttl = 10m"), View.EMPTY);
     network.run(Duration.ofSeconds(15));
-    network.enact(
-        member.recover(new Remembered(7, 4, List.of(Entries.node(9)), List.of()), network.now));
+    network.enact(member.recover(new Remembered(7, 4, List.of(Entries.node(9))), network.now));
 
     assertThat(member.view().entries()).singleElement().matches(it -> it.joined() == 5);
-    assertThat(member.remembered())
-        .isEqualTo(new Remembered(8, 5, List.of(Entries.node(9)), List.of()));
+    assertThat(member.remembered()).isEqualTo(new Remembered(8, 5, List.of(Entries.node(9))));
     network.run(Duration.ofMinutes(11));
     assertThat(member.remembered().members()).isEmpty();
-  }
-
-  /** An event of release 0.6.0 has no contacts. */
-  @ParameterizedTest
-  @CsvSource({"'', n2, n2", "n2 n3, n3 n2 n2, n2 n3", "n2, n2 n3, n2 n3", "n2 n3, n2 n4, n2 n3"})
-  void removedContactStaysStoredUntilANewOneHasAnswered(String before, String now, String stored) {
-    var contacts = Entries.settings("contacts = [%s]".formatted(now.replace(' ', ',')));
-    var member = network.add(1, contacts, View.EMPTY);
-    var former = Stream.of(before.split(" ")).filter(it -> !it.isEmpty()).map(NodeId::new).toList();
-    network.enact(
-        member.recover(new Remembered(7, 4, List.of(Entries.node(9)), former), network.now));
-
-    assertThat(member.remembered().members()).containsExactly(Entries.node(9));
-    assertThat(member.remembered().contacts())
-        .map(NodeId::name)
-        .containsExactly(stored.split(" ", -1));
   }
 
   /** Their first exchanges may be with each other, which must not give them the first positions. */
