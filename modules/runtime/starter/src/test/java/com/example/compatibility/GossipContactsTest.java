@@ -1,5 +1,6 @@
 package com.example.compatibility;
 
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,10 +53,10 @@ class GossipContactsTest {
       stop(nodes, "n2");
       setContacts(nodes, "n4", "n3", "n4");
       nodes.sim.node("n4").restart();
-      nodes.sim.runFor(ofSeconds(120));
+      nodes.sim.runFor(ofMinutes(2));
       stop(nodes, "n3");
       nodes.sim.node("n3").restart();
-      nodes.sim.runFor(ofSeconds(120));
+      nodes.sim.runFor(ofMinutes(2));
 
       assertThat(members(nodes, "n1")).containsExactly("n1", "n3", "n4");
     }
