@@ -54,6 +54,7 @@
     <module>modules/demos/demo-apps</module>
     <module>modules/demos/harness</module>
     <module>modules/demos/reports</module>
+    <module>modules/demos/launcher</module>
     <module>modules/demos/scenarios</module>
     <module>modules/quality/races</module>
     <module>modules/quality/released-programs</module>
@@ -506,6 +507,11 @@
         <artifactId>troupe-harness</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>troupe-launcher</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>

@@ -111,6 +111,27 @@
         <artifactId>troupe-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>troupe-launcher</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <!-- The launcher needs these. They have only internal types. -->
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>troupe-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>troupe-harness</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>troupe-reports</artifactId>
+        <version>${project.version}</version>
+      </dependency>
 
       <!-- Pekko refuses to start with mixed versions, and Troupe with an old Jackson. Its patch is at least Spring Boot's. -->
       <dependency>

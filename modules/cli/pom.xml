@@ -156,6 +156,7 @@
                   <tarfileset dir="${files}" includes="bin/troupe" prefix="${unpacked}" filemode="755"/>
                   <tarfileset dir="${files}" prefix="${unpacked}"
                       excludes="bin/troupe conf/node.conf conf/scenarios/ lib/troupe-demo-apps-* lib/troupe-scenarios-*
+                                lib/troupe-launcher-* lib/troupe-starter-*
                                 lib/troupe-harness-* lib/troupe-reports-* lib/troupe-mutants-* lib/troupe-simulation-*
                                 lib/troupe-checkers-* lib/h2-* lib/j2html-* lib/byte-buddy-agent-* lib/java-diff-utils-*"/>
                 </tar>
@@ -189,11 +190,6 @@
         </property>
       </activation>
       <dependencies>
-        <dependency>
-          <groupId>dev.troupe</groupId>
-          <artifactId>troupe-starter</artifactId>
-          <scope>test</scope>
-        </dependency>
         <dependency>
           <groupId>dev.troupe</groupId>
           <artifactId>troupe-testkit</artifactId>

@@ -41,8 +41,9 @@
       <version>2.3.232</version>
     </dependency>
     <dependency>
+      <!-- Scenario scripts, and the simulation. -->
       <groupId>dev.troupe</groupId>
-      <artifactId>troupe-simulation</artifactId>
+      <artifactId>troupe-launcher</artifactId>
       <version>${troupe.version}</version>
       <scope>test</scope>
     </dependency>
@@ -109,16 +110,21 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- mvn compile exec:exec starts three nodes. -->
+        <!-- mvn compile exec:exec runs the shop as a cluster of one node. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.4</version>
         <configuration>
           <executable>${shop.java}</executable>
           <arguments>
+            <argument>-Dtroupe.node-name=127.0.0.1</argument>
+            <argument>-Dtroupe.voters.0=127.0.0.1</argument>
+            <!-- Pekko uses it, and JDK 24 warns otherwise. -->
+            <argument>-Dsun.misc.unsafe.memory.access=allow</argument>
+            <argument>-XX:TieredStopAtLevel=1</argument>
             <argument>-classpath</argument>
             <classpath/>
-            <argument>com.example.shop.LocalCluster</argument>
+            <argument>com.example.shop.Main</argument>
           </arguments>
         </configuration>
       </plugin>

@@ -15,8 +15,6 @@
 
   <properties>
     <module.name>dev.troupe.reports</module.name>
-    <!-- No library: nobody programs against it. -->
-    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencies>

@@ -25,23 +25,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>troupe-harness</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>troupe-reports</artifactId>
+      <artifactId>troupe-launcher</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
       <artifactId>troupe-demo-apps</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>troupe-cluster-journal</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-cluster-sharding-typed_${scala.binary}</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>

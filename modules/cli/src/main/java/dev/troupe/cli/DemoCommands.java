@@ -8,6 +8,7 @@ import dev.troupe.cli.install.PackageCommand;
 import dev.troupe.cli.install.PrepareCommand;
 import dev.troupe.cli.mutation.MutantsCommand;
 import dev.troupe.cli.run.RunCommand;
+import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.up.UpCommand;
 import dev.troupe.harness.script.ScriptException;
 import dev.troupe.harness.world.WorldException;
@@ -33,6 +34,11 @@ final class DemoCommands {
           PrepareCommand.class);
 
   private DemoCommands() {}
+
+  /** The class path of a user's project has the launcher, but none of the demos. */
+  static List<Class<?>> available() {
+    return Installation.project().isPresent() ? List.of(RunCommand.class, UpCommand.class) : ALL;
+  }
 
   static boolean isBadInput(Exception e) {
     return e instanceof ScriptException

@@ -123,7 +123,7 @@ public final class Troupe extends CommandGroup {
     root.getCommandSpec()
         .version("troupe " + TroupeVersion.NUMBER, "Java ${java.version} (${java.vendor})");
     if (HAS_DEMOS) {
-      DemoCommands.ALL.forEach(root::addSubcommand);
+      DemoCommands.available().forEach(root::addSubcommand);
     }
     return RenamedCommands.install(root)
         .setParameterExceptionHandler(Troupe::badParameter)

@@ -55,7 +55,7 @@ class ArchitectureTest {
     ARROWS.put("checkers", List.of("text"));
     ARROWS.put("core", List.of("pekko-internals", "log", "text", "time"));
     ARROWS.put("journal", List.of("pekko-internals", "log", "core"));
-    ARROWS.put("simulation", List.of("core", "text", "journal", "log", "time"));
+    ARROWS.put("simulation", List.of("checkers", "core", "text", "journal", "log", "time"));
     ARROWS.put("resilience", List.of("core", "text", "log", "time"));
     ARROWS.put("membership", List.of("pekko-internals", "core", "text", "time"));
     ARROWS.put("consensus", List.of("pekko-internals", "journal", "core", "text", "log", "time"));
@@ -123,7 +123,22 @@ class ArchitectureTest {
     ARROWS.put(
         "reports",
         List.of("management", "harness", "simulation", "node", "checkers", "core", "text"));
-    ARROWS.put("mutants", List.of("scenarios", "harness", "text"));
+    ARROWS.put(
+        "launcher",
+        List.of(
+            "pekko-internals",
+            "management",
+            "reports",
+            "harness",
+            "node",
+            "simulation",
+            "checkers",
+            "membership",
+            "resilience",
+            "journal",
+            "core",
+            "text"));
+    ARROWS.put("mutants", List.of("launcher", "harness", "text"));
     ARROWS.put(
         "scenarios",
         List.of(
@@ -131,6 +146,7 @@ class ArchitectureTest {
             "management",
             "reports",
             "demo-apps",
+            "launcher",
             "harness",
             "node",
             "simulation",
@@ -152,6 +168,7 @@ class ArchitectureTest {
             "mutants",
             "reports",
             "scenarios",
+            "launcher",
             "harness",
             "node",
             "membership",
@@ -280,7 +297,7 @@ class ArchitectureTest {
         .resideInAPackage("dev.troupe.cli..")
         .and()
         .haveNameNotMatching(
-            ".*\\.cli\\.((run|check|detector|up|catalog|mutation|install)\\..*|DemoCommands|support.StartLimit)")
+            ".*\\.cli\\.((run|check|detector|up|catalog|mutation|install|project)\\..*|DemoCommands|support.StartLimit)")
         .should()
         .dependOnClassesThat()
         .haveNameMatching(
@@ -385,7 +402,7 @@ class ArchitectureTest {
     var helper = resideInAnyPackage("dev.troupe.core.sql");
     var library =
         DescribedPredicate.<JavaClass>describe(
-            "the library", it -> !moduleOf(it).matches("demo-apps|scenarios|simulation"));
+            "the library", it -> !moduleOf(it).matches("demo-apps|scenarios|launcher|simulation"));
     rule.check(TROUPE.that(library.and(DescribedPredicate.not(helper))));
     assertThat(rule.evaluate(TROUPE.that(helper)).hasViolation()).isTrue();
   }

@@ -122,6 +122,33 @@ class InstalledTest {
         .containsPattern("replay: .*/troupe-runs/zombie-.*/replay.html");
   }
 
+  @Test
+  void workloadOfAProjectRunsWithTheClassPathThatItsMavenReports() throws Exception {
+    var project = new OwnProject(work);
+    project.build(unpacked.resolve("lib"));
+
+    var played = run("run", OwnProject.SCRIPT, "--world", "sim");
+
+    assertThat(played.code()).as(played.out() + played.err()).isZero();
+    assertThat(played.out()).contains("✓ echoes", work.toRealPath() + "/target/scenarios/");
+  }
+
+  @Test
+  void projectThatCannotRunItsWorkloadIsBadInput() throws Exception {
+    var project = new OwnProject(work);
+    project.failToBuild("Echo.java:[3,1] cannot find symbol");
+    var unbuilt = run("run", OwnProject.SCRIPT);
+    project.build(Files.createDirectory(folder.resolve("no-jars")));
+    var withoutLauncher = run("up", OwnProject.SCRIPT);
+    Files.delete(work.resolve("pom.xml"));
+    var withoutProject = run("run", OwnProject.SCRIPT);
+
+    assertThat(List.of(unbuilt, withoutLauncher, withoutProject)).allMatch(it -> it.code() == 2);
+    assertThat(unbuilt.err()).contains("does not build", "cannot find symbol");
+    assertThat(withoutLauncher.err()).contains("needs the dependency dev.troupe:troupe-launcher");
+    assertThat(withoutProject.err()).contains("is in no Maven project");
+  }
+
   /** Without the twin, which another test runs. That halves the time. */
   @Test
   void zombieLeaderRunsOnJvms() throws Exception {

@@ -300,7 +300,7 @@ class ManualTest {
 
   /** The code may be indented less in the page than in the source. */
   private static boolean contains(String source, String code) {
-    return Stream.of(0, 2, 4, 6, 8)
+    return Stream.of(0, 2, 4, 6, 8, 10, 12)
         .anyMatch(by -> ("\n" + source).contains("\n" + moved(code, by)));
   }
 

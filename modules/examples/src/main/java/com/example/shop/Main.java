@@ -10,6 +10,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.http.javadsl.Http;
 import org.h2.jdbcx.JdbcConnectionPool;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs one node. Give each its own address with {@code -Dtroupe.node-name=127.0.0.2}. */
@@ -19,7 +20,10 @@ public final class Main {
 
   public static void main(String[] args) {
     var log = LoggerFactory.getLogger(Main.class);
-    var system = ActorSystem.create(Behaviors.empty(), "shop");
+    start(ActorSystem.create(Behaviors.empty(), "shop"), log);
+  }
+
+  static void start(ActorSystem<?> system, Logger log) {
     Mailer mailer =
         (id, text) -> {
           if (Files.exists(Path.of("mail-outage"))) { // for trying the live page

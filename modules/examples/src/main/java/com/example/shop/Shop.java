@@ -12,6 +12,7 @@ import dev.troupe.transactions.typedsaga.SagaParticipant;
 import dev.troupe.transactions.typedsaga.Sagas;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import javax.sql.DataSource;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -69,6 +70,10 @@ final class Shop {
   /** Places an order. A retry with the same id returns the same outcome, on any node. */
   CompletionStage<Saga.Standing> place(Order order) {
     return orders.run(order.id(), order, Duration.ofSeconds(15));
+  }
+
+  CompletionStage<Optional<Saga.Standing>> find(String order) {
+    return orders.find(order);
   }
 
   CompletionStage<Integer> inStock(String item) {

@@ -28,9 +28,8 @@ final class SlowProvider implements AutoCloseable {
   private record Response(int status, String body) {}
 
   /** The cents of each payment that was not refunded. */
-  final Map<String, Long> ledger = new ConcurrentHashMap<>();
+  private final Map<String, Long> ledger = new ConcurrentHashMap<>();
 
-  final AtomicInteger requests = new AtomicInteger();
   private final AtomicInteger payments = new AtomicInteger();
   private final Map<String, Future<Response>> byKey = new ConcurrentHashMap<>();
   private final ExecutorService workers = Executors.newFixedThreadPool(CAPACITY);
@@ -43,6 +42,7 @@ final class SlowProvider implements AutoCloseable {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1_000);
     server.setExecutor(Thread::startVirtualThread);
     server.createContext("/", this::serve);
+    server.createContext("/ledger", this::list);
     server.start();
   }
 
@@ -50,13 +50,19 @@ final class SlowProvider implements AutoCloseable {
     return "http://127.0.0.1:%d/".formatted(server.getAddress().getPort());
   }
 
-  int keys() {
-    return byKey.size();
+  /** Responds with the number of keys, and a line such as {@code payment-7=900} per payment. */
+  private void list(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      exchange.sendResponseHeaders(200, 0);
+      exchange.getResponseBody().write((byKey.size() + "\n").getBytes(UTF_8));
+      for (var entry : ledger.entrySet()) {
+        exchange.getResponseBody().write((entry + "\n").getBytes(UTF_8));
+      }
+    }
   }
 
   private void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
-      requests.incrementAndGet();
       String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
       String[] form = new String(exchange.getRequestBody().readAllBytes(), UTF_8).split("=", 2);
       var response =

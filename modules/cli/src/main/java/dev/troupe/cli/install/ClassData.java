@@ -1,8 +1,10 @@
 package dev.troupe.cli.install;
 
+import dev.troupe.cli.support.Installation;
 import dev.troupe.harness.cluster.ClusterWorld;
 import dev.troupe.scenarios.fencing.Invoicing;
 import dev.troupe.scenarios.stage.Clusters;
+import dev.troupe.scenarios.stage.Job;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -12,6 +14,13 @@ import java.util.function.Consumer;
 public final class ClassData {
 
   private ClassData() {}
+
+  /** Returns the folder with the archive for a job's nodes. A user's class path is not archived. */
+  public static Optional<Path> of(Job job, Consumer<String> progress) {
+    return Installation.archives()
+        .filter(it -> !job.isUsers())
+        .flatMap(it -> unlessFirstUse(it, progress));
+  }
 
   /**
    * Returns the folder with the archive, or empty for the first command that starts a cluster.

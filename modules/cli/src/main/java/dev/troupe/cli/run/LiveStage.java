@@ -42,7 +42,7 @@ record LiveStage(Stage stage, Script script, LivePage page) implements Stage {
             addresses,
             side.job().marks(),
             Catalog.shownBy(script.name()),
-            Dashboards.of(side.job(), side.settings()),
+            Dashboards.of(side),
             Optional.empty()));
     return scene;
   }

@@ -14,13 +14,15 @@ final class ProgressBar implements Consumer<SweepOutcome> {
   private static final long REDRAW_NANOS = 100_000_000;
 
   private final PrintWriter out;
+  private final String subject;
   private final int total;
   private final boolean terminal;
   private final long begin = System.nanoTime();
   private long drawn = begin - REDRAW_NANOS;
 
-  ProgressBar(PrintWriter out, int total, boolean terminal) {
+  ProgressBar(PrintWriter out, String subject, int total, boolean terminal) {
     this.out = out;
+    this.subject = subject;
     this.total = total;
     this.terminal = terminal;
   }
@@ -34,12 +36,13 @@ final class ProgressBar implements Consumer<SweepOutcome> {
       double seconds = (now - begin) / 1e9;
       out.printf(
           Locale.ROOT,
-          "%s%s %d/%d seeds, %.1f per second, pattern broken in %d%s%s",
+          "%s%s %d/%d seeds, %.1f per second, %s broken in %d%s%s",
           terminal ? "\r  " : "  ",
           bar(done),
           done,
           total,
           done / seconds,
+          subject,
           soFar.broken().size(),
           soFar.twinBroken() > 0 ? ", twin in " + soFar.twinBroken() : "",
           terminal && done < total ? "" : System.lineSeparator());

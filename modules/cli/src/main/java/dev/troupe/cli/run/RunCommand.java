@@ -2,6 +2,7 @@ package dev.troupe.cli.run;
 
 import dev.troupe.cli.catalog.Catalog;
 import dev.troupe.cli.install.ClassData;
+import dev.troupe.cli.project.Project;
 import dev.troupe.cli.support.DurationConverter;
 import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.OutputPaths;
@@ -20,6 +21,7 @@ import dev.troupe.scenarios.Scripts;
 import dev.troupe.scenarios.stage.ClusterStage;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
+import dev.troupe.scenarios.sweep.SeedSweep;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -27,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -55,7 +58,8 @@ public final class RunCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "NAME",
-      description = "the name of a scenario (see 'list'), or the path of a script")
+      description =
+          "the name of a scenario (see 'list'), or the path of a script. If its workload is a class of your Maven project, that project is compiled first")
   String name;
 
   @Option(
@@ -148,6 +152,10 @@ public final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     checkOptions();
+    OptionalInt delegated = Project.runThereIfNeeded(spec, name);
+    if (delegated.isPresent()) {
+      return delegated.getAsInt();
+    }
     Script named = Scripts.named(name, Installation.scenarios());
     if (json != null) {
       OutputPaths.file(spec, "--json", json);
@@ -225,6 +233,9 @@ public final class RunCommand implements Callable<Integer> {
     terminal.println();
     terminal.print(Summary.of(outcome, Ansi.AUTO.enabled()));
     terminal.println("replay: " + folder.resolve("replay.html"));
+    if (outcome.exitCode() == Outcome.BROKEN && JobRegistry.job(script).isUsers()) {
+      terminal.print(nextSteps());
+    }
     write(outcome.toJson());
     if (shrink) {
       shrink(outcome, new ShrinkRun(played, drawn, folder, terminal), terminal);
@@ -232,12 +243,20 @@ public final class RunCommand implements Callable<Integer> {
     return outcome.exitCode();
   }
 
+  private String nextSteps() {
+    if (world == World.cluster) {
+      return SeedSweep.offer(Installation.command(), typed());
+    }
+    String shrinking = "Add --shrink to find the faults and calls that the failure needs.%n";
+    return ("repeat: %s%n" + (shrink ? "" : shrinking)).formatted(replay());
+  }
+
   /** Runs on real JVMs and serves the live page meanwhile. */
   private Outcome playSeen(Script script, long drawn, Path folder, PrintWriter terminal) {
     try (var page = LivePage.open(Catalog.told())) {
       terminal.println("see it: " + page.address().resolve("/"));
       Consumer<String> progress = new Progress(terminal);
-      var archives = Installation.archives().flatMap(it -> ClassData.unlessFirstUse(it, progress));
+      var archives = ClassData.of(JobRegistry.job(script), progress);
       var cluster = new ClusterStage(archives, startLimit.limit);
       Outcome outcome =
           play(

@@ -54,7 +54,11 @@ record SweepRun(String typed, Script script, Flags flags, PrintWriter out) {
     var seeds = range.after(kept, () -> isWithinBudget(since(begin)));
     var outcome =
         new SeedSweep(script, flags.swarm())
-            .run(seeds, threads, results, new ProgressBar(out, total, Ansi.AUTO.enabled()));
+            .run(
+                seeds,
+                threads,
+                results,
+                new ProgressBar(out, subject(), total, Ansi.AUTO.enabled()));
     var took = since(begin);
     json.accept(outcome.toJson(flags.swarm(), took, results));
     if (outcome.seeds() < total) {
@@ -69,6 +73,10 @@ record SweepRun(String typed, Script script, Flags flags, PrintWriter out) {
     }
     out.println("outcome of each seed: " + results.toAbsolutePath());
     return outcome.exitCode();
+  }
+
+  private String subject() {
+    return JobRegistry.job(script).subject();
   }
 
   private static Duration since(long nanos) {
@@ -88,7 +96,7 @@ record SweepRun(String typed, Script script, Flags flags, PrintWriter out) {
         took.toMillis() / 1e3,
         outcome.perSecond(took));
     script.twin().ifPresent(twin -> out.printf("twin     broken in %d%n", outcome.twinBroken()));
-    out.printf("pattern  holds in %d, broken in %d", outcome.held(), outcome.broken().size());
+    out.printf("%s  holds in %d, broken in %d", subject(), outcome.held(), outcome.broken().size());
     out.printf(", inconclusive in %d%n", outcome.unknown().size());
     if (outcome.missed() > 0) {
       out.printf("faults   could not all be injected in %d%n", outcome.missed());
@@ -137,9 +145,9 @@ record SweepRun(String typed, Script script, Flags flags, PrintWriter out) {
   private String verdict(SweepOutcome outcome) {
     return switch (outcome.exitCode()) {
       case Outcome.HOLDS ->
-          "the pattern holds with every seed"
+          "the %s holds with every seed".formatted(subject())
               + (script.twin().isPresent() ? ", and the twin breaks with at least one" : "");
-      case Outcome.BROKEN -> "the pattern is broken";
+      case Outcome.BROKEN -> "the %s is broken".formatted(subject());
       default -> "inconclusive, " + String.join("; ", outcome.gaps());
     };
   }

@@ -16,7 +16,14 @@ public final class Installation {
 
   private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
 
+  /** The system property with the user's project, if this command has that project's class path. */
+  public static final String PROJECT = "troupe.scenario.project";
+
   private Installation() {}
+
+  public static Optional<Path> project() {
+    return Optional.ofNullable(System.getProperty(PROJECT)).map(Path::of);
+  }
 
   /** Returns the root of the checkout or unpacked archive. Both contain {@code conf}. */
   public static Path folder() {
@@ -35,8 +42,9 @@ public final class Installation {
   /** Creates a new, unique folder for a run's files. */
   public static Path newRun(String name) {
     Path runs =
-        built()
-            .map(target -> target.resolve("runs"))
+        project()
+            .map(it -> it.resolve("target/scenarios"))
+            .or(() -> built().map(target -> target.resolve("runs")))
             .orElseGet(() -> Path.of("troupe-runs").toAbsolutePath());
     String stamped = name + "-" + STAMP.format(LocalDateTime.now());
     try {

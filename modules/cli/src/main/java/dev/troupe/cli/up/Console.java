@@ -56,7 +56,8 @@ record Console(World world, PrintWriter out, Optional<TrafficSwitch> traffic, Ru
 
   private void switchTraffic(String command) {
     TrafficSwitch clients =
-        traffic.orElseThrow(() -> new WorldException("Only 'up --black-friday' has traffic"));
+        traffic.orElseThrow(
+            () -> new WorldException("Only 'up SCRIPT' and 'up --black-friday' have traffic"));
     switch (command) {
       case "traffic on" -> clients.set(true);
       case "traffic off" -> clients.set(false);

@@ -1,32 +1,24 @@
 package dev.troupe.cli.up;
 
-import dev.troupe.checkers.history.HistoryRecorder;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.cli.support.Installation;
-import dev.troupe.harness.run.Clients;
+import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.harness.script.Fault;
-import dev.troupe.harness.script.ScriptWriter;
+import dev.troupe.harness.script.Script;
+import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.Scripts;
-import dev.troupe.scenarios.blackfriday.BlackFriday;
-import dev.troupe.scenarios.coordination.Coordinating;
-import dev.troupe.scenarios.fencing.Invoicing;
-import dev.troupe.scenarios.raft.Registering;
-import dev.troupe.scenarios.sagas.Ordering;
-import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.Job;
-import dev.troupe.scenarios.stage.Scene;
-import dev.troupe.scenarios.store.Storing;
-import java.net.URI;
-import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Map;
+import java.util.function.Function;
 
-/** The applications that {@code troupe up} can run, with commands to try on each. */
+/** The scripts that the flags of {@code troupe up} stand for, with commands to try on each. */
 public enum DemoCluster {
   INVOICES(
       "Invoices",
       "Fencing Token",
       "zombie-leader",
-      Invoicing::job,
       """
       Try:    curl %1$s/leader
               curl %1$s/peers
@@ -39,7 +31,6 @@ public enum DemoCluster {
       "Black Friday",
       "Hinted Handoff",
       "black-friday",
-      BlackFriday::job,
       """
       Try:    curl -d '{"item":"anvil"}' %1$s/carts/ada/items
               curl %1$s/carts/ada
@@ -47,12 +38,11 @@ public enum DemoCluster {
               curl %1$s/carts/ada/order
               kill node-2     (type this here; undo it with: restart node-2)
       """),
-  SHOP("A shop", "Saga, orchestrated", "order-saga", Ordering::job, Hints.SHOP),
+  SHOP("A shop", "Saga, orchestrated", "order-saga", Hints.SHOP),
   MOVING_SHOP(
       "A shop that moves",
       "Saga, orchestrated",
       "lost-home",
-      Ordering::moving,
       Hints.SHOP
           + """
                     kill node-2    (its orders go on elsewhere; back by: restart node-2)
@@ -61,7 +51,9 @@ public enum DemoCluster {
       "A store",
       "Quorum Reads and Writes",
       "down-for-a-while",
-      () -> Storing.agreeing(Storing.notes()),
+      nodes ->
+          "troupe.store.ring = agreed, troupe.replicated-log.groups.coordination.voters = "
+              + nodes.stream().limit(3).toList(),
       """
       Try:    export TROUPE_NODE=%1$s
               %2$s store put cart ale
@@ -77,7 +69,6 @@ public enum DemoCluster {
       "Registers",
       "Replicated Log",
       "torn-cluster",
-      Registering::job,
       """
       Try:    curl -X PUT -d '{"value":"red"}' %1$s/registers/colour
               curl '%1$s/registers/colour?read=lease'      # or linearizable, bounded:500ms, local
@@ -92,14 +83,13 @@ public enum DemoCluster {
       "Coordination",
       "Distributed Lock",
       "paused-holder",
-      () ->
-          Coordinating.locking()
-              .nodeSetting("troupe.coordination.timeout", "10s")
-              // These fit the nodes' heap of 128 MiB.
-              .nodeSetting("troupe.coordination.max-bytes", "5000000")
-              .nodeSetting("troupe.coordination.history-bytes", "2000000")
-              .nodeSetting("troupe.replicated-log.snapshot-every-bytes", "4000000")
-              .nodeSetting("troupe.replicated-log.trailing-entries", "100"),
+      nodes ->
+          """
+          troupe.coordination.timeout = 10s
+          # These fit the nodes' heap of 128 MiB.
+          troupe.coordination { max-bytes = 5000000, history-bytes = 2000000 }
+          troupe.replicated-log { snapshot-every-bytes = 4000000, trailing-entries = 100 }
+          """,
       """
       Try:    export TROUPE_NODE=%1$s
               %2$s lock acquire nightly -- sh -c 'echo "my token is $TROUPE_TOKEN"; sleep 60'
@@ -126,42 +116,63 @@ public enum DemoCluster {
         """;
   }
 
-  /** The title of the live page. */
-  final String title;
+  /** The number of gossip contacts. */
+  private static final int CONTACTS = 3;
 
-  /** The scenario with the same application. */
+  private final String title;
+
+  /** The script whose workload the nodes run. */
   final String scenario;
 
   /** The pattern that the live page shows first. */
-  final String pattern;
+  private final String pattern;
 
-  private final Supplier<Job> job;
+  private final Function<List<String>, String> settings;
   private final String hints;
 
-  DemoCluster(String title, String pattern, String scenario, Supplier<Job> job, String hints) {
-    this.title = title;
-    this.pattern = pattern;
-    this.scenario = scenario;
-    this.job = job;
-    this.hints = hints;
-  }
-
-  Job job() {
-    return job.get();
-  }
-
-  /** Returns the clients of this application's scenario. Nothing checks their history. */
-  Clients clients(Scene scene) {
-    var workload = Scripts.named(scenario, Installation.scenarios()).workload();
-    var history = HistoryRecorder.inMemory(() -> scene.world().now().toNanos());
-    return job().clients(ClientContext.of(scene, history, workload, 1, Duration.ZERO));
+  DemoCluster(String title, String pattern, String scenario, String hints) {
+    this(title, pattern, scenario, nodes -> "", hints);
   }
 
   /**
-   * @param node the URL of one node
+   * @param settings returns HOCON, given the names of the nodes
    */
-  String hints(URI node) {
-    return hints.formatted(node, Installation.command());
+  DemoCluster(
+      String title,
+      String pattern,
+      String scenario,
+      Function<List<String>, String> settings,
+      String hints) {
+    this.title = title;
+    this.pattern = pattern;
+    this.scenario = scenario;
+    this.settings = settings;
+    this.hints = hints;
+  }
+
+  Launch launch(int nodes) {
+    Script script = Scripts.named(scenario, Installation.scenarios()).withNodes(nodes);
+    Job job = JobRegistry.job(script);
+    List<String> ids = job.nodes(nodes).stream().map(NodeSpec::id).toList();
+    boolean isApplication = job.application().isPresent();
+    Config own = ConfigFactory.parseString(settings.apply(ids));
+    return new Launch(
+        script,
+        isApplication ? own : own.withFallback(membership(ids)),
+        title,
+        pattern,
+        hints,
+        isApplication);
+  }
+
+  /** Enables gossip, and heartbeats if there is more than one node. */
+  private static Config membership(List<String> ids) {
+    return ConfigFactory.parseMap(
+        Map.of(
+            "troupe.heartbeat.nodes",
+            ids.size() > 1 ? ids : List.of(),
+            "troupe.gossip.contacts",
+            ids.stream().limit(CONTACTS).toList()));
   }
 
   /**
@@ -169,7 +180,6 @@ public enum DemoCluster {
    * and twin.
    */
   public String script(int nodes, List<Fault> faults) {
-    return ScriptWriter.text(
-        Scripts.named(scenario, Installation.scenarios()).byHand(nodes, faults));
+    return launch(nodes).byHand(faults);
   }
 }

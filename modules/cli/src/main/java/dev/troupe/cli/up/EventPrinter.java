@@ -23,7 +23,8 @@ final class EventPrinter implements Consumer<TraceEvent> {
           "member-rejoined",
           "hints-stored",
           "hints-replayed",
-          "sagas-recovered");
+          "sagas-recovered",
+          "application-failed");
 
   private final NotableEvents notable;
   private final PrintWriter out;

@@ -5,10 +5,10 @@ import dev.troupe.harness.world.World;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Switches the clients of a demo on and off. Runs on the world's loop. */
+/** Switches the clients of a script on and off. Runs on the world's loop. */
 final class TrafficSwitch {
 
-  /** Each customer adds a cart to the nodes' heaps, so a forgotten demo would exhaust them. */
+  /** Each request may add data to the nodes' heaps, so a forgotten demo would exhaust them. */
   private static final Duration LIMIT = Duration.ofMinutes(30);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -24,7 +24,7 @@ final class TrafficSwitch {
 
   /** Starts the clients as soon as the cluster is ready for them. */
   void start(Clients clients) {
-    status.accept("The shop is opening. Wait for its first orders.");
+    status.accept("The clients begin as soon as the nodes serve them.");
     beginWhenReady(clients);
   }
 
@@ -52,7 +52,7 @@ final class TrafficSwitch {
     if (switches == earlier) {
       world.idle(true);
       status.accept(
-          "Traffic has paused after %d minutes, because each customer adds a cart to the nodes' small heaps."
+          "Traffic has paused after %d minutes, because the clients' data would fill the nodes' small heaps."
               .formatted(LIMIT.toMinutes()));
     }
   }

@@ -1,9 +1,9 @@
 package dev.troupe.cli.up;
 
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.cli.catalog.Catalog;
 import dev.troupe.cli.catalog.Dashboards;
 import dev.troupe.cli.install.ClassData;
+import dev.troupe.cli.project.Project;
 import dev.troupe.cli.support.DurationConverter;
 import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.OutputPaths;
@@ -11,9 +11,10 @@ import dev.troupe.cli.support.Progress;
 import dev.troupe.cli.support.StartLimit;
 import dev.troupe.harness.cluster.ClusterSpec;
 import dev.troupe.harness.cluster.ClusterWorld;
-import dev.troupe.harness.cluster.NodeSpec;
+import dev.troupe.harness.script.Script;
 import dev.troupe.reports.events.NotableEvents;
 import dev.troupe.reports.live.LivePage;
+import dev.troupe.scenarios.Scripts;
 import dev.troupe.scenarios.stage.Clusters;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.Scene;
@@ -22,9 +23,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -35,6 +35,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 @Command(
@@ -50,14 +51,19 @@ public final class UpCommand implements Callable<Integer> {
 
   @Spec CommandSpec spec;
 
+  @Parameters(
+      paramLabel = "SCRIPT",
+      arity = "0..1",
+      description =
+          "the name or path of a script: starts its nodes and clients, and leaves the faults to you")
+  String script;
+
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      defaultValue = "3",
       description =
-          "the number of nodes; with --shop, in addition to one node per service; default "
-              + "${DEFAULT-VALUE}")
-  int nodes;
+          "the number of nodes; with --shop, in addition to one node per service; default 3, or the script's")
+  Integer nodes;
 
   @Option(
       names = "--black-friday",
@@ -125,31 +131,43 @@ public final class UpCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     rejectIf(
-        nodes < 1 || nodes > MAX_NODES, "--nodes: 1 to %d, not %d".formatted(MAX_NODES, nodes));
+        nodes != null && (nodes < 1 || nodes > MAX_NODES),
+        "--nodes: 1 to %d, not %d".formatted(MAX_NODES, nodes));
     rejectIf(
         atRandom == null && (seed != null || within != null),
         "--seed and --recovery-timeout go with --chaos: nothing else is random");
-    rejectIf(
-        blackFriday && data != null,
-        "--data does not go with --black-friday: its payments are kept only in memory");
-    DemoCluster play = play();
+    OptionalInt delegated =
+        script == null ? OptionalInt.empty() : Project.runThereIfNeeded(spec, script);
+    if (delegated.isPresent()) {
+      return delegated.getAsInt();
+    }
+    Launch play = launch();
     Job job = play.job();
     rejectIf(
-        nodes < job.fewest(),
-        "--nodes: this needs %d at least, not %d".formatted(job.fewest(), nodes));
+        job.application().isPresent() && job.schema().isPresent() && data != null,
+        blackFriday
+            ? "--data does not go with --black-friday: its payments are kept only in memory"
+            : "--data does not go with this script: its shared database is kept only in memory");
+    int size = play.script().nodes();
+    rejectIf(
+        size < job.fewest() && !job.isUsers(),
+        "--nodes: this needs %d at least, not %d".formatted(job.fewest(), size));
     Path folder =
         data == null ? Installation.newRun("up") : OutputPaths.folder(spec, "--data", data);
     PrintWriter out = spec.commandLine().getOut();
     var progress = new Progress(out);
-    var archives = Installation.archives().flatMap(it -> ClassData.unlessFirstUse(it, progress));
-    ClusterSpec cluster = together(Clusters.spec(folder, job, nodes)).withArchiveCache(archives);
+    ClusterSpec cluster =
+        Clusters.spec(folder, play.side())
+            .withStartLimit(startLimit.limit)
+            .withArchiveCache(ClassData.of(job, progress));
     try (Scene scene = Clusters.open(cluster, job, progress, new SplittableRandom());
         LivePage page = LivePage.open(Catalog.told())) {
       var world = (ClusterWorld) scene.world();
-      Optional<TrafficSwitch> traffic = traffic(world, page, out);
+      Optional<TrafficSwitch> traffic =
+          Optional.of(traffic(world, page, out)).filter(it -> play.hasTraffic());
       var console = new Console(world, out, traffic, () -> System.exit(0));
       world.onTrace(new EventPrinter(new NotableEvents(job.marks(), job.group().orElse("")), out));
-      page.show(world, about(world, play, cluster, traffic));
+      page.show(world, about(world, play, traffic));
       world.start();
       introduce(world, play, folder, page, console);
       traffic.ifPresent(it -> it.start(play.clients(scene)));
@@ -162,14 +180,14 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  private Optional<TrafficSwitch> traffic(ClusterWorld world, LivePage page, PrintWriter out) {
+  private static TrafficSwitch traffic(ClusterWorld world, LivePage page, PrintWriter out) {
     Consumer<String> status =
         line -> {
           page.say(line);
           out.println(line);
           out.flush();
         };
-    return blackFriday ? Optional.of(new TrafficSwitch(world, status)) : Optional.empty();
+    return new TrafficSwitch(world, status);
   }
 
   private void rejectIf(boolean invalid, String message) {
@@ -184,7 +202,7 @@ public final class UpCommand implements Callable<Integer> {
     return play.play(atRandom) ? ExitCode.OK : ExitCode.SOFTWARE;
   }
 
-  private DemoCluster play() {
+  private Launch launch() {
     var asked = new ArrayList<DemoCluster>();
     rejectIf(moving && !shop, "--failover goes with --shop");
     if (blackFriday) {
@@ -205,47 +223,36 @@ public final class UpCommand implements Callable<Integer> {
     rejectIf(
         asked.size() > 1,
         "--black-friday, --shop, --store, --registers and --coordination: give one of them");
-    return asked.isEmpty() ? DemoCluster.INVOICES : asked.getFirst();
+    if (script == null) {
+      var demo = asked.isEmpty() ? DemoCluster.INVOICES : asked.getFirst();
+      return demo.launch(nodes == null ? 3 : nodes);
+    }
+    rejectIf(!asked.isEmpty(), "give either a script or the flag of a demo, not both");
+    Script named = Scripts.named(script, Installation.scenarios());
+    return Launch.of(nodes == null ? named : named.withNodes(nodes));
   }
 
-  /** The number of gossip contacts. */
-  private static final int CONTACTS = 3;
-
-  /** Enables gossip, and heartbeats if there is more than one node. */
-  private ClusterSpec together(ClusterSpec spec) {
-    var ids = spec.nodes().stream().map(NodeSpec::id).toList();
-    return spec.withExtra(
-            ConfigFactory.parseMap(
-                    Map.of(
-                        "troupe.heartbeat.nodes",
-                        ids.size() > 1 ? ids : List.of(),
-                        "troupe.gossip.contacts",
-                        ids.stream().limit(CONTACTS).toList()))
-                .withFallback(spec.extra()))
-        .withStartLimit(startLimit.limit);
-  }
-
-  private LivePage.About about(
-      ClusterWorld world, DemoCluster play, ClusterSpec cluster, Optional<TrafficSwitch> traffic) {
+  private static LivePage.About about(
+      ClusterWorld world, Launch play, Optional<TrafficSwitch> traffic) {
     Job job = play.job();
     var addresses = new TreeMap<String, URI>();
     world.nodes().forEach(node -> addresses.put(node, world.http(node)));
     return new LivePage.About(
-        play.title,
+        play.title(),
         job.group().orElse(""),
         addresses,
         job.marks().unlisted("pre-candidate"),
-        play.pattern,
-        Dashboards.of(job, cluster.extra()),
+        play.pattern(),
+        Dashboards.of(play.side()),
         Optional.of(
             new LivePage.ByHand(
-                faults -> play.script(nodes, faults),
+                play::byHand,
                 Installation.command() + " run by-hand.conf",
                 traffic.map(it -> it::set))));
   }
 
   private static void introduce(
-      ClusterWorld world, DemoCluster play, Path folder, LivePage page, Console console) {
+      ClusterWorld world, Launch play, Path folder, LivePage page, Console console) {
     PrintWriter out = console.out();
     out.println();
     for (String node : world.nodes()) {

@@ -72,7 +72,7 @@ class ConsoleTest {
     assertThat(world.isIdle()).isFalse();
     assertThat(out.toString().lines())
         .containsExactly(
-            "Only 'up --black-friday' has traffic",
+            "Only 'up SCRIPT' and 'up --black-friday' have traffic",
             "Type 'traffic on' or 'traffic off'",
             "Traffic is off.",
             "Traffic is on. It pauses after 30 minutes.");

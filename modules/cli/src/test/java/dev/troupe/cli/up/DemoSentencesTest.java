@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.reports.events.Sentences;
 import dev.troupe.reports.lanes.Timeline;
+import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.ScenarioRunner;
 import dev.troupe.scenarios.Scripts;
 import dev.troupe.scenarios.stage.SimulatedStage;
@@ -20,7 +21,7 @@ class DemoSentencesTest {
   void everyListedEventHasASentence(DemoCluster demo) {
     var script = Scripts.named(demo.scenario, Path.of("../../conf/scenarios"));
     var run = ScenarioRunner.pattern(script, SimulatedStage.fast(), 1).result().recording();
-    var listed = Timeline.of(run.drawn(demo.job().marks())).marks();
+    var listed = Timeline.of(run.drawn(JobRegistry.job(script).marks())).marks();
     assertThat(listed).isNotEmpty();
     assertThat(
             listed.stream()

@@ -47,6 +47,7 @@ class WorkloadsPageTest {
 
   private void describe(String kind, Vocabulary.Words words, List<Script> shipped) {
     var job = JobRegistry.job(kind);
+    boolean isCluster = job.isInCluster() || job.application().isPresent();
     text.append("\n## `%s`\n\n".formatted(kind));
     item(
         "Examples",
@@ -54,9 +55,7 @@ class WorkloadsPageTest {
             .filter(it -> it.workload().kind().equals(kind))
             .map(it -> "[`%1$s`](../../../conf/scenarios/%1$s.conf)".formatted(it.name()))
             .toList());
-    item(
-        "Nodes",
-        List.of(job.fewest() + " or more" + (job.isInCluster() ? ", in a Pekko cluster" : "")));
+    item("Nodes", List.of(job.fewest() + " or more" + (isCluster ? ", in a Pekko cluster" : "")));
     item(
         "Settings",
         words.settings().entrySet().stream()
@@ -65,7 +64,11 @@ class WorkloadsPageTest {
                     "`%s` (%s)"
                         .formatted(it.getKey(), it.getValue().name().toLowerCase(Locale.ROOT)))
             .toList());
-    item("Checks", job.checkers().stream().map(WorkloadsPageTest::link).toList());
+    if (job.application().isPresent()) {
+      names("Checks", job.checks());
+    } else {
+      item("Checks", job.checkers().stream().map(WorkloadsPageTest::link).toList());
+    }
     names("Conditions", words.reached());
     names("Triggers", words.tracePoints());
     names("Targets", words.roles());

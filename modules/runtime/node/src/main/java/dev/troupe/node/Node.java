@@ -2,56 +2,42 @@ package dev.troupe.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
-import dev.troupe.core.cluster.Formation;
-import dev.troupe.core.cluster.LinkWatch;
-import dev.troupe.core.cluster.Watchdog;
 import dev.troupe.core.extension.NodeSetup;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.core.settings.RenamedSettings;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.core.trace.Trace;
-import dev.troupe.journal.FolderWatch;
-import dev.troupe.journal.JournalFailureSetup;
 import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.http.Api;
-import dev.troupe.node.http.RequestTimeout;
 import dev.troupe.node.metrics.Metrics;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
+import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.remote.RemoteTransportException;
 
-/** A running node: one actor system, the protocols of its roles, and the HTTP API. */
+/** A running node: one actor system, its {@link Program}, and the HTTP API. */
 public final class Node {
 
   /** If joining takes longer, the API starts anyway and can report what the node is waiting for. */
   private static final Duration JOINING_FIRST = Duration.ofSeconds(3);
 
-  /** Pekko sets no value for this key. */
-  private static final String HANDOVER_PHASE =
-      "pekko.coordinated-shutdown.phases.before-cluster-shutdown.timeout";
-
   private final Metrics metrics = new Metrics();
   private final Config config;
   private final NodeSettings settings;
-  private final Guardian.TerminationListener listener;
   private final ActorSystem<Void> system;
   private final ApiServer http;
 
@@ -66,7 +52,7 @@ public final class Node {
    *     unusable; nothing is left running
    */
   public static Node start(Config config, Roles roles, Guardian.TerminationListener listener) {
-    return new Node(config, roles, listener, Instrumentation.load());
+    return new Node(RoleProgram.of(config, roles, listener), Instrumentation.load());
   }
 
   /**
@@ -74,38 +60,19 @@ public final class Node {
    *
    * @throws SettingsException as above
    */
-  Node(
-      Config config,
-      Roles roles,
-      Guardian.TerminationListener listener,
-      Instrumentation instrumentation) {
-    this.config = config;
-    this.listener = listener;
-    this.settings = NodeSettings.from(config, roles);
-    var starters = roles.starters(settings.id(), settings.roles(), config);
-    var endpoints = EndpointSettings.from(config);
-    RequestTimeout.check(config);
-    TlsStores.check(config);
-    var contacts = Addresses.contacts(settings, config);
-    var storeJournal = new StoreJournal(settings.data(), config);
-    settings.data().check(config);
+  Node(Program program, Instrumentation instrumentation) {
+    this.config = program.config();
+    this.settings = NodeSettings.from(config);
     Addresses.check(settings, config);
-    var context = new CompletableFuture<NodeContext>();
-    system = createSystem(guardian(starters, context), storeJournal, instrumentation);
-    Formation.start(system, contacts, context.join());
-    Watchdog.start(system, context.join(), false);
-    LinkWatch.start(system, contacts, context.join());
-    FolderWatch.start(system.classicSystem(), settings.data().journal());
+    var started = new CompletableFuture<NodeContext>();
+    system = createSystem(guardian(program, started), program.setups(), instrumentation);
     var member = new CountDownLatch(1);
-    Cluster.get(system)
-        .registerOnMemberUp(
-            () -> {
-              context.join().trace().emit("member-up");
-              member.countDown();
-            });
+    Cluster.get(system).registerOnMemberUp(member::countDown);
     try {
       member.await(JOINING_FIRST.toMillis(), TimeUnit.MILLISECONDS);
-      var api = Api.handler(system, context.join(), endpoints, settings.tokens());
+      NodeContext node = started.join();
+      var table = Api.endpoints(system, node, EndpointSettings.of(system), settings.tokens());
+      var api = Api.handler(system, program.endpoints().apply(system, table), settings.tokens());
       http = ApiServer.bind(system, settings, api);
     } catch (SettingsException e) {
       system.terminate();
@@ -117,64 +84,45 @@ public final class Node {
     }
   }
 
-  /** The node context needs the actor system, so it is created when the guardian starts. */
-  private Behavior<Void> guardian(
-      List<Roles.Starter> starters, CompletableFuture<NodeContext> made) {
+  private Behavior<Void> guardian(Program program, CompletableFuture<NodeContext> started) {
     return Behaviors.setup(
         context -> {
-          metrics.bindTo(context.getSystem());
-          var node = Troupe.get(context.getSystem()).node();
-          made.complete(node);
-          node.trace().emit("node-started");
-          return Guardian.create(node, starters, listener);
+          try {
+            metrics.bindTo(context.getSystem());
+            traceStart(context.getSystem());
+            Behavior<Void> behavior = program.guardian().apply(context);
+            started.complete(Troupe.get(context.getSystem()).node());
+            return behavior;
+          } catch (RuntimeException e) {
+            started.completeExceptionally(e);
+            throw e;
+          }
         });
   }
 
-  /** Returns a timeout for the shutdown's phase that is long enough to hand over the hints. */
-  private static Duration handoverPhase(Config config) {
-    Duration hints =
-        RenamedSettings.apply(config).getDuration("troupe.hints.handover-timeout").plusSeconds(1);
-    Duration usual =
-        config.getDuration(
-            config.hasPath(HANDOVER_PHASE)
-                ? HANDOVER_PHASE
-                : "pekko.coordinated-shutdown.default-phase-timeout");
-    return hints.compareTo(usual) > 0 ? hints : usual;
+  /** Reports {@code node-started} now, and {@code member-up} when the node has joined. */
+  public static void traceStart(ActorSystem<?> system) {
+    Trace trace = Troupe.get(system).node().trace();
+    trace.emit("node-started");
+    Cluster.get(system).registerOnMemberUp(() -> trace.emit("member-up"));
   }
 
   private ActorSystem<Void> createSystem(
-      Behavior<Void> guardian, StoreJournal storeJournal, Instrumentation instrumentation) {
+      Behavior<Void> guardian, List<Setup> more, Instrumentation instrumentation) {
     var trace = open("troupe.node.trace", settings.trace());
     var messages = open("troupe.node.messages", settings.messages());
-    // Cluster roles publish the node's id and roles to the other members.
-    var roles = new ArrayList<>(settings.roles());
-    roles.add("id-" + settings.id());
-    var own =
-        ConfigFactory.parseMap(
-                Map.of(
-                    "pekko.cluster.roles",
-                    roles,
-                    // Formation joins instead: Pekko's attempts are expensive for the members.
-                    NodeConfig.SEEDS,
-                    List.of(),
-                    "troupe.cluster.formation", // the node always starts these two itself
-                    false,
-                    "troupe.cluster.watchdog",
-                    false,
-                    HANDOVER_PHASE,
-                    handoverPhase(config)))
-            .withFallback(settings.data().plugins())
-            .withFallback(config);
+    var own = settings.data().plugins().withFallback(config);
     try {
       var base =
           settings.messages().isPresent()
               ? instrumentation.recordingMessages(own, settings.id(), messages)
               : ActorSystemSetup.create(BootstrapSetup.create(own));
       var setup =
-          base.and(new JournalFailureSetup(cause -> listener.ended("journal", cause)))
-              .and(new NodeSetup(it -> instrumentation.over(LiveNode.of(settings.id(), it, trace))))
-              .and(storeJournal)
+          base.and(new NodeSetup(it -> instrumentation.over(LiveNode.of(settings.id(), it, trace))))
               .and(settings.data().storage(metrics, instrumentation));
+      for (Setup other : more) {
+        setup = setup.and(other);
+      }
       return ActorSystem.create(guardian, "troupe", setup);
     } catch (RemoteTransportException e) {
       throw Addresses.artery(config, e);

@@ -70,7 +70,10 @@ record NodeData(Path folder) {
       case "troupe.journal" -> JOURNAL;
       case "troupe.snapshot-store" -> SNAPSHOTS;
       case "troupe.gossip-journal" -> "gossip";
-      default -> CLUSTER_JOURNAL + plugin.substring(plugin.lastIndexOf('.')).replace('.', '/');
+      default ->
+          plugin.contains(".")
+              ? CLUSTER_JOURNAL + plugin.substring(plugin.lastIndexOf('.')).replace('.', '/')
+              : plugin; // a further plugin of an application
     };
   }
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
@@ -53,6 +54,11 @@ public final class NodeMain {
 
   /** Runs a node with custom roles, and returns when it is up. */
   public static void run(String[] args, Roles roles) {
+    run(args, file -> RoleProgram.of(NodeConfig.load(file), roles, NodeMain::end));
+  }
+
+  /** Runs the program that a configuration file describes, and returns when its node is up. */
+  public static void run(String[] args, Function<Path, Program> program) {
     if (args.length != 1) {
       refuse("give one argument, the node's configuration file, not " + args.length);
     }
@@ -62,7 +68,7 @@ public final class NodeMain {
       if (Boolean.getBoolean("troupe.exit-on-stdin-end")) {
         endWithStandardInput(instrumentation::change);
       }
-      var node = new Node(NodeConfig.load(Path.of(args[0])), roles, NodeMain::end, instrumentation);
+      var node = new Node(program.apply(Path.of(args[0])), instrumentation);
       endOnRequestWithZero(node.system());
       LOG.info("The API is at {}", node.url());
     } catch (SettingsException e) {
@@ -130,7 +136,8 @@ public final class NodeMain {
     return Optional.empty();
   }
 
-  private static void halt(int code, String message) {
+  /** Prints the message to standard error, and ends the JVM at once. */
+  public static void halt(int code, String message) {
     try {
       System.err.println("troupe: " + message);
       System.err.flush();

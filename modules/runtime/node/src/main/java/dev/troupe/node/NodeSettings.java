@@ -14,7 +14,7 @@ import javax.net.ssl.SSLContext;
  * The settings under {@code troupe.node}; see {@code reference.conf}.
  *
  * @param id the node's stable id
- * @param roles at least one role
+ * @param roles none for an application
  * @param data the data folder
  * @param trace the file for trace events, if any
  * @param messages the file that records remote messages, if any
@@ -39,9 +39,20 @@ record NodeSettings(
    */
   static NodeSettings from(Config config, Roles known) {
     var keys = new Keys(config);
+    return from(config, id(keys), roles(keys, known));
+  }
+
+  /** Reads the settings of a node that needs no role. */
+  static NodeSettings from(Config config) {
+    var keys = new Keys(config);
+    return from(config, id(keys), keys.texts("troupe.node.roles"));
+  }
+
+  private static NodeSettings from(Config config, NodeId id, List<String> roles) {
+    var keys = new Keys(config);
     return new NodeSettings(
-        id(keys),
-        roles(keys, known),
+        id,
+        roles,
         new NodeData(Path.of(keys.text("troupe.data-directory"))),
         file(config, "troupe.node.trace"),
         file(config, "troupe.node.messages"),

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import dev.troupe.consensus.paxos.PaxosKeeper;
 import dev.troupe.consensus.paxos.PaxosSettings;
 import dev.troupe.core.TroupeVersion;
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.SettingsException;
@@ -182,7 +183,8 @@ public record Roles(SortedMap<String, Role> byName, Health.Start health, Member 
   }
 
   /** Traces the members and the emergent leader. */
-  private static void follow(ActorRef<Gossip.Command> gossip, NodeContext node, Spawner spawner) {
+  public static void follow(
+      ActorRef<Gossip.Command> gossip, NodeContext node, Troupe.Parent spawner) {
     var leader = spawner.spawn(EmergentKeeper.create(node, gossip), "emergent");
     node.discovery().announce(GossipEndpoints.EMERGENT, leader);
     gossip.tell(

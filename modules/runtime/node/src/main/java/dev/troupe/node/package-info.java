@@ -21,4 +21,7 @@
  * voter that might lose its vote is unsafe. A node that the cluster downed exits with 255, and its
  * supervisor should restart it. On SIGTERM, a node leaves its cluster and exits with 0.
  */
+@API(status = API.Status.INTERNAL)
 package dev.troupe.node;
+
+import org.apiguardian.api.API;

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** Says what a pass of a {@link ClusterCheck} means. */
 record CheckReport(
-    ClusterCheck check, Simulation sim, Optional<Outages> workload, List<String> unfinished) {
+    ClusterCheck check, Simulation sim, Optional<String> workload, List<String> unfinished) {
   static final String INTERRUPTED_WRITE = "interrupted write";
 
   String text() {
@@ -40,7 +40,7 @@ record CheckReport(
     var stages =
         Stream.concat(check.stages.stream().map(Enum::name), check.ownStages.keySet().stream());
     all.add("the stages " + stages.filter(it -> sim.timesReached(it) > 0).distinct().toList());
-    workload.ifPresent(it -> all.add(it.summary()));
+    workload.ifPresent(all::add);
     count(all, sim.timesReached(INTERRUPTED_WRITE), "crashes during a write");
     count(all, activity.requests(), "requests of persistence plugins");
     count(all, activity.statements(), "SQL statements");

@@ -1,6 +1,8 @@
 package dev.troupe.simulation;
 
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.workload.Definition;
+import dev.troupe.workload.Workload;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -39,11 +41,15 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public final class ClusterCheck {
 
+  /** Any URL leads to the simulation's database. */
+  private static final String SHARED_DATABASE = "troupe.scenario.database = \"jdbc:h2:mem:shared\"";
+
   final Release release;
   final Set<ClusterStage> stages = EnumSet.allOf(ClusterStage.class);
   final Map<String, Consumer<Simulation>> ownStages = new LinkedHashMap<>();
   Optional<Release> previous = Optional.empty();
   Optional<Function<Simulation, Outages>> workload = Optional.empty();
+  Optional<Class<?>> workloadClass = Optional.empty();
   int nodes = 3;
   boolean allowsParkedSagas;
   Duration recoveryTimeout = Duration.ofMinutes(3);
@@ -62,6 +68,26 @@ public final class ClusterCheck {
    */
   public static ClusterCheck of(Function<NodeContext, Behavior<?>> guardian) {
     return new ClusterCheck(guardian instanceof Release it ? it : Release.of("1.0.0", guardian));
+  }
+
+  /**
+   * Returns a check of the application that a workload describes. Its clients take two turns a
+   * second. After each stage they pause for the audit, and all its expectations must hold. If its
+   * settings list no voters, three nodes vote.
+   *
+   * @throws dev.troupe.core.settings.SettingsException if the workload or its settings are invalid
+   */
+  public static ClusterCheck of(Class<? extends Workload<?>> workload) {
+    var definition = Definition.of(workload);
+    var application = Optional.of(CheckedWorkload.settings(definition));
+    var check = of(node -> CheckedWorkload.guardian(workload));
+    check.workloadClass = Optional.of(workload);
+    definition.schema().ifPresent(it -> check.sqlDatabase(it).config(SHARED_DATABASE));
+    return check.customize(
+        builder -> {
+          builder.application = application;
+          definition.allowedFailures().forEach(builder::allowFailure);
+        });
   }
 
   /**

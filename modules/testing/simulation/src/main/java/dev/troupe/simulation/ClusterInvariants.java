@@ -35,6 +35,10 @@ final class ClusterInvariants {
   private long nextMembershipCheck;
   private boolean hasChanged;
   private int conflictsChecked;
+  private boolean isBroken;
+  private boolean hadStaleMember;
+  private boolean hadSingletonTwice;
+  private boolean hasOverlapBegun;
 
   ClusterInvariants(Simulation sim) {
     this.sim = sim;
@@ -64,6 +68,7 @@ final class ClusterInvariants {
   private boolean isOneCluster() {
     boolean isDue = sim.loop().nanos() >= nextMembershipCheck;
     hasChanged = sim.context().sharedState().locations().takeHasStarted() || isDue;
+    findNewOverlap();
     if (!isDue) {
       return true;
     }
@@ -72,6 +77,26 @@ final class ClusterInvariants {
     var clusters =
         cluster.clusters().stream().filter(it -> it.stream().anyMatch(this::isCurrent)).toList();
     return require(clusters.size() <= 1, () -> "there are the separate clusters " + clusters);
+  }
+
+  private void findNewOverlap() {
+    boolean hasStaleMember = !stale.isEmpty() && !staleMembers().isEmpty();
+    boolean hasSingletonTwice =
+        hasChanged
+            ? !sim.context().sharedState().locations().ofSingletonsOnSeveral().isEmpty()
+            : hadSingletonTwice;
+    hasOverlapBegun =
+        (hasStaleMember && !hadStaleMember) || (hasSingletonTwice && !hadSingletonTwice);
+    hadStaleMember = hasStaleMember;
+    hadSingletonTwice = hasSingletonTwice;
+  }
+
+  /**
+   * Returns whether the latest step has broken one of these invariants, or has begun an overlap
+   * that they accept. Any other failure of that step only coincides with the cluster's state.
+   */
+  boolean concernLatestStep() {
+    return isBroken || hasOverlapBegun;
   }
 
   private void findStaleMembers() {
@@ -140,8 +165,9 @@ final class ClusterInvariants {
     return true;
   }
 
-  private static boolean require(boolean holds, Supplier<String> details) {
+  private boolean require(boolean holds, Supplier<String> details) {
     if (!holds) {
+      isBroken = true;
       throw new AssertionError(details.get());
     }
     return true;

@@ -30,6 +30,9 @@ record ClusterRemedies(Simulation sim, ClusterInvariants invariants) {
       return Optional.of(
           "Pekko stops a persistent actor when its journal fails. Restart it with onPersistFailure(SupervisorStrategy.restartWithBackoff(...)).");
     }
+    if (failure.isOfLastStep() && !invariants.concernLatestStep()) {
+      return Optional.empty();
+    }
     if (!invariants.staleMembers().isEmpty() && failure.isOfLastStep()) {
       return Optional.of(
           invariants.staleMembers()

@@ -31,6 +31,10 @@ final class ClusterSeries {
   private final ClusterHealth health;
   private final Orchestrator orchestrator;
   private final List<String> exits;
+  private final Optional<CheckedWorkload> workload;
+
+  /** Whether the run is in the test's own code, whose failures get no advice. */
+  private boolean isInTestCode;
 
   private ClusterSeries(ClusterCheck check, Simulation sim, List<String> exits) {
     this.check = check;
@@ -41,6 +45,7 @@ final class ClusterSeries {
     var failures = sim.context().sharedState().handledFailures();
     health.workload().ifPresent(it -> it.onFailure(failures::add));
     orchestrator = Orchestrator.of(sim);
+    workload = check.workloadClass.map(it -> new CheckedWorkload(it, sim));
   }
 
   static void run(ClusterCheck check, long seed) {
@@ -57,13 +62,17 @@ final class ClusterSeries {
             .config(Substitutions.KEEP_WEAKNESSES + " = on")
             .onExit((node, reason) -> exits.add(node + " exited because " + reason))
             .onExit((node, reason) -> node.restartAfter(RESTART_DELAY));
-    builder.isOfClusterCheck = true;
+    builder.runsWholeApplication = true;
     check.customizations.accept(builder);
     try (var sim = builder.start()) {
       var invariants = new ClusterInvariants(sim);
+      var series = new ClusterSeries(check, sim, exits);
       try {
-        new ClusterSeries(check, sim, exits).runStages();
+        series.runStages();
       } catch (SimulationFailure failure) {
+        if (series.isInTestCode && !failure.isOfLastStep()) {
+          throw failure;
+        }
         throw failure.withAdvice(new ClusterRemedies(sim, invariants).find(failure));
       }
     }
@@ -79,20 +88,40 @@ final class ClusterSeries {
     }
     health.awaitFormation();
     health.requireWorkingSettings();
-    check.afterEachStage.accept(sim);
+    audit();
     check.stages.forEach(stage -> run(stage, sim.faultLog().stream("stage/" + stage)));
     check.ownStages.forEach(
-        (name, action) -> stage(name, "the test's stage begins", () -> action.accept(sim)));
+        (name, action) ->
+            stage(name, "the test's stage begins", () -> runTestCode(() -> action.accept(sim))));
     health.requireWorkingSettings(); // of the new release
     List<String> unfinished =
         new QuietMinute(
                 sim, exits, new StuckWork(sim, check.allowsParkedSagas), check.recoveryTimeout)
             .await();
     health.awaitRecovery();
+    runTestCode(() -> workload.ifPresent(it -> it.audit(check.recoveryTimeout, true)));
     var attempt = sim.context().attempt();
     if (attempt.plan().isEmpty() && !attempt.isRecorded()) { // not while a failure is explained
-      System.out.print(new CheckReport(check, sim, health.workload(), unfinished).text());
+      System.out.print(new CheckReport(check, sim, requests(), unfinished).text());
     }
+  }
+
+  private Optional<String> requests() {
+    return workload.map(CheckedWorkload::summary).or(() -> health.workload().map(Outages::summary));
+  }
+
+  private void audit() {
+    runTestCode(
+        () -> {
+          workload.ifPresent(it -> it.audit(check.recoveryTimeout, false));
+          check.afterEachStage.accept(sim);
+        });
+  }
+
+  private void runTestCode(Runnable code) {
+    isInTestCode = true;
+    code.run();
+    isInTestCode = false;
   }
 
   private void run(ClusterStage stage, RandomGenerator random) {
@@ -170,7 +199,7 @@ final class ClusterSeries {
     if (begins(name, description)) {
       action.run();
       health.awaitRecovery();
-      check.afterEachStage.accept(sim);
+      audit();
     }
   }
 

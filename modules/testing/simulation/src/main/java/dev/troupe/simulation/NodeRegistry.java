@@ -28,7 +28,11 @@ final class NodeRegistry {
   NodeRegistry(Simulation simulation, SimulationBuilder settings) {
     this.simulation = simulation;
     var ids = settings.guardians.keySet();
-    common = SystemConfig.of(settings.config, ids.stream().map(NodeNames::systemName).toList());
+    common =
+        SystemConfig.of(
+            settings.config,
+            settings.application,
+            ids.stream().map(NodeNames::systemName).toList());
     isCluster = SystemConfig.isCluster(common);
     seedHosts = isCluster() ? SystemConfig.seedHosts(common) : List.of();
     names = new NodeNames(common);
@@ -75,7 +79,9 @@ final class NodeRegistry {
     present = byId.values().stream().filter(node -> !node.isRemoved()).toList();
     if (isCluster()) {
       var hosts = present.stream().map(SimulatedNode::systemName).toList();
-      seedHosts = SystemConfig.seedHosts(SystemConfig.of(simulation.settings().config, hosts));
+      var settings = simulation.settings();
+      seedHosts =
+          SystemConfig.seedHosts(SystemConfig.of(settings.config, settings.application, hosts));
     }
   }
 

@@ -32,19 +32,22 @@ record RunContext(
     Seeds seeds = new Seeds(settings.seed).varied(attempt.plan().map(Plan::schedule).orElse(0));
     var trace = new RunTrace();
     var loop = new Loop(seeds.stream("schedule"), trace);
-    Recorder recorder = attempt.isRecorded() ? new Recorder(loop) : null;
+    Recorder recorder = attempt.isRecorded() || settings.isRecorded ? new Recorder(loop) : null;
     loop.observe(recorder);
     loop.breakAt(attempt.breakAt());
     loop.virtualise(settings.virtualised);
-    if (settings.isOfClusterCheck) {
+    if (settings.runsWholeApplication) {
       loop.simulateAllPackages();
+    }
+    if (settings.isRecorded) {
+      loop.noteClockReads();
     }
     loop.spendOnlyInSteps(settings.hasInstantTestDiskAccess);
     var world = new World(loop, seeds.stream("world"));
     var database = new DatabaseSetup(loop, world, seeds.stream("database"));
     var sharedState =
         new SharedState(settings.messages, settings.allowedFailures, checks(settings), database);
-    if (settings.isOfClusterCheck) {
+    if (settings.runsWholeApplication) {
       sharedState.storageFailures().tolerate();
       sharedState.streams().follow();
       database.database().activity().projections().follow();

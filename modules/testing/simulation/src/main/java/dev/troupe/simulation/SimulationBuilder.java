@@ -39,7 +39,12 @@ public final class SimulationBuilder {
   OptionalInt maxDamagedNodes = OptionalInt.empty();
   Optional<List<String>> sqlScripts = Optional.empty();
   boolean hasInstantTestDiskAccess;
-  boolean isOfClusterCheck;
+  boolean runsWholeApplication;
+  boolean isRecorded;
+
+  /** Replaces the settings of the class path. */
+  Optional<Config> application = Optional.empty();
+
   Duration idlePeriod = Duration.ofHours(1);
   Duration longAbsence = Duration.ofDays(2);
   Consumer<TraceEvent> onEvent = event -> {};

@@ -2,12 +2,14 @@ package dev.troupe.simulation;
 
 import dev.troupe.core.node.Delegated;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.simulation.pekko.ContextSetup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.PostStop;
@@ -15,6 +17,7 @@ import org.apache.pekko.actor.typed.Signal;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apiguardian.api.API;
 
 /**
  * Makes the application code of one simulated node fail on demand. A test wraps the callbacks and
@@ -36,8 +39,9 @@ public final class UserCode {
 
   private static final Runnable NOTHING = () -> {};
 
-  private final SimulatedNode node;
+  private final SimulatedNode node; // null on a real JVM
   private final List<ActorRef<Object>> supervised = new ArrayList<>();
+  private boolean isObtained;
   private boolean throwing;
   private boolean hanging;
   private Runnable onFirstThrow = NOTHING;
@@ -54,6 +58,7 @@ public final class UserCode {
    */
   public static UserCode of(NodeContext node) {
     if (node instanceof SimulatedNode simulated) {
+      simulated.userCode().isObtained = true;
       return simulated.userCode();
     }
     if (node instanceof Delegated wrapped) {
@@ -61,6 +66,25 @@ public final class UserCode {
     }
     throw new IllegalArgumentException(
         "node " + node.id() + " is not simulated: pass the context that its guardian was given");
+  }
+
+  /**
+   * Returns the instance of the node that runs this system, for a {@code Workload}. On a real JVM,
+   * the code that it wraps runs unchanged.
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public static UserCode in(ActorSystem<?> system) {
+    return system
+        .settings()
+        .setup()
+        .get(ContextSetup.class)
+        .map(it -> of(it.node()))
+        .orElseGet(() -> new UserCode(null));
+  }
+
+  /** Returns whether the node's code may have wrapped anything. */
+  boolean isObtained() {
+    return isObtained;
   }
 
   /** Runs a callback, or throws {@link InjectedFailure} without running it. */
@@ -88,6 +112,9 @@ public final class UserCode {
    * target of {@link #failActor}.
    */
   public <T> Behavior<T> supervised(Behavior<T> behavior) {
+    if (node == null) {
+      return behavior;
+    }
     Behavior<Object> failing = Behaviors.intercept(FailOnRequest::new, behavior);
     return Behaviors.<Object>setup(
             context -> {

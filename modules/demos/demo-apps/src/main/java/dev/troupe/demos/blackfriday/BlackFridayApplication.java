@@ -8,12 +8,20 @@ import dev.troupe.node.Roles;
 import dev.troupe.node.endpoints.EndpointGroup;
 import java.util.List;
 import java.util.Map;
+import org.apache.pekko.actor.typed.ActorSystem;
 
-/** Registers the shop with a node. */
+/** Adds the shop's routes to a node, and the role that starts the shop on {@code troupe node}. */
 public final class BlackFridayApplication implements Application {
 
   /** The role of the shop's nodes. It follows the role {@code store}. */
   public static final String ROLE = "black-friday";
+
+  private static final String DATABASE = "troupe.payments.database";
+
+  /** Makes this node's routes under {@code /carts} serve the shop, and returns the shop. */
+  public static Shop serve(ActorSystem<?> system, Shop shop) {
+    return Handles.register(system, ROLE, shop);
+  }
 
   @Override
   public Map<String, Roles.Role> roles() {
@@ -21,17 +29,18 @@ public final class BlackFridayApplication implements Application {
   }
 
   private static Roles.Starter starter(Config config) {
-    if (!config.getString(Providers.DATABASE).startsWith("jdbc:")) {
+    if (!config.getString(DATABASE).startsWith("jdbc:")) {
       throw SettingsException.of(
           config,
-          Providers.DATABASE,
+          DATABASE,
           "the role black-friday needs a database that all nodes share: start it with 'troupe up --black-friday'");
     }
     return (node, spawner) ->
         spawner.start(
             system ->
-                Handles.register(
-                    system, ROLE, new Shop(system, new Providers(config, node.trace()))));
+                serve(
+                    system,
+                    new Shop(system, new Providers(config.getString(DATABASE), node.trace()))));
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.troupe.demos.blackfriday;
 
 import dev.troupe.core.extension.Handles;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.core.runner.Runner;
 import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.RequestFailed;
@@ -10,8 +9,6 @@ import dev.troupe.management.api.RequestParams;
 import dev.troupe.management.api.Response;
 import dev.troupe.node.endpoints.EndpointSettings;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -24,12 +21,6 @@ final class CartEndpoints {
 
   record CartBody(List<String> items, long cents) {}
 
-  /**
-   * @param state the saga's status, or {@code none} before the checkout
-   * @param ledger what the providers have recorded
-   */
-  record OrderBody(String state, List<Providers.Entry> ledger) {}
-
   static final List<Endpoint<CartEndpoints>> ENDPOINTS =
       List.of(
           Endpoint.get(CartBody.class, "/carts/{name}", CartEndpoints::cart),
@@ -39,7 +30,7 @@ final class CartEndpoints {
           Endpoint.idempotent(
               Endpoint.post(
                   Order.class, "/carts/{name}/checkout", Checkout.class, CartEndpoints::checkOut)),
-          Endpoint.get(OrderBody.class, "/carts/{name}/order", CartEndpoints::order));
+          Endpoint.get(Shop.OrderStatus.class, "/carts/{name}/order", CartEndpoints::order));
 
   private static final int MAX_ADDRESS_LENGTH = 200;
 
@@ -48,7 +39,9 @@ final class CartEndpoints {
 
   CartEndpoints(ActorSystem<?> system, NodeContext node, EndpointSettings settings) {
     this.system = system;
-    this.hasShop = settings.roles().contains(BlackFridayApplication.ROLE);
+    this.hasShop =
+        settings.roles().contains(BlackFridayApplication.ROLE)
+            || !Handles.all(system, Shop.class).isEmpty();
   }
 
   private CompletionStage<Response> cart(RequestParams params) {
@@ -76,22 +69,7 @@ final class CartEndpoints {
   }
 
   private CompletionStage<Response> order(RequestParams params) {
-    String name = name(params);
-    return shop()
-        .status(name)
-        .thenApply(status -> status.map(it -> it.name().toLowerCase(Locale.ROOT)).orElse("none"))
-        .thenCompose(state -> ledger(name).thenApply(it -> Response.ok(new OrderBody(state, it))));
-  }
-
-  /** The query blocks, so it runs on a thread of its own. */
-  private CompletionStage<List<Providers.Entry>> ledger(String cart) {
-    return Runner.<List<Providers.Entry>>callAlone(
-            system,
-            "shop",
-            "ledger",
-            cart,
-            () -> CompletableFuture.completedStage(shop().providers.ledger(cart)))
-        .result();
+    return shop().order(name(params)).thenApply(Response::ok);
   }
 
   private Shop shop() {

@@ -1,4 +1,4 @@
 package dev.troupe.demos.blackfriday;
 
 /** The data of a checkout. A cart has at most one order, so its name identifies the order too. */
-record Order(String cart, long cents, String address) {}
+public record Order(String cart, long cents, String address) {}

@@ -1,11 +1,10 @@
 package dev.troupe.demos.blackfriday;
 
-import com.typesafe.config.Config;
 import dev.troupe.core.extension.RejectedException;
-import dev.troupe.core.sql.Sql;
 import dev.troupe.core.trace.Trace;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -14,27 +13,19 @@ import java.util.List;
  */
 public final class Providers {
 
-  /** The ledger, which must exist before the shop starts. */
-  public static final String SCHEMA =
-      """
-      CREATE TABLE ledger (
-        position BIGINT GENERATED ALWAYS AS IDENTITY,
-        idempotency_key VARCHAR PRIMARY KEY, cart VARCHAR, effect VARCHAR, cents BIGINT);
-      CREATE INDEX ON ledger (cart)
-      """;
-
   /** The carrier refuses an address that contains this. */
   public static final String UNREACHABLE = "Atlantis";
 
-  static final String DATABASE = "troupe.payments.database";
-
-  record Entry(String effect, long cents) {}
+  public record Entry(String effect, long cents) {}
 
   private final String url;
   private final Trace trace;
 
-  Providers(Config config, Trace trace) {
-    this.url = config.getString(DATABASE);
+  /**
+   * @param url of a database with the table of {@code ledger.sql}
+   */
+  public Providers(String url, Trace trace) {
+    this.url = url;
     this.trace = trace;
   }
 
@@ -63,24 +54,31 @@ public final class Providers {
 
   /** Returns what was done for a cart, in order. */
   List<Entry> ledger(String cart) throws SQLException {
-    try (var connection = DriverManager.getConnection(url)) {
-      return Sql.select(
-          connection,
-          row -> new Entry(row.getString(1), row.getLong(2)),
-          "SELECT effect, cents FROM ledger WHERE cart = ? ORDER BY position",
-          cart);
+    try (var connection = DriverManager.getConnection(url);
+        var query =
+            connection.prepareStatement(
+                "SELECT effect, cents FROM ledger WHERE cart = ? ORDER BY position")) {
+      query.setString(1, cart);
+      var entries = new ArrayList<Entry>();
+      try (var rows = query.executeQuery()) {
+        while (rows.next()) {
+          entries.add(new Entry(rows.getString(1), rows.getLong(2)));
+        }
+      }
+      return entries;
     }
   }
 
   private void record(String key, Order order, String effect) throws SQLException {
-    try (var connection = DriverManager.getConnection(url)) {
-      Sql.run(
-          connection,
-          "MERGE INTO ledger (idempotency_key, cart, effect, cents) VALUES (?, ?, ?, ?)",
-          key,
-          order.cart(),
-          effect,
-          order.cents());
+    try (var connection = DriverManager.getConnection(url);
+        var merge =
+            connection.prepareStatement(
+                "MERGE INTO ledger (idempotency_key, cart, effect, cents) VALUES (?, ?, ?, ?)")) {
+      merge.setString(1, key);
+      merge.setString(2, order.cart());
+      merge.setString(3, effect);
+      merge.setLong(4, order.cents());
+      merge.executeUpdate();
     }
     trace.emit(effect, "order", order.cart(), "cents", order.cents());
   }

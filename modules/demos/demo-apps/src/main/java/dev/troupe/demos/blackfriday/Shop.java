@@ -4,26 +4,30 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.replication.ReplicatedStore;
 import dev.troupe.replication.Replication;
 import dev.troupe.transactions.Transactions;
-import dev.troupe.transactions.saga.Saga;
-import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Sagas;
+import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /** The shop on one node. Every node serves every cart and order. */
-final class Shop {
+public final class Shop {
 
   private static final Duration PACKING = Duration.ofSeconds(2);
 
-  final Providers providers;
+  private final Executor blocking;
+  private final Providers providers;
   private final ReplicatedStore<Cart> carts;
   private final Sagas<Order> checkouts;
 
-  Shop(ActorSystem<?> system, Providers providers) {
+  public Shop(ActorSystem<?> system, Providers providers) {
+    this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     this.providers = providers;
     carts = Replication.get(system).store("carts", Cart.class);
     checkouts = Transactions.get(system).sagas(checkout(providers));
@@ -40,16 +44,16 @@ final class Shop {
     return flow;
   }
 
-  CompletionStage<Cart> cart(String name) {
+  public CompletionStage<Cart> cart(String name) {
     return carts.get(name).thenApply(read -> Cart.merge(read.values()));
   }
 
-  CompletionStage<Done> add(String name, String item) {
+  public CompletionStage<Done> add(String name, String item) {
     return carts.update(name, siblings -> Cart.merge(siblings).with(item));
   }
 
   /** Completes when the order is stored. A retry starts no second saga. */
-  CompletionStage<Order> checkOut(String name, String address) {
+  public CompletionStage<Order> checkOut(String name, String address) {
     return cart(name)
         .thenCompose(
             cart -> {
@@ -61,7 +65,26 @@ final class Shop {
             });
   }
 
-  CompletionStage<Optional<SagaStatus>> status(String name) {
-    return checkouts.find(name).thenApply(saga -> saga.map(Saga.Standing::status));
+  /**
+   * What has become of a cart's checkout.
+   *
+   * @param state the saga's status, or {@code none} before the checkout
+   * @param ledger what the providers have recorded
+   */
+  public record OrderStatus(String state, List<Providers.Entry> ledger) {}
+
+  public CompletionStage<OrderStatus> order(String name) {
+    return checkouts
+        .find(name)
+        .thenApply(saga -> saga.map(it -> it.status().name().toLowerCase(Locale.ROOT)))
+        .thenApplyAsync(state -> new OrderStatus(state.orElse("none"), ledger(name)), blocking);
+  }
+
+  private List<Providers.Entry> ledger(String name) {
+    try {
+      return providers.ledger(name);
+    } catch (SQLException e) {
+      throw new IllegalStateException("the ledger cannot be read: " + e.getMessage(), e);
+    }
   }
 }

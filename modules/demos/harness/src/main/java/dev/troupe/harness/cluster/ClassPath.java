@@ -12,29 +12,22 @@ import java.util.stream.Stream;
  * and folders. A class-data archive covers a prefix of the class path, so frequently rebuilt
  * entries must come last.
  *
- * @param libraries the third-party jars, sorted, without test dependencies
+ * @param libraries the third-party jars, sorted
  * @param own Troupe's jars and class folders
  */
 public record ClassPath(List<Path> libraries, List<Path> own) {
 
-  private static final List<String> TEST_ONLY =
-      List.of(
-          "junit",
-          "assertj",
-          "byte-buddy",
-          "opentest4j",
-          "apiguardian",
-          "jspecify",
-          "surefire",
-          "archunit",
-          "scalatest",
-          "jqwik");
-
   /** The class path of this JVM: inside Maven's tests, the one that Surefire hides in a jar. */
   public static ClassPath ofThisJvm() {
+    return parse(inOriginalOrder());
+  }
+
+  /** Returns this JVM's class path with absolute paths. Its order decides which resource wins. */
+  static String inOriginalOrder() {
     String path =
         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    return parse(path);
+    return join(
+        Stream.of(path.split(File.pathSeparator)).map(it -> Path.of(it).toAbsolutePath()).toList());
   }
 
   static ClassPath parse(String path) {
@@ -47,7 +40,7 @@ public record ClassPath(List<Path> libraries, List<Path> own) {
         if (Files.exists(file)) {
           own.add(file);
         }
-      } else if (!isTestOnly(name)) {
+      } else {
         libraries.add(file);
       }
     }
@@ -61,12 +54,6 @@ public record ClassPath(List<Path> libraries, List<Path> own) {
 
   String joinedLibraries() {
     return join(libraries);
-  }
-
-  private static boolean isTestOnly(String jar) {
-    return TEST_ONLY.stream().anyMatch(jar::startsWith)
-        || jar.contains("testkit")
-        || jar.contains("persistence-tck");
   }
 
   private static String join(List<Path> files) {

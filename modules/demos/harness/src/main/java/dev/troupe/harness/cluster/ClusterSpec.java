@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param startLimit how long {@link ClusterWorld#start} waits for all nodes to be ready
  * @param archiveCache the folder of a class-data archive for faster startup, one per application;
  *     empty for none
+ * @param baseConfig the resource with the settings that all others override
  */
 public record ClusterSpec(
     List<NodeSpec> nodes,
@@ -31,7 +32,8 @@ public record ClusterSpec(
     List<String> jvmFlags,
     int httpPort,
     Duration startLimit,
-    Optional<Path> archiveCache) {
+    Optional<Path> archiveCache,
+    String baseConfig) {
 
   /**
    * Flags for many small JVMs on few cores. The compile threshold is doubled, because the JIT
@@ -78,22 +80,31 @@ public record ClusterSpec(
         DEFAULT_JVM_FLAGS,
         8080,
         Duration.ofSeconds(30),
-        Optional.empty());
+        Optional.empty(),
+        "troupe-loopback.conf");
   }
 
   public ClusterSpec withRunFolder(Path folder) {
     return new ClusterSpec(
-        nodes, folder, mainClass, extra, jvmFlags, httpPort, startLimit, archiveCache);
+        nodes, folder, mainClass, extra, jvmFlags, httpPort, startLimit, archiveCache, baseConfig);
   }
 
   public ClusterSpec withExtra(Config settings) {
     return new ClusterSpec(
-        nodes, runFolder, mainClass, settings, jvmFlags, httpPort, startLimit, archiveCache);
+        nodes,
+        runFolder,
+        mainClass,
+        settings,
+        jvmFlags,
+        httpPort,
+        startLimit,
+        archiveCache,
+        baseConfig);
   }
 
   public ClusterSpec withJvmFlags(List<String> flags) {
     return new ClusterSpec(
-        nodes, runFolder, mainClass, extra, flags, httpPort, startLimit, archiveCache);
+        nodes, runFolder, mainClass, extra, flags, httpPort, startLimit, archiveCache, baseConfig);
   }
 
   /** Adds the flags with which nodes use the logging configuration of this process. */
@@ -114,16 +125,21 @@ public record ClusterSpec(
 
   public ClusterSpec withHttpPort(int port) {
     return new ClusterSpec(
-        nodes, runFolder, mainClass, extra, jvmFlags, port, startLimit, archiveCache);
+        nodes, runFolder, mainClass, extra, jvmFlags, port, startLimit, archiveCache, baseConfig);
   }
 
   public ClusterSpec withStartLimit(Duration limit) {
     return new ClusterSpec(
-        nodes, runFolder, mainClass, extra, jvmFlags, httpPort, limit, archiveCache);
+        nodes, runFolder, mainClass, extra, jvmFlags, httpPort, limit, archiveCache, baseConfig);
   }
 
   public ClusterSpec withArchiveCache(Optional<Path> cache) {
     return new ClusterSpec(
-        nodes, runFolder, mainClass, extra, jvmFlags, httpPort, startLimit, cache);
+        nodes, runFolder, mainClass, extra, jvmFlags, httpPort, startLimit, cache, baseConfig);
+  }
+
+  public ClusterSpec withBaseConfig(String resource) {
+    return new ClusterSpec(
+        nodes, runFolder, mainClass, extra, jvmFlags, httpPort, startLimit, archiveCache, resource);
   }
 }

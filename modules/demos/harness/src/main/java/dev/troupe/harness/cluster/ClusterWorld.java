@@ -293,6 +293,11 @@ public final class ClusterWorld implements World {
   }
 
   @Override
+  public void report(String node, String what, Object... details) {
+    report(event(node, what, details));
+  }
+
+  @Override
   public void watchMessages() {
     supervisor.watchMessages();
   }

@@ -73,7 +73,12 @@ final class NodeFolder {
    * @param watched whether the node logs its messages
    */
   void writeConfiguration(
-      NodeSpec node, Config extra, int httpPort, String host, List<String> seeds, boolean watched) {
+      NodeSpec node,
+      Config extra,
+      ClusterSpec spec,
+      String host,
+      List<String> seeds,
+      boolean watched) {
     Map<String, Object> own = new LinkedHashMap<>();
     own.put("troupe.node-name", node.id());
     own.put("troupe.node.roles", node.roles());
@@ -83,22 +88,24 @@ final class NodeFolder {
       own.put("troupe.node.messages", messages().toString());
     }
     own.put("troupe.node.http.host", host);
-    own.put("troupe.node.http.port", httpPort);
+    own.put("troupe.node.http.port", spec.httpPort());
     own.put("pekko.remote.artery.canonical.hostname", host);
     own.put("pekko.remote.artery.canonical.port", ARTERY_PORT);
     own.put("pekko.remote.artery.bind.hostname", host);
     own.put("pekko.remote.artery.bind.port", BIND_PORT);
     own.put("pekko.remote.artery.advanced.tcp.outbound-client-hostname", host);
+    own.put("pekko.management.http.hostname", host);
+    own.put("pekko.management.http.bind-hostname", host);
     own.put("pekko.cluster.seed-nodes", seeds);
     String text =
         """
         # Rewritten at each start of this node: changes made here are lost.
-        include required(classpath("troupe-loopback.conf"))
+        include required(classpath("%s"))
         # The scenario's settings:
         %s
         # The launcher's settings for this node:
         %s"""
-            .formatted(rendered(extra), rendered(ConfigFactory.parseMap(own)));
+            .formatted(spec.baseConfig(), rendered(extra), rendered(ConfigFactory.parseMap(own)));
     try {
       Files.writeString(configuration(), text);
     } catch (IOException e) {

@@ -103,7 +103,7 @@ final class Supervisor implements AutoCloseable {
     member.folder.writeConfiguration(
         member.node,
         member.settings,
-        spec.httpPort(),
+        spec,
         member.address.getHostAddress(),
         members.stream().map(other -> NodeFolder.address(other.address.getHostAddress())).toList(),
         watching);
@@ -144,7 +144,7 @@ final class Supervisor implements AutoCloseable {
     command.add("-Dtroupe.faulty-clocks=" + member.clocks.sum());
     command.add("-Dtroupe.faulty-disk=" + FaultyDisk.command(member.disk));
     command.add("-cp");
-    command.add(classPath.joined());
+    command.add(archive.isPresent() ? classPath.joined() : ClassPath.inOriginalOrder());
     command.add(spec.mainClass());
     command.add(member.folder.configuration().toString());
     return command;

@@ -27,4 +27,7 @@
  * <p><b>Sources.</b> Jepsen (kill, pause, partition as the three basic faults); JEP 310 and JEP 350
  * (class-data sharing for applications); prctl(2) {@code PR_SET_PDEATHSIG}.
  */
+@API(status = API.Status.INTERNAL)
 package dev.troupe.harness.cluster;
+
+import org.apiguardian.api.API;

@@ -5,4 +5,7 @@
  * full=false failing=false latency=PT0S"} wraps the disk. The launcher changes the faults by
  * sending lines of the same form on the node's standard input.
  */
+@API(status = API.Status.INTERNAL)
 package dev.troupe.harness.injection;
+
+import org.apiguardian.api.API;

@@ -27,4 +27,7 @@
  * <p><b>Sources.</b> Toxiproxy (Shopify) for the idea of a TCP proxy with faults; Jepsen's nemeses
  * for per-link asymmetric partitions; RFC 9293 §3.6 (half close) and §3.10.7 (reset).
  */
+@API(status = API.Status.INTERNAL)
 package dev.troupe.harness.proxy;
+
+import org.apiguardian.api.API;

@@ -1,12 +1,15 @@
 package dev.troupe.harness.run;
 
+import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.history.HistoryRecorder;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Marks;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.harness.script.Script;
+import dev.troupe.harness.world.ApplicationException;
 import dev.troupe.harness.world.World;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.workload.Defects;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** One run of a script in one world. */
@@ -39,15 +43,29 @@ public final class Run {
    * @param notInjected one sentence for each fault that was not injected and healed as scripted
    * @param settled whether the result was final within the script's {@code settle} time; if not,
    *     the history has the state at that time
+   * @param checked the verdicts of clients that evaluate their own checks
    */
   public record Result(
       Recording recording,
       Optional<Duration> membersUp,
       Duration ready,
       List<String> notInjected,
-      boolean settled) {
+      boolean settled,
+      List<CheckResult> checked,
+      List<Clients.EndedCall> calls,
+      List<String> summary) {
     public Result {
       notInjected = List.copyOf(notInjected);
+    }
+
+    /** Creates the result of clients that leave the checks to the history's checkers. */
+    public Result(
+        Recording recording,
+        Optional<Duration> membersUp,
+        Duration ready,
+        List<String> notInjected,
+        boolean settled) {
+      this(recording, membersUp, ready, notInjected, settled, List.of(), List.of(), List.of());
     }
   }
 
@@ -93,24 +111,45 @@ public final class Run {
       Map<String, Path> files,
       Consumer<String> progress) {
     var run = new Run(script, world, group, progress);
-    Duration ready = run.start(files);
-    if (group.isPresent()) {
-      run.await(() -> run.leader.now().isPresent(), "no leader was elected", files);
+    Duration ready;
+    Clients workload;
+    try {
+      ready = run.start(files);
+      if (group.isPresent()) {
+        run.await(() -> run.leader.now().isPresent(), "no leader was elected", () -> "", files);
+      }
+      workload = clients.apply(world);
+      workload.catchUp(List.copyOf(run.events));
+      run.await(
+          workload::ready,
+          "the nodes did not reach the state that the clients need",
+          () -> workload.waitingFor().map(": "::concat).orElse(""),
+          files);
+    } catch (ApplicationException e) {
+      throw new WorldException("The application failed while it started: " + e.getMessage(), e);
     }
-    Clients workload = clients.apply(world);
-    run.await(workload::ready, "the nodes did not reach the state that the clients need", files);
+    workload.expect(script.expect());
     run.reportReady(ready);
     long zeroNanos = world.now().toNanos();
     long zeroMicros = world.traceMicros();
-    run.work(workload);
-    boolean settled = run.settle(workload);
+    boolean settled = true;
+    List<String> notInjected = List.of();
+    List<CheckResult> checked;
+    try {
+      run.work(workload);
+      settled = run.settle(workload);
+      notInjected = run.faults.notInjected();
+      checked = workload.verdicts();
+    } catch (ApplicationException e) {
+      checked = stoppedBy(e, script);
+    }
     var recording =
         new Recording(
             title,
             world.nodes(),
             group,
             Marks.GENERAL,
-            Duration.ofNanos(world.now().toNanos() - zeroNanos),
+            Duration.ofNanos(Math.max(1, world.now().toNanos() - zeroNanos)),
             zeroNanos,
             zeroMicros,
             run.events,
@@ -118,7 +157,22 @@ public final class Run {
             run.faults.applied(),
             world.traffic(),
             names(files));
-    return new Result(recording, run.membersUp, ready, run.faults.notInjected(), settled);
+    return new Result(
+        recording,
+        run.membersUp,
+        ready,
+        notInjected,
+        settled,
+        checked,
+        workload.calls(),
+        workload.summary());
+  }
+
+  private static List<CheckResult> stoppedBy(ApplicationException failure, Script script) {
+    var checks = new ArrayList<CheckResult>();
+    checks.add(CheckResult.broken(Defects.CHECK, failure.getMessage(), List.of()));
+    script.expect().forEach(it -> checks.add(CheckResult.unknown(it, "it was not evaluated")));
+    return checks;
   }
 
   /** Starts the nodes and returns how long they took to become ready. */
@@ -133,11 +187,15 @@ public final class Run {
     return world.now().minus(before);
   }
 
-  private void await(BooleanSupplier condition, String otherwise, Map<String, Path> files) {
+  private void await(
+      BooleanSupplier condition,
+      String otherwise,
+      Supplier<String> reason,
+      Map<String, Path> files) {
     if (!world.runUntil(condition, AT_FIRST)) {
       throw new WorldException(
-          "%s within %s of all nodes being ready; %s"
-              .formatted(otherwise, seconds(AT_FIRST), places(files)));
+          "%s within %s of all nodes being ready%s; %s"
+              .formatted(otherwise, seconds(AT_FIRST), reason.get(), places(files)));
     }
   }
 

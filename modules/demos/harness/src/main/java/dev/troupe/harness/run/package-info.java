@@ -17,4 +17,7 @@
  *
  * <p>The division into workload, nemesis (here: faults), history and checkers is Jepsen's.
  */
+@API(status = API.Status.INTERNAL)
 package dev.troupe.harness.run;
+
+import org.apiguardian.api.API;

@@ -105,7 +105,10 @@ record FaultParser(Vocabulary.Words words, Optional<Integer> nodes, Problems pro
       }
       return fault.duration("at", true).map(Fault.At::new);
     }
-    Optional<String> point = fault.name("when", "trace point", words.tracePoints());
+    Optional<String> point =
+        words.isUsers()
+            ? fault.text("when", "the name of a trace event")
+            : fault.name("when", "trace point", words.tracePoints());
     Optional<Integer> nth = fault.has("nth") ? fault.count("nth") : Optional.of(1);
     return point.flatMap(name -> nth.map(count -> new Fault.When(name, count)));
   }
@@ -165,7 +168,7 @@ record FaultParser(Vocabulary.Words words, Optional<Integer> nodes, Problems pro
     if (settings.entrySet().isEmpty()) {
       problems.add(section.origin(), "'settings' is empty: add a setting, or use 'kill'");
     }
-    new SettingsBlock(section).checkKeys();
+    new SettingsBlock(section).checkKeys(words.isUsers());
     return settings;
   }
 

@@ -66,6 +66,13 @@ public record Script(
         twin, source);
   }
 
+  /** Returns a copy with other settings. */
+  public Script withSettings(Config others) {
+    return new Script(
+        name, patterns, story, nodes, workload, others, faults, duration, settle, expect, reached,
+        twin, source);
+  }
+
   /** Returns a copy with another duration. */
   public Script withDuration(Duration other) {
     return new Script(

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
+import dev.troupe.core.settings.SettingsException;
 import dev.troupe.text.NotUtf8Exception;
 import dev.troupe.text.SpellingSuggestion;
 import dev.troupe.text.Utf8;
@@ -43,6 +44,10 @@ public final class ScriptParser {
           "reached",
           "twin");
   private static final Duration SETTLE = Duration.ofSeconds(10);
+
+  /** With Pekko's default timers, a failover takes most of a minute. */
+  private static final Duration USERS_SETTLE = Duration.ofMinutes(2);
+
   static final Pattern KEBAB = Pattern.compile("[a-z0-9]+(-[a-z0-9]+)*");
 
   private final Vocabulary vocabulary;
@@ -82,17 +87,26 @@ public final class ScriptParser {
     Optional<Integer> nodes = root.count("nodes");
     Optional<Workload> workload = root.section("workload").flatMap(this::workload);
     Optional<Section> settings = root.has("settings") ? root.section("settings") : Optional.empty();
-    settings.map(SettingsBlock::new).ifPresent(SettingsBlock::checkAllKeys);
     var words = vocabulary.of(workload.map(Workload::kind).or(() -> nearestKind(config)));
+    settings.ifPresent(it -> new SettingsBlock(it).checkAllKeys(words.isUsers()));
     List<Fault> faults = faults(root, words, nodes, problems);
     Optional<Duration> duration =
         root.has("duration") ? root.duration("duration", false) : Optional.of(Duration.ZERO);
     Optional<Duration> settle =
-        root.has("settle") ? root.duration("settle", true) : Optional.of(SETTLE);
-    List<String> expect = root.names("expect", "checker", Optional.of(words.checkers()), 1);
+        root.has("settle")
+            ? root.duration("settle", true)
+            : Optional.of(words.isUsers() ? USERS_SETTLE : SETTLE);
+    List<String> expect =
+        words.isUsers() && !root.has("expect")
+            ? words.checkers()
+            : root.names("expect", "checker", Optional.of(words.checkers()), 1);
     List<String> reached =
         root.has("reached")
-            ? root.names("reached", "reached condition", Optional.of(words.reached()), 0)
+            ? root.names(
+                "reached",
+                "reached condition",
+                Optional.of(words.reached()).filter(it -> !words.isUsers()),
+                0)
             : List.of();
     Optional<Script.Twin> twin =
         root.has("twin")
@@ -116,7 +130,9 @@ public final class ScriptParser {
             reached,
             twin,
             file);
-    settings.map(SettingsBlock::new).ifPresent(it -> it.check(() -> settingsCheck.accept(script)));
+    settings
+        .or(() -> Optional.of(root).filter(it -> words.isUsers()))
+        .ifPresent(it -> new SettingsBlock(it).check(() -> settingsCheck.accept(script)));
     if (!problems.none()) {
       throw problems.exception();
     }
@@ -149,11 +165,13 @@ public final class ScriptParser {
   }
 
   private Optional<Workload> workload(Section section) {
-    Optional<String> kind = section.name("kind", "workload", vocabulary.kinds().keySet());
+    Optional<String> kind =
+        classOf(section.values())
+            .or(() -> section.name("kind", "workload", vocabulary.kinds().keySet()));
     if (kind.isEmpty()) {
       return Optional.empty();
     }
-    Map<String, Workload.Setting> settings = vocabulary.kinds().get(kind.get()).settings();
+    Map<String, Workload.Setting> settings = wordsOf(kind.get(), section).settings();
     List<String> keys = new ArrayList<>(List.of("kind"));
     keys.addAll(settings.keySet());
     section.allow(keys);
@@ -164,6 +182,34 @@ public final class ScriptParser {
           }
         });
     return Optional.of(new Workload(kind.get(), section.values().withoutKey("kind").toConfig()));
+  }
+
+  /** The rest of the script cannot be checked without the class. */
+  private Vocabulary.Words wordsOf(String kind, Section workload) {
+    try {
+      return vocabulary.of(Optional.of(kind));
+    } catch (SettingsException e) {
+      throw workload.problems().fatal(workload.origin("kind").lineNumber(), e.getMessage());
+    }
+  }
+
+  private static Optional<String> classOf(ConfigObject workload) {
+    return Optional.ofNullable(workload.get("kind"))
+        .flatMap(Values::text)
+        .filter(Vocabulary::isClass);
+  }
+
+  /**
+   * Returns the class that a script names as its workload, without checking anything else.
+   *
+   * @throws ScriptException if the file is no HOCON
+   */
+  public static Optional<String> workloadClass(Path file) {
+    Problems problems = new Problems(file);
+    return config(text(file, problems), problems).root().get("workload")
+            instanceof ConfigObject workload
+        ? classOf(workload)
+        : Optional.empty();
   }
 
   private static void check(Section section, String key, Workload.Setting setting) {

@@ -81,7 +81,7 @@ public final class ScriptWriter {
     return workload.settings().root().entrySet().stream()
         .sorted(Map.Entry.comparingByKey())
         .map(setting -> ", %s = %s".formatted(setting.getKey(), setting.getValue().render(PLAIN)))
-        .collect(Collectors.joining("", "{ kind = " + workload.kind(), " }"));
+        .collect(Collectors.joining("", "{ kind = " + kind(workload), " }"));
   }
 
   private static String fault(Fault fault) {
@@ -106,5 +106,12 @@ public final class ScriptWriter {
       return Values.shown(time);
     }
     return nanos % 1_000 == 0 ? nanos / 1_000 + "us" : nanos + "ns";
+  }
+
+  /** The name of a nested class has a character that HOCON reserves. */
+  private static String kind(Workload workload) {
+    return workload.kind().contains("$")
+        ? ConfigUtil.quoteString(workload.kind())
+        : workload.kind();
   }
 }

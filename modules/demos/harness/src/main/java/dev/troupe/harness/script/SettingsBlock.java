@@ -32,8 +32,12 @@ record SettingsBlock(Section section) {
   private static final List<String> OPEN_MAPS =
       List.of("deployment", "serializers", "serialization-bindings", "mailbox", "phases");
 
-  /** Reports the keys that a node rejects, or that the launcher would override. */
-  void checkKeys() {
+  /**
+   * Reports the keys that a node rejects, or that the launcher would override.
+   *
+   * @param isUsers whether they are for a user's application, which has sections of its own
+   */
+  void checkKeys(boolean isUsers) {
     Config settings = section.values().toConfig();
     for (String path : LAUNCHER_SETTINGS) {
       if (settings.hasPath(path)) {
@@ -42,12 +46,12 @@ record SettingsBlock(Section section) {
             .add(section.origin(), "'settings' cannot change %s: the launcher sets it", path);
       }
     }
-    check(() -> NodeConfig.over(settings));
+    check(() -> NodeConfig.over(isUsers ? settings.withOnlyPath("troupe") : settings));
   }
 
   /** Also reports unknown keys of Pekko, which a node ignores. */
-  void checkAllKeys() {
-    checkKeys();
+  void checkAllKeys(boolean isUsers) {
+    checkKeys(isUsers);
     if (section.values().get("pekko") instanceof ConfigObject given) {
       checkKnown("pekko", given, NodeConfig.over(ConfigFactory.empty()).getObject("pekko"));
     }

@@ -1,5 +1,6 @@
 package dev.troupe.harness.script;
 
+import dev.troupe.core.settings.SettingsException;
 import dev.troupe.simulation.fault.UserCodeFault;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -9,8 +10,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The names that a script may use, by workload. Error messages list them in this order. */
-public record Vocabulary(Map<String, Words> kinds) {
+/**
+ * The names that a script may use, by workload. Error messages list them in this order.
+ *
+ * @param ofClass returns those of the workload that a class defines, or throws a {@code
+ *     SettingsException}
+ */
+public record Vocabulary(Map<String, Words> kinds, Function<String, Words> ofClass) {
 
   /** The fault that needs a workload with clients. */
   public static final String IDLE = "idle";
@@ -30,6 +36,8 @@ public record Vocabulary(Map<String, Words> kinds) {
    * @param twins patterns that have a naive twin, for {@code of}
    * @param roles targets besides {@code node-N}
    * @param faults which of {@link #WORKLOAD_FAULTS} this workload supports
+   * @param isUsers whether a user's class defines it. It may then have any trace events and any
+   *     settings
    */
   public record Words(
       Map<String, Workload.Setting> settings,
@@ -38,7 +46,8 @@ public record Vocabulary(Map<String, Words> kinds) {
       List<String> tracePoints,
       List<String> twins,
       List<String> roles,
-      List<String> faults) {
+      List<String> faults,
+      boolean isUsers) {
 
     public Words {
       settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
@@ -49,10 +58,36 @@ public record Vocabulary(Map<String, Words> kinds) {
       roles = List.copyOf(roles);
       faults = List.copyOf(faults);
     }
+
+    /** Creates the names of one of Troupe's own workloads. */
+    public Words(
+        Map<String, Workload.Setting> settings,
+        List<String> checkers,
+        List<String> reached,
+        List<String> tracePoints,
+        List<String> twins,
+        List<String> roles,
+        List<String> faults) {
+      this(settings, checkers, reached, tracePoints, twins, roles, faults, false);
+    }
   }
 
   public Vocabulary {
     kinds = Collections.unmodifiableMap(new LinkedHashMap<>(kinds));
+  }
+
+  /** Creates a vocabulary without classes. */
+  public Vocabulary(Map<String, Words> kinds) {
+    this(
+        kinds,
+        name -> {
+          throw new SettingsException("the workload cannot be the class " + name);
+        });
+  }
+
+  /** Returns whether a {@code kind} names a class. Troupe's own workloads are in kebab case. */
+  public static boolean isClass(String kind) {
+    return kind.matches("([\\w$]+\\.)+[\\w$]+|[A-Z][\\w$]*");
   }
 
   /**
@@ -60,7 +95,7 @@ public record Vocabulary(Map<String, Words> kinds) {
    * invalid.
    */
   Words of(Optional<String> kind) {
-    return kind.map(kinds::get)
+    return kind.map(it -> kinds.containsKey(it) ? kinds.get(it) : ofClass.apply(it))
         .orElseGet(
             () ->
                 new Words(

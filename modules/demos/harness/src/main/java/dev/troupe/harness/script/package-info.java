@@ -39,4 +39,7 @@
  *
  * <p><b>Sources.</b> HOCON's specification; Jepsen's nemesis for the kinds of faults.
  */
+@API(status = API.Status.INTERNAL)
 package dev.troupe.harness.script;
+
+import org.apiguardian.api.API;

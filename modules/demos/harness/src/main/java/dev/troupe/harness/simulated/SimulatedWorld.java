@@ -8,24 +8,30 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.core.trace.TraceEvent;
+import dev.troupe.harness.world.ApplicationException;
 import dev.troupe.harness.world.FaultEvent;
 import dev.troupe.harness.world.Traffic;
 import dev.troupe.harness.world.World;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.ApplicationRun;
 import dev.troupe.simulation.Check;
 import dev.troupe.simulation.FaultExecutor;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.SimulationBuilder;
+import dev.troupe.simulation.SimulationFailure;
 import dev.troupe.simulation.fault.DiskChange;
 import dev.troupe.simulation.fault.DiskCondition;
 import dev.troupe.simulation.fault.FaultAction;
 import dev.troupe.simulation.fault.FaultAction.Reconfigure;
 import dev.troupe.simulation.fault.LinkRule;
 import dev.troupe.simulation.fault.ProcessFault;
+import dev.troupe.simulation.fault.UserCodeFault;
 import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.simulation.network.Messages;
 import dev.troupe.simulation.network.Network;
+import dev.troupe.simulation.pekko.StorageFailures;
+import dev.troupe.workload.Defects;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +42,8 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 
 /** A world in one thread: time is simulated, and the seed decides everything. */
@@ -47,6 +55,8 @@ public final class SimulatedWorld implements World {
   /** How long a node that exited stays down. */
   private static final Duration RESTART_DELAY = Duration.ofMillis(500);
 
+  private static final int MAX_NOTES = 5;
+
   private final List<String> names;
   private final TraceRelay trace = new TraceRelay();
   private final LinkSettings links;
@@ -56,6 +66,8 @@ public final class SimulatedWorld implements World {
   private BiFunction<String, Config, Config> reconfiguration = (node, settings) -> settings;
   private boolean idle;
   private boolean isCluster;
+  private boolean isApplication;
+  private boolean hasStopped;
   private Simulation simulation;
   private FaultExecutor executor;
 
@@ -98,6 +110,21 @@ public final class SimulatedWorld implements World {
   }
 
   /**
+   * Runs an application with its own settings. What stops the simulation is then its failure.
+   *
+   * @param settings from {@link ApplicationRun#onNodes}
+   * @param ofNodes by node, the settings in which it differs
+   * @param isRecorded whether to record what {@link #explain} needs
+   */
+  public void runApplication(Config settings, Map<String, Config> ofNodes, boolean isRecorded) {
+    isCluster = true;
+    isApplication = true;
+    ApplicationRun.configure(builder, settings, isRecorded);
+    ofNodes.forEach(
+        (node, own) -> builder.nodeConfig(node, own.root().render(ConfigRenderOptions.concise())));
+  }
+
+  /**
    * Lets the creator of the guardians take part in a {@link Reconfigure}.
    *
    * @param hook receives the node and its changed settings, prepares the node's next guardian, and
@@ -131,7 +158,12 @@ public final class SimulatedWorld implements World {
 
   @Override
   public void start() {
-    simulation = builder.start();
+    simulation = stoppable(builder::start);
+    if (isApplication) {
+      for (String problem : ApplicationRun.problems(node(names.getFirst()))) {
+        throw new WorldException(problem.replaceFirst(" To check the rest.*", ""));
+      }
+    }
     executor = new FaultExecutor(simulation);
     trace.attach(simulation);
     if (isCluster) {
@@ -167,6 +199,10 @@ public final class SimulatedWorld implements World {
         executor.apply(node, DiskCondition.slow(latency), true);
       }
       case Reconfigure(var settings) -> reconfigure(name, settings);
+      case UserCodeFault code when isApplication && active && !ApplicationRun.wrapsUserCode(node) ->
+          throw new WorldException(
+              "'%s' would have no effect: wrap the code that is to fail with UserCode.in(system)"
+                  .formatted(code.key()));
       default -> {
         if (!executor.apply(node, action, active)) {
           throw new WorldException(
@@ -271,7 +307,39 @@ public final class SimulatedWorld implements World {
 
   @Override
   public boolean runUntil(BooleanSupplier condition, Duration limit) {
-    return running().runUntil(limit, condition);
+    return stoppable(() -> running().runUntil(limit, condition));
+  }
+
+  private <T> T stoppable(Supplier<T> steps) {
+    try {
+      return steps.get();
+    } catch (SimulationFailure failure) {
+      if (!isApplication) {
+        throw failure;
+      }
+      hasStopped = true;
+      String reason = Defects.withRootCause(ApplicationRun.reason(failure), failure);
+      throw new ApplicationException(
+          StorageFailures.isOfStorage(failure) ? reason + ". " + Defects.BACKOFF : reason, failure);
+    }
+  }
+
+  @Override
+  public void report(String node, String what, Object... details) {
+    trace.report(node, what, details);
+  }
+
+  @Override
+  public List<String> explain(String failure, Predicate<Duration> isOfInterest) {
+    return ApplicationRun.explain(running(), failure, hasStopped, isOfInterest);
+  }
+
+  @Override
+  public List<String> notes() {
+    return ApplicationRun.clockReads(running()).stream()
+        .limit(MAX_NOTES)
+        .map("Your code reads the real clock with %s. It got the node's simulated time."::formatted)
+        .toList();
   }
 
   @Override

@@ -9,4 +9,7 @@
  *
  * <p>Nondeterministic code causes a {@link dev.troupe.simulation.SimulationFailure}.
  */
+@API(status = API.Status.INTERNAL)
 package dev.troupe.harness.simulated;
+
+import org.apiguardian.api.API;

@@ -9,4 +9,7 @@
  * identify a message, even across restarts. Pekko's own messages are not recorded, nor are messages
  * that are dropped while they wait for a connection.
  */
+@API(status = API.Status.INTERNAL)
 package dev.troupe.harness.wiretap;
+
+import org.apiguardian.api.API;

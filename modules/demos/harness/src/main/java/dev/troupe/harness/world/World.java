@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A running system and everything that a script can do to it. It is implemented by processes on
@@ -86,6 +87,23 @@ public interface World extends AutoCloseable {
 
   /** Calls the listener on the loop for each trace event of each node, in the order of arrival. */
   void onTrace(Consumer<TraceEvent> listener);
+
+  /** Reports an event of the clients to the trace listeners, as if this node had emitted it. */
+  default void report(String node, String what, Object... details) {}
+
+  /**
+   * Returns the application's messages and writes that led to a failure, if it has recorded them.
+   *
+   * @param isOfInterest selects times whose messages are shown in any case
+   */
+  default List<String> explain(String failure, Predicate<Duration> isOfInterest) {
+    return List.of();
+  }
+
+  /** Returns what a reader of any verdict should know about the run. */
+  default List<String> notes() {
+    return List.of();
+  }
 
   /** Records all messages between the nodes from {@link #start} on. Off by default, for speed. */
   void watchMessages();

@@ -24,6 +24,8 @@ import dev.troupe.reports.lanes.RunChart;
 import dev.troupe.reports.lanes.Side;
 import dev.troupe.reports.lanes.WritesLane;
 import dev.troupe.reports.outcome.Outcome;
+import dev.troupe.reports.outcome.RunResult;
+import dev.troupe.reports.outcome.RunVerdict;
 import dev.troupe.simulation.chart.Axis;
 import dev.troupe.simulation.chart.Html;
 import dev.troupe.simulation.chart.LaneChart;
@@ -50,7 +52,9 @@ public final class Page {
         .ifPresent(
             recording ->
                 sides.add(Side.of("Twin", input.outcome().twin().orElseThrow(), recording)));
-    sides.add(Side.of("Pattern", input.outcome().pattern(), input.pattern()));
+    String subject = input.outcome().subject();
+    String role = Character.toUpperCase(subject.charAt(0)) + subject.substring(1);
+    sides.add(Side.of(role, input.outcome().pattern(), input.pattern()));
     return sides;
   }
 
@@ -62,6 +66,7 @@ public final class Page {
         main(
             headerOf(input),
             div(each(sides, side -> Cards.card(side))).withClass("cards"),
+            explanation(input.outcome().pattern()),
             section(
                 h2("What happened"),
                 p(a("Watch it").withHref("replay.html"), text(" as it was at each moment."))
@@ -110,6 +115,14 @@ public final class Page {
                         .withClass("chart"),
                     story(side),
                     EventList.list(side))));
+  }
+
+  private static DomContent explanation(RunResult result) {
+    List<String> lines = result.explanation().stream().map(Texts::clean).toList();
+    String title = result.verdict() == RunVerdict.BROKEN ? "What led to the failure" : "Notes";
+    return lines.isEmpty()
+        ? text("")
+        : section(h2(title), pre(String.join("\n", lines)).withClass("wrapped"));
   }
 
   private static DomContent story(Side side) {

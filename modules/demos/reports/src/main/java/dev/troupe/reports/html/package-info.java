@@ -17,4 +17,7 @@
  * colour-blind tell apart. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed
  * System", CACM 1978, for the diagram. Tufte's small multiples: twin and pattern on one time axis.
  */
+@API(status = API.Status.INTERNAL)
 package dev.troupe.reports.html;
+
+import org.apiguardian.api.API;

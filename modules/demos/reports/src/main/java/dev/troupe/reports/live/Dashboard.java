@@ -1,8 +1,8 @@
 package dev.troupe.reports.live;
 
 /**
- * Adds pictures of heartbeats, phi, gossip, hints and sagas to the live page. The nodes must run
- * all five, and trace the measurement {@code heartbeat-received}.
+ * Adds pictures of an application to the live page: its calls and actors, and those of the patterns
+ * heartbeats, phi, gossip, hints and sagas that it runs.
  *
  * @param phiThreshold the phi at which the nodes suspect a peer
  */

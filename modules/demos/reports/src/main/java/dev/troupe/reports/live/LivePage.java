@@ -48,7 +48,7 @@ public final class LivePage implements AutoCloseable {
    * @param addresses each node's HTTP address
    * @param marks how events are drawn, and which are omitted
    * @param pattern the pattern that the page opens first; empty for any
-   * @param dashboard present if the nodes run all of its patterns
+   * @param dashboard present if the nodes run an application
    * @param byHand absent if the page is read-only
    */
   public record About(

@@ -17,6 +17,7 @@ final class Readings {
 
   private static final Set<String> TRACED =
       Set.of(
+          "call-ended",
           "heartbeat-received",
           "crashed",
           "node-exited",
@@ -60,6 +61,7 @@ final class Readings {
           poll(node, address, "/peers", PHI_INTERVAL);
           poll(node, address, "/gossip", INTERVAL);
           poll(node, address, "/hints", INTERVAL);
+          poll(node, address, "/workload/actors", INTERVAL);
         });
   }
 

@@ -83,7 +83,7 @@ public final class Replay {
     input
         .twin()
         .ifPresent(twin -> sides.add(side("twin", input.outcome().twin().orElseThrow(), twin)));
-    sides.add(side("pattern", input.outcome().pattern(), input.pattern()));
+    sides.add(side(input.outcome().subject(), input.outcome().pattern(), input.pattern()));
     return all;
   }
 

@@ -30,6 +30,8 @@ final class Web {
           "patterns.js",
           "charts.js",
           "orders.js",
+          "calls.js",
+          "actors.js",
           "dashboard.js",
           "live.js");
 

@@ -12,4 +12,7 @@
  * fragment and so is never sent by the browser on its own. Requests with a foreign {@code Host}
  * (DNS rebinding) or {@code Origin} are rejected.
  */
+@API(status = API.Status.INTERNAL)
 package dev.troupe.reports.live;
+
+import org.apiguardian.api.API;

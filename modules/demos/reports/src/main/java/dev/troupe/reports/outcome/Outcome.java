@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param pattern the pattern's result
  * @param twin the naive twin's result, if the script has a twin
  * @param report the path of the HTML report; {@code ""} if none was written
+ * @param subject what was checked, in reports: {@code pattern} or {@code application}
  */
 public record Outcome(
     String scenario,
@@ -23,7 +24,8 @@ public record Outcome(
     long seed,
     RunResult pattern,
     Optional<RunResult> twin,
-    String report) {
+    String report,
+    String subject) {
 
   /** The pattern holds, all conditions were reached, and the twin, if there is one, broke. */
   public static final int HOLDS = 0;
@@ -33,6 +35,17 @@ public record Outcome(
 
   /** A condition was not reached, a check saw too little, or the twin did not break. */
   public static final int INCONCLUSIVE = 3;
+
+  /** Creates the outcome of a pattern. */
+  public Outcome(
+      String scenario,
+      String world,
+      long seed,
+      RunResult pattern,
+      Optional<RunResult> twin,
+      String report) {
+    this(scenario, world, seed, pattern, twin, report, "pattern");
+  }
 
   /** Returns the exit code of the process. */
   public int exitCode() {
@@ -50,12 +63,12 @@ public record Outcome(
       case HOLDS ->
           twin.isPresent()
               ? "The pattern holds where the naive twin breaks."
-              : "The pattern holds.";
-      case BROKEN -> "The pattern is broken.";
+              : "The %s holds.".formatted(subject);
+      case BROKEN -> "The %s is broken.".formatted(subject);
       default ->
           pattern.verdict() == RunVerdict.HOLDS
               ? "Inconclusive: the twin did not break, so this run shows nothing."
-              : "Inconclusive: this run does not show whether the pattern holds.";
+              : "Inconclusive: this run does not show whether the %s holds.".formatted(subject);
     };
   }
 

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param figures measurements; each name includes the unit, as in {@code members-up-ms}
  * @param trace the SHA-256 of the simulation's trace; empty on real JVMs
  * @param story what happened, in plain lines; empty for most workloads
+ * @param explanation what led to a failure of a user's application, and any notes on the run
  */
 public record RunResult(
     RunVerdict verdict,
@@ -24,7 +25,8 @@ public record RunResult(
     Map<String, Long> reached,
     Map<String, Number> figures,
     Optional<String> trace,
-    List<String> story) {
+    List<String> story,
+    List<String> explanation) {
 
   public RunResult {
     checks = List.copyOf(checks);
@@ -45,7 +47,7 @@ public record RunResult(
             && reached.values().stream().allMatch(count -> count > 0);
     RunVerdict verdict =
         broken ? RunVerdict.BROKEN : shown ? RunVerdict.HOLDS : RunVerdict.INCONCLUSIVE;
-    return new RunResult(verdict, checks, reached, figures, Optional.empty(), List.of());
+    return new RunResult(verdict, checks, reached, figures, Optional.empty(), List.of(), List.of());
   }
 
   /**
@@ -69,21 +71,26 @@ public record RunResult(
                     new IllegalArgumentException(
                         "the twin must break '%s', which was not checked".formatted(mustBreak)));
     return new RunResult(
-        RunVerdict.of(verdict), checks, reached, figures, Optional.empty(), List.of());
+        RunVerdict.of(verdict), checks, reached, figures, Optional.empty(), List.of(), List.of());
   }
 
   /** Returns a copy with this verdict. */
   public RunResult as(RunVerdict other) {
-    return new RunResult(other, checks, reached, figures, trace, story);
+    return new RunResult(other, checks, reached, figures, trace, story, explanation);
   }
 
   /** Returns a copy with this story. */
   public RunResult withStory(List<String> lines) {
-    return new RunResult(verdict, checks, reached, figures, trace, List.copyOf(lines));
+    return new RunResult(verdict, checks, reached, figures, trace, List.copyOf(lines), explanation);
   }
 
   /** Returns a copy with this trace hash. */
   public RunResult traced(Optional<String> hash) {
-    return new RunResult(verdict, checks, reached, figures, hash, story);
+    return new RunResult(verdict, checks, reached, figures, hash, story, explanation);
+  }
+
+  /** Returns a copy with this explanation. */
+  public RunResult explained(List<String> lines) {
+    return new RunResult(verdict, checks, reached, figures, trace, story, List.copyOf(lines));
   }
 }

@@ -25,7 +25,7 @@ public final class Summary {
   public static String of(Outcome outcome, boolean colours) {
     Summary summary = new Summary(colours);
     outcome.twin().ifPresent(twin -> summary.side("twin", twin));
-    summary.side("pattern", outcome.pattern());
+    summary.side(outcome.subject(), outcome.pattern());
     summary.line(
         "%s: %s", outcome.scenario(), summary.coloured(exit(outcome), exitColour(outcome)));
     if (!outcome.report().isEmpty()) {
@@ -51,6 +51,11 @@ public final class Summary {
       line("  figures  %s", joined(side.figures()));
     }
     side.trace().ifPresent(hash -> line("  trace    %s", hash));
+    if (!side.explanation().isEmpty()) {
+      line("");
+      side.explanation().forEach(it -> line("%s", Texts.clean(it)));
+      line("");
+    }
   }
 
   private void check(CheckResult check) {
@@ -59,6 +64,7 @@ public final class Summary {
         "  %s %-28s %s",
         coloured(verdict.symbol(), colour(verdict)), check.name(), Texts.clean(check.detail()));
     check.evidence().stream()
+        .filter(evidence -> check.evidence().size() > 1 || !evidence.equals(check.detail()))
         .limit(EVIDENCE)
         .forEach(evidence -> line("      %s", Texts.clean(evidence)));
     int more = check.evidence().size() - EVIDENCE;
@@ -82,8 +88,8 @@ public final class Summary {
       case Outcome.HOLDS ->
           outcome.twin().isPresent()
               ? "the pattern holds where the twin breaks"
-              : "the pattern holds";
-      case Outcome.BROKEN -> "the pattern is broken";
+              : "the %s holds".formatted(outcome.subject());
+      case Outcome.BROKEN -> "the %s is broken".formatted(outcome.subject());
       default ->
           outcome.pattern().verdict() == RunVerdict.HOLDS
               ? "inconclusive, the twin did not break, so this run shows nothing"

@@ -2,6 +2,8 @@ import { $, el } from './dom.js';
 import { cluster, holds } from './cluster.js';
 import { STALE, axisLabel, curve, drawChart, toneOf } from './charts.js';
 import { clearOrders, drawOrders, followOrder } from './orders.js';
+import { drawActors } from './actors.js';
+import { drawCalls, drawLatency } from './calls.js';
 import { counted } from './parts.js';
 
 /** Phi grows with the square of the silence, so its scale is logarithmic, and ends here. */
@@ -9,6 +11,18 @@ const MAX_PHI = 10_000;
 const OUTAGES = { crash: 'down', pause: 'paused', start: 'starting' };
 const GONE = { down: 'failed', left: 'left' };
 const STATUS_TONES = { up: 'good', suspected: 'open', failed: 'bad', left: 'bad' };
+
+/** A panel appears with the first reading that shows that the application has something for it. */
+const PANELS = {
+  beats: ({ what }) => what === '/peers' || what === 'heartbeat-received',
+  phi: ({ what }) => what === '/peers',
+  views: ({ what }) => what === '/gossip',
+  hints: ({ what }) => what === '/hints',
+  orders: ({ what }) => what === 'saga-started',
+  calls: ({ what }) => what === 'call-ended',
+  latency: ({ what }) => what === 'call-ended',
+  actors: ({ what, details }) => what === '/workload/actors' && Object.values(details.body).some(list => list.length),
+};
 
 let readings = [];
 
@@ -19,6 +33,7 @@ export function openDashboard() {
   readings = [];
   backlogs.clear();
   clearOrders();
+  for (const panel of Object.keys(PANELS)) $(`${panel}-panel`).hidden = true;
   $('dashboard').hidden = !cluster.about.dashboard;
   // The buttons that inject faults belong next to the pictures of their effects.
   $(cluster.about.dashboard ? 'dashboard' : 'timeline').after($('cluster'));
@@ -30,6 +45,9 @@ export function updateDashboard(added, axis) {
     followOrder(reading);
     readings.push(reading.what === '/hints' ? withAllBacklogs(reading) : reading);
   }
+  for (const [panel, isNeeded] of Object.entries(PANELS)) {
+    if (added.some(isNeeded)) $(`${panel}-panel`).hidden = false;
+  }
   readings = readings.filter(({ at }) => at > cluster.now - 60_000);
   const shown = what => readings.filter(reading => reading.what === what && reading.at >= axis.from);
   drawBeats(shown('heartbeat-received'), axis);
@@ -37,6 +55,9 @@ export function updateDashboard(added, axis) {
   drawViews(shown('/gossip'), axis);
   drawHints(shown('/hints'), axis);
   drawOrders();
+  drawCalls(shown('call-ended'), axis);
+  drawLatency(shown('call-ended'), axis);
+  drawActors(shown('/workload/actors'), axis);
 }
 
 function withAllBacklogs(reading) {

@@ -93,5 +93,5 @@ export function drawOrders() {
   const undone = all.filter(saga => saga.state === 'compensated').slice(-1);
   const shown = [...new Set([...interrupted, ...undone, ...followed])];
   const head = el('tr', {}, el('th'), ...[...stepNames].map(name => el('th', { scope: 'col' }, name)), el('th'));
-  $('orders').replaceChildren(...(shown.length ? [head, ...shown.map(orderRow)] : [el('caption', { class: 'note' }, 'No recent orders.')]));
+  $('orders').replaceChildren(...(shown.length ? [head, ...shown.map(orderRow)] : [el('caption', { class: 'note' }, 'No recent sagas.')]));
 }

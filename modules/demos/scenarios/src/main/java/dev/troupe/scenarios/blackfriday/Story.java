@@ -1,8 +1,11 @@
 package dev.troupe.scenarios.blackfriday;
 
+import dev.troupe.checkers.form.Values;
+import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.Operation;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Recording;
-import dev.troupe.scenarios.blackfriday.checkers.AuditedCart;
+import dev.troupe.scenarios.blackfriday.checkers.PhiDetectsTheCrash;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,15 +37,24 @@ final class Story {
     if (crash.isEmpty()) {
       return List.of();
     }
-    story.lines.add(
-        new Line(
-            0, "Customers fill carts and check out on %d nodes.".formatted(run.nodes().size())));
+    story.tellCustomers();
     story.tellCrash(crash.get());
     story.tellAudit();
     return story.lines.stream()
         .sorted(Comparator.comparingDouble(Line::seconds))
         .map(line -> String.format(Locale.ROOT, "%5.1f s  %s", line.seconds(), line.text()))
         .toList();
+  }
+
+  private void tellCustomers() {
+    long checkouts = run.calls("checkout", Operation.Type.OK);
+    if (checkouts > 0) {
+      lines.add(
+          new Line(
+              0,
+              "Customers fill carts on %d nodes; %s accepted in all."
+                  .formatted(run.nodes().size(), count(checkouts, "checkout"))));
+    }
   }
 
   private void tellCrash(TraceEvent crash) {
@@ -56,7 +68,9 @@ final class Story {
     tellFirst(
         after(crash, "level-changed").filter(has("peer", node)).filter(has("to", "SUSPECT")),
         it ->
-            "Phi crosses the threshold: at %d, %s suspects %s."
+            (it.number("phi") >= PhiDetectsTheCrash.THRESHOLD
+                    ? "Phi crosses the threshold: at %d, %s suspects %s."
+                    : "Heartbeats are missing: at a phi of %d, %s suspects %s.")
                 .formatted(it.number("phi"), it.node(), node));
     tellFirst(
         after(crash, "member-failed").filter(has("member", node)),
@@ -76,9 +90,7 @@ final class Story {
     var stored = after(crash, "hints-stored").filter(has("target", node)).toList();
     tellFirst(
         stored.stream(),
-        it ->
-            "Carts stay writable. Each write that %s misses is kept as a hint, first by %s."
-                .formatted(node, it.node()));
+        it -> "A write that %s has missed is kept as a hint, by %s.".formatted(node, it.node()));
     var replayed = after(crash, "hints-replayed").filter(has("target", node)).toList();
     last(replayed.stream())
         .ifPresent(
@@ -105,7 +117,7 @@ final class Story {
     tellFirst(
         recovered.stream(),
         it ->
-            "Its unfinished sagas (%d) recover from their events, on %s."
+            "Unfinished sagas (%d) recover from their events, on %s."
                 .formatted(sum(recovered.stream(), "sagas"), hosts));
   }
 
@@ -129,15 +141,23 @@ final class Story {
   }
 
   private void tellAudit() {
-    List<AuditedCart> carts =
-        AuditedCart.all(run.history()).stream().filter(it -> !it.added().isEmpty()).toList();
-    long payments = carts.stream().filter(it -> it.effects().contains("charged")).count();
-    if (!carts.isEmpty()) {
+    var orders =
+        run.history().calls("order").stream()
+            .filter(it -> it.outcome() == Operation.Type.OK)
+            .toList();
+    long carts = orders.stream().map(Call::argument).distinct().count();
+    long payments =
+        orders.stream()
+            .filter(it -> Values.result(it).value().findValuesAsText("effect").contains("charged"))
+            .map(Call::argument)
+            .distinct()
+            .count();
+    if (carts > 0) {
       lines.add(
           new Line(
               run.seconds(),
               "The audit reads %s through every node, and %s at the bank."
-                  .formatted(count(carts.size(), "cart"), count(payments, "payment"))));
+                  .formatted(count(carts, "cart"), count(payments, "payment"))));
     }
   }
 

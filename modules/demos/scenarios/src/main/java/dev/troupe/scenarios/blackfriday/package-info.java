@@ -1,7 +1,8 @@
 /**
  * The workload that shows five patterns in one Pekko cluster: heartbeats, phi accrual, gossip,
- * hinted handoff and sagas. Customers use the shop of {@code dev.troupe.demos.blackfriday}, and an
- * audit then compares their requests with every replica and with the providers' ledger.
+ * hinted handoff and sagas. In {@code ShopWorkload}, customers use the shop of {@code
+ * dev.troupe.demos.blackfriday}, and an audit then compares their requests with every replica and
+ * with the providers' ledger.
  */
 @NullMarked
 package dev.troupe.scenarios.blackfriday;

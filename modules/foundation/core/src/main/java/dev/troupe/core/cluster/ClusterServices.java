@@ -27,14 +27,21 @@ public final class ClusterServices extends ExtensionId<Extension> {
 
   @Override
   public Extension createExtension(ActorSystem<?> system) {
+    var given = system.settings().setup().get(ContactsSetup.class);
     List<String> contacts = List.of();
     if (isOn(system, "troupe.cluster.formation")) {
       var node = Troupe.get(system).node();
-      contacts = Contacts.of(system.settings().config(), system.address(), node.id().name());
+      contacts =
+          given
+              .map(it -> it.addresses)
+              .orElseGet(
+                  () ->
+                      Contacts.of(system.settings().config(), system.address(), node.id().name()));
       Formation.start(system, contacts, node);
     }
     if (isOn(system, "troupe.cluster.watchdog")) {
-      Watchdog.start(system, Troupe.get(system).node(), true);
+      boolean checksSize = given.map(it -> it.isApplication).orElse(true);
+      Watchdog.start(system, Troupe.get(system).node(), checksSize);
       LinkWatch.start(system, contacts, Troupe.get(system).node());
     }
     if (system.classicSystem().settings().HasCluster()

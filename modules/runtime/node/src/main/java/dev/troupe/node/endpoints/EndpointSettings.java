@@ -7,6 +7,9 @@ import dev.troupe.coordination.Coordination;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.RenamedSettings;
 import dev.troupe.management.ExtensionEndpoints;
+import dev.troupe.membership.gossip.Gossip;
+import dev.troupe.membership.heartbeat.Heartbeat;
+import dev.troupe.membership.live.StartedActors;
 import dev.troupe.node.Application;
 import dev.troupe.node.StoreRole;
 import dev.troupe.node.registers.Registers;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * The settings that a node's endpoint handlers need.
@@ -82,6 +86,22 @@ public record EndpointSettings(
             : Optional.empty(),
         names(config, "troupe.heartbeat.nodes"),
         names(config, "troupe.gossip.contacts"));
+  }
+
+  /** Reads the settings of a running node, whose application may use the voters for membership. */
+  public static EndpointSettings of(ActorSystem<?> system) {
+    var read = from(system.settings().config());
+    var started = StartedActors.of(system);
+    return new EndpointSettings(
+        read.config,
+        read.roles,
+        read.groups,
+        read.registers,
+        read.extensions,
+        read.sharesRing,
+        read.paxos,
+        read.beats || started.find(Heartbeat.KEY).isPresent(),
+        read.gossips || started.find(Gossip.KEY).isPresent());
   }
 
   private static boolean names(Config config, String key) {

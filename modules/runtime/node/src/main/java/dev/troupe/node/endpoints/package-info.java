@@ -6,4 +6,7 @@
  * <p>A rejected request (4xx, 503) had no effect. A request whose outcome is unknown gets 504;
  * retry it with the same client and sequence number.
  */
+@API(status = API.Status.INTERNAL)
 package dev.troupe.node.endpoints;
+
+import org.apiguardian.api.API;

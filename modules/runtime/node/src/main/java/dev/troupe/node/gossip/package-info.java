@@ -7,4 +7,7 @@
  * release and properties, when this node sees one of them change. A change of the version alone is
  * not traced, because it only reflects accusations.
  */
+@API(status = API.Status.INTERNAL)
 package dev.troupe.node.gossip;
+
+import org.apiguardian.api.API;

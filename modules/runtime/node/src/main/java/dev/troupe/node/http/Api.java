@@ -37,8 +37,8 @@ public final class Api {
         .withParsingErrorHandler(UnreadableRequest.class.getName());
   }
 
-  /** Returns the node's API. */
-  public static Function<HttpRequest, CompletionStage<HttpResponse>> handler(
+  /** Returns the endpoints that every node has. */
+  public static Endpoints endpoints(
       ActorSystem<?> system, NodeContext node, EndpointSettings settings, Tokens tokens) {
     var endpoints =
         NodeEndpoints.of(system, node, settings)
@@ -47,7 +47,7 @@ public final class Api {
             .with(
                 IndexEndpoints.ENDPOINTS,
                 new IndexEndpoints(node.id(), TroupeVersion.NUMBER, Api::declared, "/"));
-    return handler(system, SystemEndpoints.addTo(endpoints, system, !tokens.isEmpty()), tokens);
+    return SystemEndpoints.addTo(endpoints, system, !tokens.isEmpty());
   }
 
   /** Returns the endpoints of all roles. */
@@ -71,7 +71,7 @@ public final class Api {
   }
 
   /** A plain function, because {@link Endpoints} routes, and Pekko's directives only add cost. */
-  static Function<HttpRequest, CompletionStage<HttpResponse>> handler(
+  public static Function<HttpRequest, CompletionStage<HttpResponse>> handler(
       ActorSystem<?> system, Endpoints endpoints, Tokens tokens) {
     var server =
         new EndpointServer(

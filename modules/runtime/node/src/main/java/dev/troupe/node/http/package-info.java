@@ -9,4 +9,7 @@
  * <p>Strings must be valid Unicode in UTF-8. Others are rejected with 400 and the name of the
  * field, because no node could store them or send them to another node.
  */
+@API(status = API.Status.INTERNAL)
 package dev.troupe.node.http;
+
+import org.apiguardian.api.API;

@@ -27,4 +27,7 @@
  *
  * <p><b>Sources.</b> Herlihy and Wing, "Linearizability" (1990); Ongaro's thesis, §6.
  */
+@API(status = API.Status.INTERNAL)
 package dev.troupe.node.registers;
+
+import org.apiguardian.api.API;

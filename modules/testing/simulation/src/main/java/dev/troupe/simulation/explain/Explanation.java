@@ -1,9 +1,11 @@
 package dev.troupe.simulation.explain;
 
 import dev.troupe.simulation.explain.Entry.Kind;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -20,6 +22,7 @@ public final class Explanation {
 
   private static final int MAX_CLUSTER_LINES = 14; // including the faults
   private static final int MAX_FAULT_LINES = 10;
+  private static final int MAX_REQUESTED_LINES = 12;
   private static final String GUESS =
       "The test noticed the failure later, so the end of the chain (step %d) is a guess.%n";
 
@@ -44,6 +47,15 @@ public final class Explanation {
 
   /** Returns the faults, cluster events and selected actions in order, on about 35 lines. */
   public String text() {
+    return text(time -> false);
+  }
+
+  /**
+   * Also shows the first actions at certain times, such as during the calls that a failure needs.
+   *
+   * @param isOfInterest tests a simulated time
+   */
+  public String text(Predicate<Duration> isOfInterest) {
     List<Entry> sinceFault = clusterEvents.stream().dropWhile(it -> it.kind != Kind.FAULT).toList();
     List<Entry> cluster =
         Stream.of(splitBrain(), ofKind(Kind.FAULT, sinceFault), ofKind(Kind.CLUSTER, sinceFault))
@@ -51,7 +63,12 @@ public final class Explanation {
             .distinct()
             .limit(MAX_CLUSTER_LINES)
             .toList();
-    List<Entry> lines = inOrder(cluster, selection.shown());
+    List<Entry> requested =
+        actions.stream()
+            .filter(it -> isOfInterest.test(Duration.ofNanos(it.at.nanos())))
+            .limit(MAX_REQUESTED_LINES)
+            .toList();
+    List<Entry> lines = inOrder(inOrder(cluster, requested), selection.shown());
     if (lines.isEmpty()) {
       return "No fault occurred, and no actor of the application sent a message or persisted.";
     }

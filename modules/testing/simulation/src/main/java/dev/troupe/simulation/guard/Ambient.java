@@ -25,6 +25,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import org.apache.pekko.util.WallClock;
 import scala.concurrent.Await$;
 import scala.concurrent.Awaitable;
@@ -37,6 +38,9 @@ import scala.concurrent.duration.Duration;
  */
 public final class Ambient {
 
+  private static final Pattern CLOCK =
+      Pattern.compile("java\\.time\\..*|.*\\.(nanoTime|currentTimeMillis)");
+
   private Ambient() {}
 
   /** Fails the run because application code used the system's time or randomness. */
@@ -44,6 +48,10 @@ public final class Ambient {
     Loop loop = Loop.running();
     if (loop != null && !loop.simulatesAllPackages()) {
       refuseUnsimulated(what);
+    } else if (loop != null && loop.clockReads().isPresent() && CLOCK.matcher(what).matches()) {
+      CallerFrame.find(Thread.currentThread().getStackTrace())
+          .filter(line -> !line.startsWith("dev.troupe."))
+          .ifPresent(line -> loop.clockReads().orElseThrow().add(what + ", at " + line));
     }
   }
 

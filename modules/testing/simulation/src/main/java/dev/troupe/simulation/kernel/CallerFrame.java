@@ -18,6 +18,7 @@ public final class CallerFrame {
           "scala.",
           "org.apache.pekko.",
           "com.fasterxml.",
+          "com.typesafe.config.",
           "dev.troupe.simulation.kernel.",
           "dev.troupe.simulation.guard.",
           "dev.troupe.simulation.pekko.",

@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -41,6 +44,7 @@ public final class Loop {
   private final Alarms alarms = new Alarms();
   private final List<String> virtualised = new ArrayList<>();
   private boolean simulatesAllPackages;
+  private Optional<SortedSet<String>> clockReads = Optional.empty();
   private final Map<Object, Integer> counters = new IdentityHashMap<>(); // never iterated
   private final Map<Object, Integer> numbers = new IdentityHashMap<>(); // never iterated
   private final RunStatics statics = new RunStatics();
@@ -201,6 +205,16 @@ public final class Loop {
   /** Gives every package simulated time and randomness, but no threads, files or sockets. */
   public void simulateAllPackages() {
     simulatesAllPackages = true;
+  }
+
+  /** Starts to collect the lines of the application that read the system's clock. */
+  public void noteClockReads() {
+    clockReads = Optional.of(new TreeSet<>());
+  }
+
+  /** Returns the set that collects those lines, if they are collected. */
+  public Optional<SortedSet<String>> clockReads() {
+    return clockReads;
   }
 
   public boolean simulatesAllPackages() {

@@ -1,8 +1,11 @@
 package dev.troupe.simulation.pekko;
 
 import org.apache.pekko.actor.ActorCell;
+import org.apache.pekko.actor.ActorPaths;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorRefWithCell;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.typed.internal.JournalFailureException;
 import org.apache.pekko.persistence.typed.state.internal.DurableStateStoreException;
 import org.apiguardian.api.API;
@@ -38,14 +41,24 @@ public final class StorageFailures {
     boolean accepts =
         (isTolerated || actor.path().parent().name().startsWith(PARTITION_HOST))
             && isOfStorage(thrown)
-            && actor instanceof ActorRefWithCell child
-            && child.getParent() instanceof ActorRefWithCell ref
-            && ref.underlying() instanceof ActorCell parent
-            && (parent.isWatching(actor) || parent.isTerminating())
-            && !ActorLocations.isSingleton(actor.path());
+            && canBeStartedAgain(actor);
     if (accepts) {
       handled.add("an actor stopped", thrown);
     }
     return accepts;
+  }
+
+  /** Applies the same rule to a running actor of a real system. */
+  public static boolean canBeStartedAgain(ActorSystem system, String path) {
+    var provider = ((ExtendedActorSystem) system).provider();
+    return canBeStartedAgain(provider.resolveActorRef(ActorPaths.fromString(path)));
+  }
+
+  private static boolean canBeStartedAgain(ActorRef actor) {
+    return actor instanceof ActorRefWithCell child
+        && child.getParent() instanceof ActorRefWithCell ref
+        && ref.underlying() instanceof ActorCell parent
+        && (parent.isWatching(actor) || parent.isTerminating())
+        && !ActorLocations.isSingleton(actor.path());
   }
 }

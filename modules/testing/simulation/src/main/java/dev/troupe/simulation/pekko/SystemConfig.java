@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.core.settings.ApplicationConf;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -67,6 +68,7 @@ public final class SystemConfig {
 
   private static Config classPath;
   private static Config newestUsers;
+  private static Config newestApplication; // null for that of the class path
   private static Config newest;
 
   private SystemConfig() {}
@@ -78,17 +80,31 @@ public final class SystemConfig {
    * @param hosts the hosts of all nodes. In a cluster the first ones become seed nodes, unless the
    *     user has named simulated seed nodes or an empty list
    */
-  public static synchronized Config of(Config users, List<String> hosts) {
-    if (!users.equals(newestUsers)) { // a sweep repeats the same settings for every seed
-      if (classPath == null || !REUSE) {
-        ApplicationConf.check(Thread.currentThread().getContextClassLoader());
-        classPath =
-            ConfigFactory.load(); // parses again, because each node's start clears its cache
-      }
-      newest = make(users, classPath);
+  public static Config of(Config users, List<String> hosts) {
+    return of(users, Optional.empty(), hosts);
+  }
+
+  /**
+   * @param application resolved settings with all defaults, in place of those of the class path
+   */
+  public static synchronized Config of(
+      Config users, Optional<Config> application, List<String> hosts) {
+    Config given = application.orElse(null);
+    // A sweep repeats the same settings for every seed.
+    if (!users.equals(newestUsers) || given != newestApplication) {
+      newest = make(users, application.orElseGet(SystemConfig::ofClassPath));
       newestUsers = users;
+      newestApplication = given;
     }
     return withAnySeeds(newest, users, hosts);
+  }
+
+  private static Config ofClassPath() {
+    if (classPath == null || !REUSE) {
+      ApplicationConf.check(Thread.currentThread().getContextClassLoader());
+      classPath = ConfigFactory.load(); // parses again, because each node's start clears its cache
+    }
+    return classPath;
   }
 
   /** Like {@link #of}, with the configuration of a main method instead of the class path's. */

@@ -62,6 +62,7 @@ final class SystemSetup {
             .and(new LogSetup((level, event, line, failure) -> node.log(level.name(), line)))
             .and(new CallThreads.Replacement(new NodeThreads(incarnation)))
             .and(new DiskSetup(this::folder))
+            .and(new ContextSetup(node.context()))
             .and(shared.database())
             .and(shared.skipped())
             .and(

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -199,6 +200,26 @@ class ClusterCheckTest {
   void effectOfAPausedSingletonNeedsAFencingToken() {
     var check = bank(PAUSE).config(SOUND).onStart(ClusterCheckTest::forbidOverlap);
     assertFails(check, "no overlap", "fencing token");
+  }
+
+  @Test
+  void failureThatOnlyCoincidesWithARemovedMemberGetsNoAdvice() {
+    var steps = new AtomicInteger();
+    var check =
+        bank(PAUSE)
+            .config(SOUND)
+            .onStart(
+                sim -> {
+                  steps.set(0);
+                  sim.always(
+                      "no deposit is lost",
+                      () ->
+                          sim.cluster().singleton("accountCoordinator").size() <= 1
+                              || steps.incrementAndGet() < 3);
+                });
+    assertThatThrownBy(() -> Sweep.seeds(1, 5).run(check::run))
+        .hasMessageContaining("no deposit is lost")
+        .hasMessageNotContaining("Remedy");
   }
 
   private static ClusterCheck restartingTheOldest(Duration pause) {

@@ -1,22 +1,24 @@
 package dev.troupe.scenarios.blackfriday.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.form.NamedChecker;
-import dev.troupe.checkers.history.History;
+import dev.troupe.checkers.form.Findings;
+import java.util.List;
 
 /**
  * Checks that in the end each replica has every acknowledged item. Customers do not return to their
  * carts, so only hints can bring a replica the writes that it missed.
  */
-public final class EveryReplicaHasTheCart extends NamedChecker {
+public final class EveryReplicaHasTheCart {
+  public static final String NAME = "every-replica-has-the-cart";
 
   /** The default replication factor. */
   private static final long REPLICAS = 3;
 
-  @Override
-  public CheckResult check(History history) {
-    var findings = findings();
-    var carts = AuditedCart.all(history).stream().filter(it -> !it.added().isEmpty()).toList();
+  private EveryReplicaHasTheCart() {}
+
+  public static CheckResult check(List<AuditedCart> all) {
+    var findings = new Findings(NAME);
+    var carts = all.stream().filter(it -> !it.added().isEmpty()).toList();
     for (AuditedCart cart : carts) {
       for (AuditedCart.Replica replica : cart.replicas()) {
         if (!replica.items().containsAll(cart.added().keySet())) {

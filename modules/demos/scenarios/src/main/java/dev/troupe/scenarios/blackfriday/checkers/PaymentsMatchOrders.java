@@ -1,24 +1,24 @@
 package dev.troupe.scenarios.blackfriday.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.form.NamedChecker;
-import dev.troupe.checkers.history.History;
+import dev.troupe.checkers.form.Findings;
 import java.util.List;
 
 /**
  * Checks each order against the providers' ledger. It was paid once, at the price of its cart, and
  * then either shipped or refunded. A cart without an order has no entry.
  */
-public final class PaymentsMatchOrders extends NamedChecker {
+public final class PaymentsMatchOrders {
+  public static final String NAME = "payments-match-orders";
 
   private static final List<String> SHIPPED = List.of("reserved", "charged", "shipped");
   private static final List<String> REFUNDED =
       List.of("reserved", "charged", "refunded", "released");
 
-  @Override
-  public CheckResult check(History history) {
-    var findings = findings();
-    List<AuditedCart> carts = AuditedCart.all(history);
+  private PaymentsMatchOrders() {}
+
+  public static CheckResult check(List<AuditedCart> carts) {
+    var findings = new Findings(NAME);
     for (AuditedCart cart : carts) {
       long price = cart.added().values().stream().mapToLong(Long::longValue).sum();
       if (!agreesWithLedger(cart)) {

@@ -8,7 +8,7 @@ import dev.troupe.checkers.history.History;
 public final class PhiDetectsTheCrash extends NamedChecker {
 
   /** That of the default heartbeat profile. Lost heartbeats can cause a suspicion below it. */
-  private static final long THRESHOLD = 8;
+  public static final long THRESHOLD = 8;
 
   @Override
   public CheckResult check(History history) {

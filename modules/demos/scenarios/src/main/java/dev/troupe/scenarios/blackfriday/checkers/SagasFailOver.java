@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.blackfriday.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.form.NamedChecker;
+import dev.troupe.checkers.form.Findings;
 import dev.troupe.checkers.history.History;
 import java.util.List;
 import java.util.SortedMap;
@@ -11,15 +11,16 @@ import java.util.TreeMap;
  * Checks that each saga that a crash interrupted has finished. Only one that finished on another
  * node shows a failover.
  */
-public final class SagasFailOver extends NamedChecker {
+public final class SagasFailOver {
+  public static final String NAME = "sagas-fail-over";
 
-  @Override
-  public CheckResult check(History history) {
-    var findings = findings();
+  private SagasFailOver() {}
+
+  public static CheckResult check(History history, List<AuditedCart> carts) {
+    var findings = new Findings(NAME);
     var endedOn = new TreeMap<String, String>();
     Crash.events(history, "saga-ended")
         .forEach(it -> endedOn.put(it.text("saga"), it.text("node")));
-    List<AuditedCart> carts = AuditedCart.all(history);
     int checked = 0;
     for (Crash crash : Crash.all(history)) {
       SortedMap<String, String> hosts = hostsOfUnfinishedSagas(history, crash.at());

@@ -1,0 +1,156 @@
+package dev.troupe.scenarios.application;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+import dev.troupe.core.trace.Trace;
+import dev.troupe.simulation.pekko.StorageFailures;
+import dev.troupe.workload.Defects;
+import dev.troupe.workload.Definition;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.typed.DeathPactException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
+import org.slf4j.Marker;
+import org.slf4j.helpers.MessageFormatter;
+
+/**
+ * Reports what fails a simulated run, but what Pekko only logs on a real JVM: a failure that stops
+ * one of the user's actors, unless it is one of storage that the parent can repair, and a value
+ * that cannot be serialized. A filter sees each call of a logger, whatever the application's log
+ * levels are.
+ */
+final class ActorFailures extends TurboFilter {
+  static final String EVENT = "application-failed";
+
+  private static final String PEKKO = "org.apache.pekko.";
+  private static final String ANY_CHILD = "/*";
+  private static final List<String> LOGGING =
+      List.of(ActorFailures.class.getName(), "ch.qos.logback.", "org.slf4j.");
+  private static final List<String> SUPERVISORS =
+      List.of(
+          PEKKO + "actor.typed.internal.RestartSupervisor",
+          PEKKO + "actor.typed.internal.ResumeSupervisor");
+
+  private static final List<String> CODECS =
+      List.of(PEKKO + "remote.artery.Encoder", PEKKO + "remote.artery.Deserializer");
+  private static final String REMEDY =
+      "Each event, state and remote message needs a serializer: with troupe.conf, implement dev.troupe.core.Wire";
+
+  /** Matches the path of the guardian's descendants, of sharded entities and of singletons. */
+  private static final Pattern USERS_ACTOR =
+      Pattern.compile(
+          "\\w+://[^/]+/(user|system/sharding/[^/]+(?<!Coordinator)/[^/]+|system/singletonManager[^/]+)/.+");
+
+  private final Definition<?> workload;
+  private final ActorSystem system;
+  private final Trace trace;
+
+  private ActorFailures(Definition<?> workload, ActorSystem system, Trace trace) {
+    this.system = system;
+    this.workload = workload;
+    this.trace = trace;
+  }
+
+  static void report(Definition<?> workload, ActorSystem system, Trace trace) {
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logback) {
+      var filter = new ActorFailures(workload, system, trace);
+      filter.start();
+      logback.addTurboFilter(filter);
+    }
+  }
+
+  @Override
+  public FilterReply decide(
+      @Nullable Marker marker,
+      Logger logger,
+      Level level,
+      @Nullable String format,
+      Object @Nullable [] values,
+      @Nullable Throwable thrown) {
+    if (CODECS.contains(logger.getName()) && level.isGreaterOrEqual(Level.WARN)) {
+      // Artery logs a message that it cannot read without the exception.
+      String text = format == null ? "" : MessageFormatter.basicArrayFormat(format, values);
+      if (text.matches("(?s)Failed to (de)?serialize.*")) {
+        trace.emit(EVENT, "error", text.lines().findFirst().orElseThrow() + " " + REMEDY);
+      }
+      return FilterReply.ACCEPT;
+    }
+    if (thrown != null && level.isGreaterOrEqual(Level.WARN) && !workload.allows(thrown)) {
+      describe(thrown, level, logger).ifPresent(it -> trace.emit(EVENT, "error", it));
+    }
+    return FilterReply.NEUTRAL;
+  }
+
+  private Optional<String> describe(Throwable thrown, Level level, Logger logger) {
+    if (Defects.causes(thrown).anyMatch(ActorFailures::isOfSerialization)) {
+      return Optional.of(
+          "serialization failed: %s. %s".formatted(Defects.describe(thrown), REMEDY));
+    }
+    if (level != Level.ERROR || !isUnsupervised(logger)) {
+      return Optional.empty();
+    }
+    // A typed parent logs the failure of its child under its own path.
+    String actor =
+        Objects.requireNonNullElse(MDC.get("pekkoSource"), "")
+            + (logger.getName().equals(PEKKO + "actor.SupervisorStrategy") ? ANY_CHILD : "");
+    if (StorageFailures.isOfStorage(thrown)) {
+      return isUsers(actor) && !StorageFailures.canBeStartedAgain(system, actor)
+          ? Optional.of(
+              "%s has stopped, and nothing starts it again: %s. %s"
+                  .formatted(actor, Defects.describe(thrown), Defects.BACKOFF))
+          : Optional.empty();
+    }
+    return Defects.causes(thrown)
+        .filter(Defects::hasUsersFrame)
+        .findFirst()
+        .or(() -> Optional.of(thrown).filter(it -> isUsers(actor) && !followsItsChild(actor, it)))
+        .map(it -> "an actor failed: " + Defects.describe(it));
+  }
+
+  private static boolean isOfSerialization(Throwable thrown) {
+    return Stream.concat(
+            Stream.of(thrown.getClass().getName()),
+            Stream.of(thrown.getStackTrace()).map(StackTraceElement::getClassName))
+        .anyMatch(it -> it.startsWith(PEKKO + "serialization."));
+  }
+
+  private static boolean isUsers(String actor) {
+    return USERS_ACTOR.matcher(actor).matches();
+  }
+
+  /** A parent that watches a child without handling its termination has chosen to stop with it. */
+  private static boolean followsItsChild(String actor, Throwable thrown) {
+    if (!(thrown instanceof DeathPactException pact)) {
+      return false;
+    }
+    ActorPath parent = pact.getRef().path().parent();
+    return actor.endsWith(parent.toStringWithoutAddress())
+        || (parent.elements().size() > 1
+            && actor.endsWith(parent.parent().toStringWithoutAddress() + ANY_CHILD));
+  }
+
+  /** Returns whether Pekko itself is logging, and not for a supervisor that keeps the actor. */
+  private static boolean isUnsupervised(Logger logger) {
+    List<String> callers =
+        Stream.of(new Throwable().getStackTrace())
+            .map(StackTraceElement::getClassName)
+            .dropWhile(it -> LOGGING.stream().anyMatch(it::startsWith))
+            .toList();
+    if (callers.getFirst().startsWith(PEKKO + "event.slf4j.")) {
+      // This actor also writes what a classic actor logs about an exception that it has handled.
+      return logger.getName().matches(PEKKO + ".*(Strategy|Dispatcher)");
+    }
+    return callers.getFirst().startsWith(PEKKO)
+        && callers.stream().noneMatch(it -> SUPERVISORS.stream().anyMatch(it::startsWith));
+  }
+}

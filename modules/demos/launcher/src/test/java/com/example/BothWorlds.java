@@ -1,0 +1,143 @@
+package com.example;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.harness.world.WorldException;
+import dev.troupe.scenarios.stage.Stage;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a user's workload can rely on in the simulation and on real JVMs alike. */
+abstract class BothWorlds {
+  static final String HOLDS = "the application holds";
+
+  @TempDir Path folder;
+
+  abstract Stage stage();
+
+  String run(Class<?> workload, String script) {
+    return Runs.summary(stage(), folder, workload, script);
+  }
+
+  @Test
+  void ownTraceEventTriggersAFaultThatBreaksAnExpectation() {
+    String script =
+        """
+        faults  = [ { when = counted, nth = 10, kill = there, for = 1s } ]
+        expect  = [ nothing-lost, nothing-invented ]
+        reached = [ counted ]
+        """;
+
+    assertThat(run(Tally.class, script))
+        .contains("✗ nothing-lost", "were added, but the nodes count", "✓ nothing-invented")
+        .contains("kill there for 1s when counted", "the application is broken");
+  }
+
+  @Test
+  void exceptionThatStopsAnActorIsReportedWithItsLine() {
+    assertThat(run(Tally.class, "settings.tally.mistake = actor, expect = [nothing-invented]"))
+        .containsPattern("✗ no-exceptions .*in the actor, at com.example.Tally.*Tally.java:\\d+")
+        .contains("the application is broken");
+  }
+
+  @Test
+  void exceptionOfALibraryThatStopsAnActorIsReportedWithTheCallersLine() {
+    assertThat(run(Tally.class, "settings.tally.mistake = library, expect = [nothing-invented]"))
+        .containsPattern("✗ no-exceptions .{0,200}no-such-setting.*Tally.java:\\d+");
+  }
+
+  @Test
+  void messageWithoutASerializerBreaksTheRun() {
+    assertThat(run(Tally.class, "settings.tally.mistake = serializer, expect = [nothing-lost]"))
+        .containsPattern("✗ no-exceptions .*Add");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "event, No configured serialization-bindings for class .com.example.Diary.WithoutSerializer",
+    "snapshot, Diary.Pages",
+    "watch, DeathPactException"
+  })
+  void failureWithoutALineOfTheUsersCodeBreaksTheRun(String mistake, String cause) {
+    assertThat(run(Diary.class, "duration = 8s, settings.diary.mistake = " + mistake))
+        .containsPattern("✗ no-exceptions .*" + cause);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "singleton, ✗ no-exceptions .*JournalFailureException.*restartWithBackoff",
+    "none, " + HOLDS
+  })
+  void journalFailureBreaksTheRunUnlessTheParentStartsTheActorAgain(
+      String mistake, String verdict) {
+    String script =
+        """
+        faults = [ { at = 6s, pause = [node-2, node-3], for = 14s } ]
+        settings.diary.mistake = %s
+        """
+            .formatted(mistake);
+
+    assertThat(run(Diary.class, script)).containsPattern(verdict);
+  }
+
+  @Test
+  void exceptionThatASupervisorHandlesIsNoFailure() {
+    assertThat(run(Tally.class, "settings.tally.mistake = supervised, expect = [nothing-lost]"))
+        .contains(HOLDS);
+  }
+
+  @Test
+  void exceptionInTheStartIsReportedWithItsLine() {
+    assertThatThrownBy(() -> run(Tally.class, "settings.tally.mistake = start"))
+        .isInstanceOf(WorldException.class)
+        .hasMessageContainingAll("in the start", "Tally.java:");
+  }
+
+  @Test
+  void nodeThatIsCutOffAcceptsWritesToItsOwnReplica() {
+    String script =
+        """
+        faults = [ { at = 2s, partition = { between = node-1, and = all }, for = 8s } ]
+        expect = [ cut-off-node-writes, linearizable ]
+        """;
+
+    assertThat(run(Notes.class, script)).contains("✓ cut-off-node-writes", "✗ linearizable");
+  }
+
+  @Test
+  void copiesOfSettingsFollowTheNodesNamesAndAReconfiguration() {
+    String script =
+        """
+        faults = [ { at = 1s, reconfigure = node-2, settings.notes.greeting = ahoy, for = 1s } ]
+        expect = [ named-like-the-script ]
+        """;
+
+    assertThat(run(Notes.class, script)).contains("3 checks passed", HOLDS);
+  }
+
+  @Test
+  void faultsOfDisksClocksAndLinksAreInjected() {
+    String script =
+        """
+        faults = [
+          { at = 1s, backup-disk = node-1 }
+          { at = 1s, disk-slow = node-2, latency = 50ms, for = 1s }
+          { at = 1s, slow = { from = all, to = node-3, latency = 20ms }, for = 1s }
+          { at = 2s, disk-full = node-3, for = 1s }
+          { at = 2s, jump = node-1, by = 100ms }
+          { at = 2s, drift = node-3, rate = 1.05, for = 1s }
+          { at = 3s, pause = node-1, for = 1s }
+          { at = 4s, old-disk = node-1, for = 1s }
+          { at = 6s, reconfigure = node-2, settings.notes.greeting = ahoy, for = 1s }
+          { at = 8s, power-cut = node-3, for = 1s }
+        ]
+        expect = [ named-like-the-script ]
+        """;
+
+    assertThat(run(Notes.class, script)).contains(HOLDS);
+  }
+}

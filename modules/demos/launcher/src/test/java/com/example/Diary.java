@@ -1,0 +1,125 @@
+package com.example;
+
+import dev.troupe.core.Wire;
+import dev.troupe.workload.Plan;
+import dev.troupe.workload.Workload;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.typed.ClusterSingleton;
+import org.apache.pekko.cluster.typed.SingletonActor;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+
+/**
+ * An actor on each node that fails where no stack trace has a line of it, and no client notices.
+ * The setting {@code diary.mistake} says how.
+ */
+final class Diary implements Workload<ActorRef<Integer>> {
+  interface Entry {}
+
+  record Stored(int turn) implements Entry, Wire {}
+
+  record WithoutSerializer(int turn) implements Entry {}
+
+  record Pages(int count) {}
+
+  private static final class Book extends EventSourcedBehavior<Integer, Entry, Pages> {
+    private final String mistake;
+
+    Book(String node, String mistake) {
+      super(PersistenceId.ofUniqueId(node));
+      this.mistake = mistake;
+    }
+
+    @Override
+    public Pages emptyState() {
+      return new Pages(0);
+    }
+
+    @Override
+    public CommandHandler<Integer, Entry, Pages> commandHandler() {
+      return (pages, turn) ->
+          Effect()
+              .persist(mistake.equals("event") ? new WithoutSerializer(turn) : new Stored(turn));
+    }
+
+    @Override
+    public EventHandler<Pages, Entry> eventHandler() {
+      return (pages, entry) -> new Pages(pages.count + 1);
+    }
+
+    @Override
+    public boolean shouldSnapshot(Pages pages, Entry entry, long sequenceNr) {
+      return mistake.equals("snapshot");
+    }
+  }
+
+  @Override
+  public String configResource() {
+    return "mirror.conf";
+  }
+
+  @Override
+  public ActorRef<Integer> start(ActorContext<?> guardian) {
+    var config = guardian.getSystem().settings().config();
+    String mistake = config.getString("diary.mistake");
+    if (mistake.equals("watch")) {
+      ActorRef<Void> pen = guardian.spawn(Behaviors.empty(), "pen");
+      Behavior<Integer> watcher =
+          Behaviors.receive(
+              (context, turn) -> {
+                context.watch(pen);
+                return Behaviors.same();
+              });
+      guardian.stop(pen);
+      return guardian.spawn(watcher, "watcher");
+    }
+    var book = new Book(config.getString("troupe.node-name"), mistake);
+    if (mistake.equals("singleton")) {
+      var singleton = SingletonActor.of(new Book("all", mistake), "book");
+      return ClusterSingleton.get(guardian.getSystem()).init(singleton);
+    }
+    if (mistake.equals("none")) {
+      guardian.classicActorContext().system().log().error(new IllegalStateException(), "handled");
+      return guardian.spawn(restarting(book), "shelf");
+    }
+    return guardian.spawn(book, "book");
+  }
+
+  /** Starts the book again whenever it has stopped. */
+  private static Behavior<Integer> restarting(Book book) {
+    return Behaviors.setup(
+        context -> {
+          ActorRef<Integer> child = context.spawnAnonymous(book);
+          context.watch(child);
+          return Behaviors.receive(Integer.class)
+              .onAnyMessage(
+                  turn -> {
+                    child.tell(turn);
+                    return Behaviors.same();
+                  })
+              .onSignal(Terminated.class, stopped -> restarting(book))
+              .build();
+        });
+  }
+
+  @Override
+  public void define(Plan<ActorRef<Integer>> plan) {
+    var write =
+        plan.operation(
+            "write",
+            Integer.class,
+            (book, turn) -> {
+              book.tell(turn);
+              return CompletableFuture.completedFuture(turn);
+            });
+    plan.clients(client -> client.call(write, client.turn()));
+    plan.expect("accepts", run -> run.check(!run.succeeded(write).isEmpty(), "no write"));
+  }
+}

@@ -1,0 +1,166 @@
+package com.example;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.harness.world.WorldException;
+import dev.troupe.launcher.Scenario;
+import dev.troupe.scenarios.stage.SimulatedStage;
+import dev.troupe.scenarios.stage.Stage;
+import dev.troupe.simulation.ClusterCheck;
+import dev.troupe.simulation.ClusterStage;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class SimulatedApplicationTest extends BothWorlds {
+  @Override
+  Stage stage() {
+    return new SimulatedStage();
+  }
+
+  @Test
+  void expectationThatChecksNothingIsInconclusive() {
+    assertThat(run(Tally.class, ""))
+        .contains("✓ nothing-lost", "? forgets-to-check", "inconclusive, it has checked nothing");
+  }
+
+  @Test
+  void applicationThatRefusesEveryCallIsInconclusive() {
+    assertThat(run(Tally.class, "settings.tally.mistake = refusal, expect = [nothing-lost]"))
+        .contains("inconclusive, no call of a client has succeeded", "closed today");
+  }
+
+  @Test
+  void exceptionInAnOperationIsReportedWithItsLine() {
+    assertThat(run(Tally.class, "settings.tally.mistake = operation, expect = [nothing-lost]"))
+        .containsPattern("✗ no-exceptions .*'add'.*in the operation, at .*Tally.java:\\d+");
+  }
+
+  @Test
+  void exceptionInTheStageOfAnOperationIsReportedWithItsLine() {
+    assertThat(run(Tally.class, "settings.tally.mistake = stage, expect = [nothing-lost]"))
+        .containsPattern("✗ no-exceptions .*'add'.*in the stage.*Tally.java:\\d+");
+  }
+
+  @Test
+  void wrappedTimeoutIsAnUnknownOutcome() {
+    assertThat(run(Tally.class, "settings.tally.mistake = wrapper, expect = [nothing-lost]"))
+        .contains("1 unknown", HOLDS);
+  }
+
+  @Test
+  void operationThatNeverSucceedsIsInconclusive() {
+    assertThat(run(Mirror.class, ""))
+        .containsPattern("Calls of write: \\d+ succeeded, 0 rejected, 0 unknown")
+        .contains(HOLDS);
+    assertThat(run(Mirror.class, "settings.mirror.writes = off"))
+        .containsPattern("inconclusive, none of the \\d+ calls of 'write' has succeeded");
+  }
+
+  @Test
+  void expectationOnAReadThatIsNotAuditedIsBroken() {
+    assertThat(run(Mirror.Unaudited.class, ""))
+        .containsPattern("✗ vacuous .*the audit does not read 'forgotten'");
+  }
+
+  @Test
+  void sweepSerializesMessages() {
+    var scenario =
+        load(Tally.class, "settings.tally.mistake = serializer, expect = [nothing-invented]");
+
+    assertThatThrownBy(() -> scenario.simulate(1)).hasMessageContainingAll("no-exceptions", "Add");
+  }
+
+  @Test
+  void sweepIsInconclusiveIfNoSeedInjectsAFault() {
+    String script =
+        "faults = [ { when = %s, pause = there, for = 1s } ], expect = [nothing-invented]";
+
+    load(Tally.class, script.formatted("counted")).simulate(2);
+    assertThatThrownBy(() -> load(Tally.class, script.formatted("countd")).simulate(2))
+        .hasMessageContainingAll("inconclusive", "no seed injected the fault", "countd");
+  }
+
+  @Test
+  void clusterCheckPassesAnApplicationThatListsNoVoters() {
+    assertThatNoException().isThrownBy(() -> ClusterCheck.of(Mirror.class).run(1));
+  }
+
+  private Scenario load(Class<?> workload, String script) {
+    return Scenario.load(Runs.file(folder, workload, script).toString());
+  }
+
+  @Test
+  void readOfTheRealClockIsReportedWithItsLine() {
+    assertThat(run(Tally.class, "settings.tally.mistake = clock, expect = [nothing-lost]"))
+        .containsPattern("reads the real clock with java.time.Instant.now, at .*Tally.java:\\d+")
+        .contains(HOLDS);
+  }
+
+  @Test
+  void applicationThatNeverServesNamesTheFailingRead() {
+    assertThatThrownBy(() -> run(Tally.class, "settings.tally.mistake = silence"))
+        .isInstanceOf(WorldException.class)
+        .hasMessageContainingAll("count() on node-1", "TimeoutException");
+  }
+
+  @Test
+  void nodeThatDoesNotServeAfterTheFaultsBreaksTheRun() {
+    String script =
+        """
+        faults = [ { at = 1s, reconfigure = node-2, settings.tally.mistake = silence, for = 1s } ]
+        settle = 30s
+        expect = [ nothing-invented ]
+        """;
+
+    assertThat(run(Tally.class, script))
+        .containsPattern("✗ application-recovers .*count\\(\\) on node-2")
+        .contains("? nothing-invented");
+  }
+
+  @Test
+  void faultsOfUserCodeReachTheCodeThatIsWrapped() {
+    String script =
+        """
+        faults = [ { at = 1s, callback-throws = all, for = 1s }, { at = 3s, restart-actor = all } ]
+        expect = [ nothing-lost ]
+        """;
+
+    assertThat(run(Tally.class, script)).contains("✗ nothing-lost").doesNotContain("no-exceptions");
+    assertThat(run(Notes.class, script.replace("nothing-lost", "named-like-the-script")))
+        .contains("? faults-played", "UserCode.in(system)");
+  }
+
+  @Test
+  void failedTestNamesTheFaultsCallsAndMessagesThatAreNeeded() {
+    var scenario = load(Tally.class, "expect = [nothing-lost]");
+
+    assertThatThrownBy(() -> scenario.simulate(10))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("1 fault", "1 request", "1 were added, but the nodes count 0")
+        .hasMessageFindingMatch("add\\(\\d+\\) on node-\\d succeeded")
+        .hasMessageFindingMatch("sends Add\\(amount=[1-9]\\d*\\) to tally@node-\\d")
+        .hasMessageFindingMatch("troupe run \\S+-small.conf --world sim --seed \\d+ --no-swarm");
+  }
+
+  @Test
+  void clusterCheckAuditsTheSameClassWithoutAdvice() {
+    var check = ClusterCheck.of(Tally.class);
+    Stream.of(ClusterStage.values()).forEach(check::without);
+    check.stage(
+        "RESTART",
+        sim -> {
+          sim.runFor(Duration.ofSeconds(20));
+          sim.node("n2").kill();
+          sim.node("n2").restart();
+        });
+
+    assertThatThrownBy(() -> check.run(1))
+        .hasMessageContaining("'nothing-lost' is broken")
+        .hasMessageNotContaining("Remedy");
+  }
+}

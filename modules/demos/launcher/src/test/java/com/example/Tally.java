@@ -1,0 +1,133 @@
+package com.example;
+
+import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.Troupe;
+import dev.troupe.simulation.UserCode;
+import dev.troupe.workload.Operation;
+import dev.troupe.workload.Plan;
+import dev.troupe.workload.Workload;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.Cluster;
+
+/** Each node counts in memory, with one actor. The setting {@code tally.mistake} plants a bug. */
+public final class Tally implements Workload<Tally.Node> {
+  private static final int FATAL_TURN = 7;
+
+  record Add(int amount, ActorRef<Integer> replyTo) {}
+
+  record Node(ActorSystem<?> system, ActorRef<Add> actor, String mistake) {
+    CompletionStage<Integer> add(int turn) {
+      if (turn == FATAL_TURN && mistake.equals("operation")) {
+        throw new IllegalStateException("in the operation");
+      }
+      if (mistake.equals("refusal")) {
+        return CompletableFuture.failedFuture(new RejectedException("closed today"));
+      }
+      if (mistake.equals("stage")) {
+        return ask(turn).thenApply(count -> Integer.parseInt("in the stage"));
+      }
+      if (turn == FATAL_TURN && mistake.equals("wrapper")) {
+        return CompletableFuture.failedFuture(new IllegalStateException(new TimeoutException()));
+      }
+      if (mistake.equals("serializer")) {
+        Cluster.get(system)
+            .state()
+            .getMembers()
+            .forEach(
+                it ->
+                    system
+                        .classicSystem()
+                        .actorSelection(it.address() + "/user/tally")
+                        .tell(new Add(0, system.ignoreRef()), null));
+      }
+      return UserCode.in(system).callAsync(() -> ask(turn));
+    }
+
+    CompletionStage<Integer> ask(int amount) {
+      return Asks.get(system)
+          .ask(actor, (ActorRef<Integer> to) -> new Add(amount, to), Duration.ofSeconds(1));
+    }
+  }
+
+  @Override
+  public String configResource() {
+    return "plain-cluster.conf";
+  }
+
+  @Override
+  public Node start(ActorContext<?> guardian) {
+    ActorSystem<?> system = guardian.getSystem();
+    String mistake = system.settings().config().getString("tally.mistake");
+    if (mistake.equals("start")) {
+      throw new IllegalStateException("in the start");
+    }
+    if (mistake.equals("helper")) {
+      guardian.spawn(Behaviors.<Void>setup(context -> fail("in the helper")), "helper");
+    }
+    Behavior<Add> counting = counting(system, mistake, 0);
+    if (mistake.equals("supervised")) {
+      counting = Behaviors.supervise(counting).onFailure(SupervisorStrategy.resume());
+    }
+    var actor = guardian.spawn(UserCode.in(system).supervised(counting), "tally");
+    return new Node(system, actor, mistake);
+  }
+
+  private static Behavior<Void> fail(String message) {
+    throw new IllegalStateException(message);
+  }
+
+  private static Behavior<Add> counting(ActorSystem<?> system, String mistake, int count) {
+    return Behaviors.receiveMessage(
+        add -> {
+          if (add.amount == FATAL_TURN && mistake.matches("actor|supervised")) {
+            throw new IllegalStateException("in the actor");
+          }
+          if (add.amount == FATAL_TURN && mistake.equals("library")) {
+            system.settings().config().getInt("no-such-setting");
+          }
+          if (mistake.equals("clock") && Instant.now().isBefore(Instant.EPOCH)) {
+            return Behaviors.same();
+          }
+          int next = add.amount > 0 ? count + 1 : count;
+          if (add.amount > 0) {
+            Troupe.get(system).node().trace().emit("counted", "count", next);
+          }
+          if (!mistake.equals("silence")) {
+            add.replyTo.tell(next);
+          }
+          return counting(system, mistake, next);
+        });
+  }
+
+  @Override
+  public void define(Plan<Node> plan) {
+    Operation<Integer, Void> add = plan.operation("add", Integer.class, Node::add);
+    var count = plan.query("count", Integer.class, node -> node.ask(0));
+    plan.clients(client -> client.call(add, client.turn()));
+    plan.audit(count);
+    plan.expect(
+        "nothing-lost",
+        run -> {
+          int sum = run.audited(count).stream().mapToInt(it -> it.result()).sum();
+          int added = run.succeeded(add).size();
+          run.check(sum >= added, "%d were added, but the nodes count %d", added, sum);
+        });
+    plan.expect(
+        "nothing-invented",
+        run ->
+            run.audited(count)
+                .forEach(it -> run.check(it.result() <= run.calls(add).size(), "%s", it)));
+    plan.expect("forgets-to-check", run -> run.audited(count));
+  }
+}

@@ -1,0 +1,154 @@
+package dev.troupe.scenarios.blackfriday;
+
+import dev.troupe.checkers.history.History;
+import dev.troupe.core.extension.Troupe;
+import dev.troupe.demos.blackfriday.BlackFridayApplication;
+import dev.troupe.demos.blackfriday.Cart;
+import dev.troupe.demos.blackfriday.Providers;
+import dev.troupe.demos.blackfriday.Shop;
+import dev.troupe.scenarios.blackfriday.checkers.AuditedCart;
+import dev.troupe.scenarios.blackfriday.checkers.EveryReplicaHasTheCart;
+import dev.troupe.scenarios.blackfriday.checkers.GossipTracksTheNode;
+import dev.troupe.scenarios.blackfriday.checkers.HeartbeatsResume;
+import dev.troupe.scenarios.blackfriday.checkers.PaymentsMatchOrders;
+import dev.troupe.scenarios.blackfriday.checkers.PhiDetectsTheCrash;
+import dev.troupe.scenarios.blackfriday.checkers.SagasFailOver;
+import dev.troupe.workload.Call;
+import dev.troupe.workload.Client;
+import dev.troupe.workload.Operation;
+import dev.troupe.workload.Plan;
+import dev.troupe.workload.Run;
+import dev.troupe.workload.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/**
+ * Each turn brings a new customer, who puts two items into a cart and checks out. A customer whose
+ * request fails leaves. The audit reads each cart's order, and each node's replica of the cart.
+ */
+public final class ShopWorkload implements Workload<ShopWorkload.Node> {
+  private static final String RESOURCES = "dev/troupe/demos/blackfriday/";
+  private static final List<String> ITEMS = List.copyOf(Cart.PRICES.keySet());
+
+  /** One in this many orders cannot be shipped, and must be refunded. */
+  private static final int UNDELIVERABLE = 6;
+
+  record Node(Shop shop, ShopProbe probe) {}
+
+  record Addition(String cart, String item) {}
+
+  record Checkout(String cart, String address) {}
+
+  private record Operations(
+      Operation<Addition, Void> add,
+      Operation<Checkout, Void> checkout,
+      Operation<String, Shop.OrderStatus> order,
+      Operation<String, AuditedCart.Replica> replica) {}
+
+  @Override
+  public String configResource() {
+    return RESOURCES + "application.conf";
+  }
+
+  @Override
+  public Node start(ActorContext<?> guardian) {
+    ActorSystem<?> system = guardian.getSystem();
+    String ledger = system.settings().config().getString("troupe.scenario.database");
+    var shop = new Shop(system, new Providers(ledger, Troupe.get(system).node().trace()));
+    return new Node(BlackFridayApplication.serve(system, shop), new ShopProbe(system, shop));
+  }
+
+  @Override
+  public void define(Plan<Node> plan) {
+    var shop =
+        new Operations(
+            plan.operation("add", Addition.class, (node, it) -> node.shop.add(it.cart, it.item)),
+            plan.operation(
+                "checkout", Checkout.class, (node, it) -> node.shop.checkOut(it.cart, it.address)),
+            plan.operation(
+                "order", String.class, Shop.OrderStatus.class, (node, it) -> node.shop.order(it)),
+            plan.operation(
+                "replica",
+                String.class,
+                AuditedCart.Replica.class,
+                (node, it) -> node.probe.replica(it)));
+    plan.sharedDatabase(RESOURCES + "ledger.sql");
+    plan.clients(client -> visit(client, shop));
+
+    plan.audit(plan.query("is-open", Boolean.class, node -> node.probe.requireOpen()));
+    plan.audit(shop.order, run -> names(run, shop));
+    plan.audit(shop.replica, run -> names(run, shop));
+
+    Function<Run, History> events = run -> CrashHistory.of(run, run.audited(shop.order));
+    for (var detection :
+        List.of(new HeartbeatsResume(), new PhiDetectsTheCrash(), new GossipTracksTheNode())) {
+      plan.expectEventually(detection.name(), run -> run.check(detection.check(events.apply(run))));
+    }
+    plan.expectEventually(
+        EveryReplicaHasTheCart.NAME,
+        run -> run.check(EveryReplicaHasTheCart.check(carts(run, shop))));
+    plan.expectEventually(
+        SagasFailOver.NAME,
+        run -> run.check(SagasFailOver.check(events.apply(run), carts(run, shop))));
+    plan.expectEventually(
+        PaymentsMatchOrders.NAME, run -> run.check(PaymentsMatchOrders.check(carts(run, shop))));
+  }
+
+  private static CompletionStage<?> visit(Client client, Operations shop) {
+    String cart = "customer-" + client.turn();
+    String address =
+        client.turn() % UNDELIVERABLE == 0 ? Providers.UNREACHABLE : client.turn() + " Main Street";
+    return client
+        .call(shop.add, new Addition(cart, client.oneOf(ITEMS)))
+        .thenCompose(added -> client.call(shop.add, new Addition(cart, client.oneOf(ITEMS))))
+        .thenCompose(added -> client.call(shop.checkout, new Checkout(cart, address)));
+  }
+
+  private static List<String> names(Run run, Operations shop) {
+    return run.calls(shop.add).stream().map(it -> it.argument().cart).distinct().toList();
+  }
+
+  private static List<AuditedCart> carts(Run run, Operations shop) {
+    var additions = byCart(run.succeeded(shop.add), Addition::cart);
+    var checkouts = byCart(run.succeeded(shop.checkout), Checkout::cart);
+    var replicas = byCart(run.audited(shop.replica), name -> name);
+    var carts = new ArrayList<AuditedCart>();
+    byCart(run.audited(shop.order), name -> name)
+        .forEach(
+            (name, reads) -> {
+              var added = new TreeMap<String, Long>();
+              for (var it : additions.getOrDefault(name, List.of())) {
+                added.put(it.argument().item, Cart.PRICES.get(it.argument().item));
+              }
+              Shop.OrderStatus order = reads.getLast().result();
+              carts.add(
+                  new AuditedCart(
+                      name,
+                      added,
+                      checkouts.containsKey(name),
+                      order.state(),
+                      order.ledger().stream().map(Providers.Entry::effect).toList(),
+                      order.ledger().stream().map(Providers.Entry::cents).toList(),
+                      replicas.getOrDefault(name, List.of()).stream()
+                          .map(Call::result)
+                          .distinct()
+                          .toList()));
+            });
+    return carts;
+  }
+
+  private static <I, O> SortedMap<String, List<Call<I, O>>> byCart(
+      List<Call<I, O>> calls, Function<I, String> cart) {
+    return calls.stream()
+        .collect(
+            Collectors.groupingBy(
+                it -> cart.apply(it.argument()), TreeMap::new, Collectors.toList()));
+  }
+}

@@ -1,0 +1,121 @@
+package com.example.shop;
+
+import static dev.troupe.transactions.saga.SagaStatus.COMPENSATED;
+import static dev.troupe.transactions.saga.SagaStatus.COMPLETED;
+
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.workload.Call;
+import dev.troupe.workload.Operation;
+import dev.troupe.workload.Plan;
+import dev.troupe.workload.Run;
+import dev.troupe.workload.Workload;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.h2.jdbcx.JdbcDataSource;
+
+/** Each customer orders three times, and can afford two of the orders. */
+public final class ShopWorkload implements Workload<ShopWorkload.Node> {
+  private static final int QUANTITY = 4;
+
+  record Node(Shop shop, Mailbox mailbox) {
+    CompletionStage<SagaStatus> place(Order order) {
+      return shop.place(order).thenApply(Saga.Standing::status);
+    }
+
+    CompletionStage<Found> find(Order order) {
+      return shop.find(order.id()).thenApply(it -> new Found(it.map(Saga.Standing::status)));
+    }
+
+    CompletionStage<Totals> totals() {
+      return shop.revenueCents().thenApply(cents -> new Totals(cents, mailbox.count()));
+    }
+  }
+
+  /** An order whose call timed out may never have started. */
+  record Found(Optional<SagaStatus> status) {}
+
+  record Totals(long revenueCents, long receipts) {}
+
+  @Override
+  public Node start(ActorContext<?> guardian) {
+    var config = guardian.getSystem().settings().config();
+    var mailbox = new Mailbox(config.getString("troupe.scenario.database"));
+    var sales = new JdbcDataSource(); // Simulated nodes share one JVM, so each needs its own name.
+    sales.setURL("jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1".formatted(UUID.randomUUID()));
+    return new Node(new Shop(guardian.getSystem(), sales, mailbox), mailbox);
+  }
+
+  @Override
+  public void define(Plan<Node> plan) {
+    var place = plan.operation("order", Order.class, SagaStatus.class, Node::place);
+    var find = plan.operation("find", Order.class, Found.class, Node::find);
+    var stock =
+        plan.operation("stock", String.class, Integer.class, (node, it) -> node.shop.inStock(it));
+    var totals = plan.query("totals", Totals.class, Node::totals);
+    plan.sharedDatabase("mails.sql");
+
+    plan.clients(client -> client.call(place, order(client.turn())));
+    plan.audit(find, run -> run.calls(place).stream().map(Call::argument).toList());
+    plan.audit(stock, run -> run.calls(place).stream().map(it -> it.argument().item()).toList());
+    plan.audit(totals);
+
+    plan.expectEventually(
+        "orders-finish",
+        run -> {
+          for (var it : run.audited(find)) {
+            SagaStatus status = it.result().status().orElse(COMPENSATED);
+            run.check(status == COMPLETED || status == COMPENSATED, "%s", it);
+          }
+          List<Order> sold = sold(run, find);
+          for (var it : run.succeeded(place)) {
+            run.check(it.result() != COMPLETED || sold.contains(it.argument()), "lost: %s", it);
+          }
+        });
+    plan.expectEventually(
+        "stock-matches-orders",
+        run -> {
+          List<Order> started = orders(run, find, Optional::isPresent);
+          List<Order> sold = sold(run, find);
+          for (var it : run.audited(stock)) {
+            long sales = count(sold, it.argument());
+            run.check(it.result() == Shop.INITIAL_STOCK - sales * QUANTITY, "%s", it);
+            long affordable = Math.min(2, count(started, it.argument()));
+            run.check(sales == affordable, "%d sales of %s", sales, it.argument());
+          }
+        });
+    plan.expectEventually(
+        "revenue-and-receipts-match-orders",
+        run -> {
+          List<Order> sold = sold(run, find);
+          var expected = new Totals(sold.stream().mapToLong(Order::cents).sum(), sold.size());
+          run.audited(totals)
+              .forEach(it -> run.check(it.result().equals(expected), "%s, not %s", it, expected));
+        });
+  }
+
+  private static Order order(int turn) {
+    return new Order("o" + turn, "customer" + turn / 3, "item" + turn / 3, QUANTITY);
+  }
+
+  private static long count(List<Order> orders, String item) {
+    return orders.stream().filter(it -> it.item().equals(item)).count();
+  }
+
+  private static List<Order> sold(Run run, Operation<Order, Found> find) {
+    return orders(run, find, Optional.of(COMPLETED)::equals);
+  }
+
+  private static List<Order> orders(
+      Run run, Operation<Order, Found> find, Predicate<Optional<SagaStatus>> hasStatus) {
+    return run.audited(find).stream()
+        .filter(it -> hasStatus.test(it.result().status()))
+        .map(Call::argument)
+        .distinct()
+        .toList();
+  }
+}

@@ -1,0 +1,147 @@
+package dev.troupe.simulation;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Verdict;
+import dev.troupe.checkers.history.HistoryRecorder;
+import dev.troupe.core.extension.Handles;
+import dev.troupe.workload.Call;
+import dev.troupe.workload.Definition;
+import dev.troupe.workload.Driver;
+import dev.troupe.workload.Reply;
+import dev.troupe.workload.Transport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** Runs a {@code Workload} in a {@link ClusterCheck}, and audits it after each stage. */
+final class CheckedWorkload implements Transport {
+  private static final Duration TURN_INTERVAL = Duration.ofMillis(500);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration LATENCY = Duration.ofMillis(1);
+  private static final int CLIENTS = 8;
+  private static final String THREE_VOTERS =
+      "troupe.voters = [\"127.0.0.1\", \"127.0.0.2\", \"127.0.0.3\"]";
+
+  private record Running(Definition.Started started) {}
+
+  private final Simulation sim;
+  private final List<String> expected;
+  private final Driver driver;
+  private int processes;
+  private int turns;
+  private int eventsSeen;
+  private boolean isSending;
+
+  CheckedWorkload(Class<?> workload, Simulation sim) {
+    var definition = Definition.of(workload);
+    this.sim = sim;
+    this.expected = definition.expectations();
+    var history = HistoryRecorder.inMemory(() -> sim.time().toNanos());
+    this.driver = new Driver(definition, this, history, CLIENTS, sim.seed());
+    turn();
+  }
+
+  static Config settings(Definition<?> workload) {
+    Config given = ConfigFactory.load(workload.config());
+    return Definition.hasDefaultVoter(given)
+        ? ConfigFactory.load(
+            ConfigFactory.parseString(THREE_VOTERS).withFallback(workload.config()))
+        : given;
+  }
+
+  static Behavior<Void> guardian(Class<?> workload) {
+    return Behaviors.setup(
+        context -> {
+          var started = Definition.of(workload).start(context);
+          Handles.register(context.getSystem(), "workload", new Running(started));
+          return Behaviors.empty();
+        });
+  }
+
+  private void turn() {
+    if (isSending) {
+      driver.turn(++turns);
+    }
+    sim.after(TURN_INTERVAL, this::turn);
+  }
+
+  /**
+   * Stops the clients for an audit, and fails if that breaks an expectation.
+   *
+   * @param isLast whether an inconclusive expectation fails too
+   */
+  void audit(Duration timeout, boolean isLast) {
+    isSending = false;
+    driver.settle(expected);
+    sim.runUntil(
+        timeout,
+        () -> {
+          sim.events().subList(eventsSeen, sim.events().size()).forEach(driver::observe);
+          eventsSeen = sim.events().size();
+          return driver.isSettled();
+        });
+    driver.giveUp();
+    for (CheckResult result : driver.verdicts(expected)) {
+      boolean isBroken = result.verdict() == Verdict.BROKEN;
+      if (isBroken || (isLast && result.verdict() == Verdict.UNKNOWN)) {
+        String kind = "'%s' is %s".formatted(result.name(), isBroken ? "broken" : "inconclusive");
+        String details = result.evidence().stream().findFirst().orElse(result.detail());
+        throw SimulationFailure.of(
+            sim, new SimulationFailure.Reason(kind + ": " + details, kind, false), null);
+      }
+    }
+    isSending = !isLast;
+  }
+
+  String summary() {
+    return "calls of the workload: %d, of which %d succeeded; its expectations %s"
+        .formatted(
+            driver.calls().size(),
+            driver.calls().stream().filter(it -> it.outcome() == Call.Outcome.SUCCEEDED).count(),
+            expected);
+  }
+
+  @Override
+  public List<String> nodes() {
+    return sim.registry().servers().stream().map(SimulatedNode::toString).toList();
+  }
+
+  @Override
+  public void send(String name, String operation, String argument, Consumer<Reply> then) {
+    var reply = new CompletableFuture<Reply>();
+    var unused = reply.thenAccept(it -> sim.after(LATENCY, () -> then.accept(it)));
+    sim.after(CALL_TIMEOUT, () -> reply.complete(Reply.timedOut(CALL_TIMEOUT)));
+    SimulatedNode node = sim.node(name);
+    if (!node.isReady()) {
+      reply.complete(new Reply(Reply.Kind.NOT_SENT, name + " is not ready"));
+      return;
+    }
+    node.call(
+        operation,
+        system ->
+            Handles.<Running>all(system, Running.class).values().stream()
+                .map(it -> it.started().call(operation, argument))
+                .forEach(stage -> stage.thenAccept(reply::complete)));
+  }
+
+  @Override
+  public void after(Duration delay, Runnable task) {
+    sim.after(delay, task);
+  }
+
+  @Override
+  public Instant now() {
+    return sim.instant();
+  }
+
+  @Override
+  public int newProcess() {
+    return processes++;
+  }
+}

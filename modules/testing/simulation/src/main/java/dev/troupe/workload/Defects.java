@@ -1,0 +1,125 @@
+package dev.troupe.workload;
+
+import com.typesafe.config.ConfigException;
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.TroupeException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** Tells the exceptions of the user's own code from those that a fault causes in a library. */
+@API(status = API.Status.INTERNAL)
+public final class Defects {
+  /** The name of the check that such an exception breaks. */
+  public static final String CHECK = "no-exceptions";
+
+  /** The remedy for an actor that a failure of its journal has stopped. */
+  public static final String BACKOFF =
+      "To survive a journal failure, pass SupervisorStrategy.restartWithBackoff to the constructor of the EventSourcedBehavior";
+
+  private static final List<String> PLATFORM = List.of("java.", "javax.", "jdk.", "sun.", "scala.");
+  private static final List<String> LIBRARIES =
+      List.of(
+          "dev.troupe.",
+          "org.apache.pekko.",
+          "com.fasterxml.",
+          "com.typesafe.",
+          "org.assertj.",
+          "org.junit.");
+
+  /** No failure of a node or the network explains these, wherever they are thrown. */
+  private static final List<Class<? extends Throwable>> PROGRAMMING_ERRORS =
+      List.of(
+          Error.class,
+          NullPointerException.class,
+          ClassCastException.class,
+          IndexOutOfBoundsException.class,
+          ArithmeticException.class,
+          MatchException.class,
+          ConfigException.class,
+          Payloads.UnsupportedException.class);
+
+  /** A chain of causes may be circular. */
+  private static final int MAX_CAUSES = 20;
+
+  private Defects() {}
+
+  /**
+   * Returns whether a call that fails with this exception shows a mistake in the code. The user's
+   * code may throw or wrap a timeout or one of Troupe's exceptions to state the outcome of the
+   * call.
+   */
+  static boolean isDefect(Throwable failure) {
+    boolean isOutcome =
+        causes(failure)
+            .anyMatch(it -> it instanceof TroupeException || it instanceof TimeoutException);
+    return PROGRAMMING_ERRORS.stream().anyMatch(it -> it.isInstance(failure))
+        || (!isOutcome && isThrownByUser(failure));
+  }
+
+  /** Returns whether the user's code has thrown it, directly or in a method of the JDK. */
+  private static boolean isThrownByUser(Throwable failure) {
+    return frames(failure).findFirst().filter(Defects::isUsers).isPresent();
+  }
+
+  /** Returns whether the user's code has thrown it, or has called the library that did. */
+  public static boolean hasUsersFrame(Throwable failure) {
+    return line(failure).isPresent();
+  }
+
+  /** Returns the exception in one line, with the innermost line of the user's code. */
+  public static String describe(Throwable failure) {
+    Throwable cause = Callbacks.cause(failure);
+    String text =
+        cause instanceof Payloads.UnsupportedException
+            ? String.valueOf(cause.getMessage())
+            : withRootCause(cause.toString(), cause);
+    return text.strip().replaceAll("\\s*\\R\\s*", " ")
+        + line(cause).map(", at "::concat).orElse("");
+  }
+
+  /** Returns the exception and all its causes. */
+  public static Stream<Throwable> causes(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+  }
+
+  /**
+   * Adds the root cause to the description of a failure, unless it has its message. Removes the
+   * list of all merged files that precedes the name of a missing setting.
+   */
+  public static String withRootCause(String text, Throwable failure) {
+    Throwable root = causes(failure).toList().getLast();
+    boolean isShown =
+        failure.getCause() == null || text.contains(String.valueOf(root.getMessage()));
+    return (isShown ? text : "%s (caused by %s)".formatted(text, root))
+        .replaceAll("merge of .*?: (?=No configuration setting)", "");
+  }
+
+  /** The frames beyond a workload's own are those of the test that runs it. */
+  private static Optional<String> line(Throwable failure) {
+    return frames(failure)
+        .takeWhile(it -> !it.getClassName().startsWith("dev.troupe.simulation.kernel."))
+        .filter(Defects::isUsers)
+        .findFirst()
+        .map(
+            it ->
+                "%s.%s(%s:%d)"
+                    .formatted(
+                        it.getClassName(),
+                        it.getMethodName(),
+                        it.getFileName(),
+                        it.getLineNumber()));
+  }
+
+  private static Stream<StackTraceElement> frames(Throwable failure) {
+    return Stream.of(failure.getStackTrace())
+        .filter(it -> PLATFORM.stream().noneMatch(it.getClassName()::startsWith));
+  }
+
+  private static boolean isUsers(StackTraceElement frame) {
+    return LIBRARIES.stream().noneMatch(frame.getClassName()::startsWith);
+  }
+}

@@ -1,0 +1,263 @@
+package dev.troupe.workload;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Verdict;
+import dev.troupe.checkers.history.HistoryRecorder;
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.trace.TraceEvent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the clients, the audit and the expectations of a workload. Not thread-safe. */
+@API(status = API.Status.INTERNAL)
+public final class Driver {
+  /** The name of the check that an audit breaks if it cannot complete. */
+  public static final String RECOVERS = "application-recovers";
+
+  private static final Duration POLL = Duration.ofMillis(20);
+  private static final Duration AUDIT_AGAIN_AFTER = Duration.ofSeconds(1);
+  private static final int MAX_DEFECTS = 10;
+
+  private final Plan<?> plan;
+  private final Transport transport;
+  private final HistoryRecorder history;
+  private final long seed;
+  private final List<Session> clients;
+  private final List<Session> busy = new ArrayList<>();
+  private final List<Call<?, ?>> calls = new ArrayList<>();
+  private final List<TraceEvent> events = new ArrayList<>();
+  private final SequencedSet<String> defects = new LinkedHashSet<>();
+  private Consumer<Call<?, ?>> listener = call -> {};
+  private Optional<Audit> audit = Optional.empty();
+
+  /** Those of the latest complete audit. */
+  private Optional<List<CheckResult>> verdicts = Optional.empty();
+
+  private boolean isSettled;
+
+  /**
+   * @param clients how many turns can be in progress at once
+   */
+  public Driver(
+      Definition<?> workload,
+      Transport transport,
+      HistoryRecorder history,
+      int clients,
+      long seed) {
+    this.plan = workload.plan;
+    this.transport = transport;
+    this.history = history;
+    this.seed = seed;
+    this.clients =
+        IntStream.range(0, clients)
+            .mapToObj(i -> new Session(transport, history, this::ended))
+            .toList();
+  }
+
+  /** Passes each call of a client to the listener when it ends. */
+  public void onCall(Consumer<Call<?, ?>> other) {
+    listener = other;
+  }
+
+  public void observe(TraceEvent event) {
+    events.add(event);
+  }
+
+  /** Records an exception of the user's code, which fails the run. */
+  public void addDefect(String description) {
+    if (defects.size() < MAX_DEFECTS) {
+      defects.add(description);
+    }
+  }
+
+  /** Begins a turn, unless all clients are busy. Its choices do not depend on other turns. */
+  public void turn(int number) {
+    Optional<Session> free =
+        IntStream.range(0, clients.size())
+            .mapToObj(i -> clients.get((number + i) % clients.size()))
+            .filter(it -> !busy.contains(it))
+            .findFirst();
+    if (free.isEmpty()) {
+      return;
+    }
+    Session session = free.get();
+    var random = new SplittableRandom(seed * 1_000_003 + number);
+    var nodes = new ArrayList<>(transport.nodes());
+    Collections.shuffle(nodes, random);
+    session.use(nodes);
+    busy.add(session);
+    var turn = plan.turns.get(random.nextInt(plan.turns.size()));
+    var unused =
+        Callbacks.stage(() -> turn.apply(new Client(number, random, session)).thenRun(() -> {}))
+            .whenComplete((done, failure) -> turnEnded(session, failure));
+  }
+
+  private void turnEnded(Session session, @Nullable Throwable failure) {
+    busy.remove(session);
+    if (failure != null && !(Callbacks.cause(failure) instanceof Session.CallFailedException)) {
+      addDefect("a client threw " + Defects.describe(failure));
+    }
+  }
+
+  private void ended(Call<?, ?> call) {
+    calls.add(call);
+    findDefect(call);
+    listener.accept(call);
+  }
+
+  private void findDefect(Call<?, ?> call) {
+    if (call.reply.kind() == Reply.Kind.DEFECT) {
+      addDefect(
+          "the operation '%s' failed: %s. If that is intended, use plan.allowFailure"
+              .formatted(call.operation, call.reply.value()));
+    }
+  }
+
+  /** Runs the audit without recording it. {@link #isSettled} says when it has succeeded. */
+  public void warmUp() {
+    isSettled = false;
+    audit(HistoryRecorder.inMemory(() -> 0), () -> isSettled = true);
+  }
+
+  /** Waits for the turns in progress, and audits until these expectations can be decided. */
+  public void settle(List<String> expected) {
+    isSettled = false;
+    verdicts = Optional.empty();
+    audit = Optional.empty();
+    awaitClients(expected);
+  }
+
+  private void awaitClients(List<String> expected) {
+    if (isSettled) {
+      return;
+    }
+    if (busy.isEmpty()) {
+      audit(history, () -> evaluate(expected));
+    } else {
+      transport.after(POLL, () -> awaitClients(expected));
+    }
+  }
+
+  private void audit(HistoryRecorder recorder, Runnable then) {
+    try {
+      audit = Optional.of(new Audit(plan, run(List.of()), transport, this::findDefect));
+    } catch (RuntimeException | AssertionError e) {
+      addDefect(
+          "choosing the audit's arguments after %d calls threw %s"
+              .formatted(calls.size(), Defects.describe(e)));
+      return;
+    }
+    audit.orElseThrow().start(recorder, then);
+  }
+
+  private void evaluate(List<String> expected) {
+    Run run = run(audit.orElseThrow().results());
+    var chosen = plan.expectations.values().stream().filter(it -> expected.contains(it.name()));
+    var results = new ArrayList<CheckResult>();
+    boolean mayChange = false;
+    boolean isFinallyBroken = false;
+    for (Plan.Expectation expectation : chosen.toList()) {
+      CheckResult result = run.evaluate(expectation);
+      results.add(result);
+      if (result.verdict() == Verdict.BROKEN) {
+        mayChange |= expectation.isEventual();
+        isFinallyBroken |= !expectation.isEventual();
+      }
+    }
+    verdicts = Optional.of(results);
+    if (mayChange && isFinallyBroken) {
+      verdicts = Optional.of(results.stream().map(this::undecidedIfEventual).toList());
+    }
+    isSettled = !mayChange || isFinallyBroken;
+    if (!isSettled) {
+      transport.after(AUDIT_AGAIN_AFTER, () -> awaitClients(expected));
+    }
+  }
+
+  private CheckResult undecidedIfEventual(CheckResult result) {
+    boolean isEventual =
+        plan.expectations.values().stream()
+            .anyMatch(it -> it.isEventual() && it.name().equals(result.name()));
+    return isEventual && result.verdict() == Verdict.BROKEN
+        ? CheckResult.unknown(result.name(), "not awaited, because another expectation is broken")
+        : result;
+  }
+
+  private Run run(List<Call<?, ?>> audited) {
+    return new Run(plan, transport.nodes(), calls, audited, events, history::history);
+  }
+
+  /** Returns whether there is nothing more to wait for. An exception decides the run at once. */
+  public boolean isSettled() {
+    return isSettled || !defects.isEmpty();
+  }
+
+  /** Stops waiting. */
+  public void giveUp() {
+    isSettled = true;
+    audit.ifPresent(Audit::cancel);
+  }
+
+  /** Says what the audit is waiting for. */
+  public String waitingFor() {
+    return audit
+        .map(
+            it ->
+                it.failingRead()
+                    .map(read -> "the audit's read " + read)
+                    .orElse("the audit has not finished its reads"))
+        .orElse("the stage of a client's turn has not completed");
+  }
+
+  /** Returns the clients' calls that have ended. */
+  public List<Call<?, ?>> calls() {
+    return Collections.unmodifiableList(calls);
+  }
+
+  /** Returns a verdict on each of these expectations, after any exception or failed audit. */
+  public List<CheckResult> verdicts(List<String> expected) {
+    var all = new ArrayList<CheckResult>();
+    if (!defects.isEmpty()) {
+      all.add(CheckResult.broken(Defects.CHECK, defects.getFirst(), List.copyOf(defects)));
+    } else if (verdicts.isEmpty()) {
+      all.add(incomplete());
+    }
+    verdicts.ifPresentOrElse(
+        results -> results.forEach(it -> all.add(requireSuccess(it))),
+        () -> expected.forEach(it -> all.add(CheckResult.unknown(it, "it was not evaluated"))));
+    return all;
+  }
+
+  /** An audit that is merely long proves nothing against the application. */
+  private CheckResult incomplete() {
+    return audit.flatMap(Audit::failingRead).isPresent()
+        ? CheckResult.broken(RECOVERS, "in the end " + waitingFor(), List.of())
+        : CheckResult.unknown(RECOVERS, waitingFor());
+  }
+
+  /** An application that refuses everything, or every write, loses nothing. */
+  private CheckResult requireSuccess(CheckResult result) {
+    return result.verdict() != Verdict.HOLDS
+        ? result
+        : outcomes().shortfall().map(it -> CheckResult.unknown(result.name(), it)).orElse(result);
+  }
+
+  /** Returns a line for each operation that the clients have called, with its outcomes. */
+  public List<String> summary() {
+    return outcomes().lines();
+  }
+
+  private Outcomes outcomes() {
+    return new Outcomes(calls);
+  }
+}
