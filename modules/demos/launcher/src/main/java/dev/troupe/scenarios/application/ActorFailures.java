@@ -24,10 +24,12 @@ import org.slf4j.Marker;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * Reports what fails a simulated run, but what Pekko only logs on a real JVM: a failure that stops
- * one of the user's actors, unless it is one of storage that the parent can repair, and a value
- * that cannot be serialized. A filter sees each call of a logger, whatever the application's log
- * levels are.
+ * Detects failures of the user's code on a real JVM. The simulation stops at such a failure, but a
+ * real Pekko system only logs it, so this Logback filter turns the log call into a trace event.
+ *
+ * <p>It reports a value that cannot be serialized, and an exception that stops one of the user's
+ * actors. A journal failure does not count if the actor's parent watches it, because that parent
+ * can start it again.
  */
 final class ActorFailures extends TurboFilter {
   static final String EVENT = "application-failed";
