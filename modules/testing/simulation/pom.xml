@@ -29,10 +29,6 @@
       <artifactId>troupe-journal</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>troupe-checkers</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-actor-typed_${scala.binary}</artifactId>
     </dependency>

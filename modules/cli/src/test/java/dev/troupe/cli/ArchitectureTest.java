@@ -55,7 +55,7 @@ class ArchitectureTest {
     ARROWS.put("checkers", List.of("text"));
     ARROWS.put("core", List.of("pekko-internals", "log", "text", "time"));
     ARROWS.put("journal", List.of("pekko-internals", "log", "core"));
-    ARROWS.put("simulation", List.of("checkers", "core", "text", "journal", "log", "time"));
+    ARROWS.put("simulation", List.of("core", "text", "journal", "log", "time"));
     ARROWS.put("resilience", List.of("core", "text", "log", "time"));
     ARROWS.put("membership", List.of("pekko-internals", "core", "text", "time"));
     ARROWS.put("consensus", List.of("pekko-internals", "journal", "core", "text", "log", "time"));

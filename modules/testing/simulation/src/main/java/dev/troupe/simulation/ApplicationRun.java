@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
-/** Simulates a whole application for a scenario script, in the way that a ClusterCheck does. */
+/** What the launcher needs to simulate a whole application, under a script or in a ClusterCheck. */
 @API(status = API.Status.INTERNAL)
 public final class ApplicationRun {
   private ApplicationRun() {}
@@ -41,6 +42,37 @@ public final class ApplicationRun {
     builder.runsWholeApplication = true;
     builder.isRecorded = isRecorded;
     builder.instantTestDiskAccess().check(Check.READ_BACK, Check.TIMER_LIMIT);
+  }
+
+  /**
+   * Gives a check the application's settings and its clients.
+   *
+   * @param application resolved; it replaces the settings of the class path
+   */
+  public static ClusterCheck configure(
+      ClusterCheck check, Config application, Function<Simulation, AuditedClients> clients) {
+    check.clients = Optional.of(clients);
+    return check.customize(builder -> builder.application = Optional.of(application));
+  }
+
+  /** Returns the nodes that run the application. */
+  public static List<SimulatedNode> servers(Simulation run) {
+    return run.registry().servers();
+  }
+
+  /** Returns whether a load balancer would send requests to the node. */
+  public static boolean isReady(SimulatedNode node) {
+    return node.isReady();
+  }
+
+  /**
+   * Returns the failure of a run, to be thrown.
+   *
+   * @param kind what a shrunk run must have in common with this one
+   */
+  public static SimulationFailure failure(Simulation run, String kind, String details) {
+    return SimulationFailure.of(
+        run, new SimulationFailure.Reason(kind + ": " + details, kind, false), null);
   }
 
   /** Returns the settings that could not work on a real node, such as a journal in memory. */

@@ -1,14 +1,14 @@
 package dev.troupe.simulation;
 
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.workload.Definition;
-import dev.troupe.workload.Workload;
+import dev.troupe.core.settings.SettingsException;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -41,15 +41,12 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public final class ClusterCheck {
 
-  /** Any URL leads to the simulation's database. */
-  private static final String SHARED_DATABASE = "troupe.scenario.database = \"jdbc:h2:mem:shared\"";
-
   final Release release;
   final Set<ClusterStage> stages = EnumSet.allOf(ClusterStage.class);
   final Map<String, Consumer<Simulation>> ownStages = new LinkedHashMap<>();
   Optional<Release> previous = Optional.empty();
   Optional<Function<Simulation, Outages>> workload = Optional.empty();
-  Optional<Class<?>> workloadClass = Optional.empty();
+  Optional<Function<Simulation, AuditedClients>> clients = Optional.empty();
   int nodes = 3;
   boolean allowsParkedSagas;
   Duration recoveryTimeout = Duration.ofMinutes(3);
@@ -75,19 +72,18 @@ public final class ClusterCheck {
    * second. After each stage they pause for the audit, and all its expectations must hold. If its
    * settings list no voters, three nodes vote.
    *
-   * @throws dev.troupe.core.settings.SettingsException if the workload or its settings are invalid
+   * @param workload implements {@code dev.troupe.workload.Workload} of {@code troupe-launcher}
+   * @throws SettingsException if the workload or its settings are invalid
    */
-  public static ClusterCheck of(Class<? extends Workload<?>> workload) {
-    var definition = Definition.of(workload);
-    var application = Optional.of(CheckedWorkload.settings(definition));
-    var check = of(node -> CheckedWorkload.guardian(workload));
-    check.workloadClass = Optional.of(workload);
-    definition.schema().ifPresent(it -> check.sqlDatabase(it).config(SHARED_DATABASE));
-    return check.customize(
-        builder -> {
-          builder.application = application;
-          definition.allowedFailures().forEach(builder::allowFailure);
-        });
+  public static ClusterCheck of(Class<?> workload) {
+    return ServiceLoader.load(AuditedClients.Provider.class, workload.getClassLoader())
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new SettingsException(
+                    "%s is no workload: implement dev.troupe.workload.Workload of troupe-launcher"
+                        .formatted(workload.getName())))
+        .check(workload);
   }
 
   /**

@@ -31,7 +31,7 @@ final class ClusterSeries {
   private final ClusterHealth health;
   private final Orchestrator orchestrator;
   private final List<String> exits;
-  private final Optional<CheckedWorkload> workload;
+  private final Optional<AuditedClients> workload;
 
   /** Whether the run is in the test's own code, whose failures get no advice. */
   private boolean isInTestCode;
@@ -45,7 +45,7 @@ final class ClusterSeries {
     var failures = sim.context().sharedState().handledFailures();
     health.workload().ifPresent(it -> it.onFailure(failures::add));
     orchestrator = Orchestrator.of(sim);
-    workload = check.workloadClass.map(it -> new CheckedWorkload(it, sim));
+    workload = check.clients.map(it -> it.apply(sim));
   }
 
   static void run(ClusterCheck check, long seed) {
@@ -107,7 +107,7 @@ final class ClusterSeries {
   }
 
   private Optional<String> requests() {
-    return workload.map(CheckedWorkload::summary).or(() -> health.workload().map(Outages::summary));
+    return workload.map(AuditedClients::summary).or(() -> health.workload().map(Outages::summary));
   }
 
   private void audit() {

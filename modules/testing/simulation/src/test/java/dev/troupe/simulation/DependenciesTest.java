@@ -16,10 +16,10 @@ class DependenciesTest {
   private static final JavaClasses SIMULATION =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .importPackages("dev.troupe.simulation", "dev.troupe.workload");
+          .importPackages("dev.troupe.simulation");
 
   @Test
-  void dependsOnNoPatternModule() {
+  void dependsOnlyOnCoreJournalLogAndTime() {
     classes()
         .should()
         .onlyDependOnClassesThat(
@@ -27,8 +27,6 @@ class DependenciesTest {
                 .or(
                     resideInAnyPackage(
                         "dev.troupe.simulation..",
-                        "dev.troupe.workload..",
-                        "dev.troupe.checkers..",
                         "dev.troupe.core..",
                         "dev.troupe.journal..",
                         "dev.troupe.log..",

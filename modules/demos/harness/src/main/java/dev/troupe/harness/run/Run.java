@@ -7,9 +7,9 @@ import dev.troupe.harness.recording.Marks;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.world.ApplicationException;
+import dev.troupe.harness.world.FailureText;
 import dev.troupe.harness.world.World;
 import dev.troupe.harness.world.WorldException;
-import dev.troupe.workload.Defects;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -170,7 +170,7 @@ public final class Run {
 
   private static List<CheckResult> stoppedBy(ApplicationException failure, Script script) {
     var checks = new ArrayList<CheckResult>();
-    checks.add(CheckResult.broken(Defects.CHECK, failure.getMessage(), List.of()));
+    checks.add(CheckResult.broken(FailureText.CHECK, failure.getMessage(), List.of()));
     script.expect().forEach(it -> checks.add(CheckResult.unknown(it, "it was not evaluated")));
     return checks;
   }

@@ -9,6 +9,7 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.world.ApplicationException;
+import dev.troupe.harness.world.FailureText;
 import dev.troupe.harness.world.FaultEvent;
 import dev.troupe.harness.world.Traffic;
 import dev.troupe.harness.world.World;
@@ -31,7 +32,6 @@ import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.simulation.network.Messages;
 import dev.troupe.simulation.network.Network;
 import dev.troupe.simulation.pekko.StorageFailures;
-import dev.troupe.workload.Defects;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -318,9 +318,10 @@ public final class SimulatedWorld implements World {
         throw failure;
       }
       hasStopped = true;
-      String reason = Defects.withRootCause(ApplicationRun.reason(failure), failure);
+      String reason = FailureText.withRootCause(ApplicationRun.reason(failure), failure);
       throw new ApplicationException(
-          StorageFailures.isOfStorage(failure) ? reason + ". " + Defects.BACKOFF : reason, failure);
+          StorageFailures.isOfStorage(failure) ? reason + ". " + FailureText.BACKOFF : reason,
+          failure);
     }
   }
 

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import dev.troupe.core.trace.Trace;
+import dev.troupe.harness.world.FailureText;
 import dev.troupe.simulation.pekko.StorageFailures;
 import dev.troupe.workload.Defects;
 import dev.troupe.workload.Definition;
@@ -94,7 +95,7 @@ final class ActorFailures extends TurboFilter {
   }
 
   private Optional<String> describe(Throwable thrown, Level level, Logger logger) {
-    if (Defects.causes(thrown).anyMatch(ActorFailures::isOfSerialization)) {
+    if (FailureText.causes(thrown).anyMatch(ActorFailures::isOfSerialization)) {
       return Optional.of(
           "serialization failed: %s. %s".formatted(Defects.describe(thrown), REMEDY));
     }
@@ -109,10 +110,10 @@ final class ActorFailures extends TurboFilter {
       return isUsers(actor) && !StorageFailures.canBeStartedAgain(system, actor)
           ? Optional.of(
               "%s has stopped, and nothing starts it again: %s. %s"
-                  .formatted(actor, Defects.describe(thrown), Defects.BACKOFF))
+                  .formatted(actor, Defects.describe(thrown), FailureText.BACKOFF))
           : Optional.empty();
     }
-    return Defects.causes(thrown)
+    return FailureText.causes(thrown)
         .filter(Defects::hasUsersFrame)
         .findFirst()
         .or(() -> Optional.of(thrown).filter(it -> isUsers(actor) && !followsItsChild(actor, it)))

@@ -3,8 +3,8 @@ package dev.troupe.workload;
 import com.typesafe.config.ConfigException;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.TroupeException;
+import dev.troupe.harness.world.FailureText;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -13,13 +13,6 @@ import org.apiguardian.api.API;
 /** Tells the exceptions of the user's own code from those that a fault causes in a library. */
 @API(status = API.Status.INTERNAL)
 public final class Defects {
-  /** The name of the check that such an exception breaks. */
-  public static final String CHECK = "no-exceptions";
-
-  /** The remedy for an actor that a failure of its journal has stopped. */
-  public static final String BACKOFF =
-      "To survive a journal failure, pass SupervisorStrategy.restartWithBackoff to the constructor of the EventSourcedBehavior";
-
   private static final List<String> PLATFORM = List.of("java.", "javax.", "jdk.", "sun.", "scala.");
   private static final List<String> LIBRARIES =
       List.of(
@@ -42,9 +35,6 @@ public final class Defects {
           ConfigException.class,
           Payloads.UnsupportedException.class);
 
-  /** A chain of causes may be circular. */
-  private static final int MAX_CAUSES = 20;
-
   private Defects() {}
 
   /**
@@ -54,7 +44,7 @@ public final class Defects {
    */
   static boolean isDefect(Throwable failure) {
     boolean isOutcome =
-        causes(failure)
+        FailureText.causes(failure)
             .anyMatch(it -> it instanceof TroupeException || it instanceof TimeoutException);
     return PROGRAMMING_ERRORS.stream().anyMatch(it -> it.isInstance(failure))
         || (!isOutcome && isThrownByUser(failure));
@@ -76,26 +66,9 @@ public final class Defects {
     String text =
         cause instanceof Payloads.UnsupportedException
             ? String.valueOf(cause.getMessage())
-            : withRootCause(cause.toString(), cause);
+            : FailureText.withRootCause(cause.toString(), cause);
     return text.strip().replaceAll("\\s*\\R\\s*", " ")
         + line(cause).map(", at "::concat).orElse("");
-  }
-
-  /** Returns the exception and all its causes. */
-  public static Stream<Throwable> causes(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
-  }
-
-  /**
-   * Adds the root cause to the description of a failure, unless it has its message. Removes the
-   * list of all merged files that precedes the name of a missing setting.
-   */
-  public static String withRootCause(String text, Throwable failure) {
-    Throwable root = causes(failure).toList().getLast();
-    boolean isShown =
-        failure.getCause() == null || text.contains(String.valueOf(root.getMessage()));
-    return (isShown ? text : "%s (caused by %s)".formatted(text, root))
-        .replaceAll("merge of .*?: (?=No configuration setting)", "");
   }
 
   /** The frames beyond a workload's own are those of the test that runs it. */

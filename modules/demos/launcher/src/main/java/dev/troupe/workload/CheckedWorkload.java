@@ -1,16 +1,13 @@
-package dev.troupe.simulation;
+package dev.troupe.workload;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Verdict;
 import dev.troupe.checkers.history.HistoryRecorder;
 import dev.troupe.core.extension.Handles;
-import dev.troupe.workload.Call;
-import dev.troupe.workload.Definition;
-import dev.troupe.workload.Driver;
-import dev.troupe.workload.Reply;
-import dev.troupe.workload.Transport;
+import dev.troupe.simulation.ApplicationRun;
+import dev.troupe.simulation.AuditedClients;
+import dev.troupe.simulation.SimulatedNode;
+import dev.troupe.simulation.Simulation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,14 +16,12 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Runs a {@code Workload} in a {@link ClusterCheck}, and audits it after each stage. */
-final class CheckedWorkload implements Transport {
+/** Runs a {@link Workload} in a {@code ClusterCheck}, and audits it after each stage. */
+final class CheckedWorkload implements AuditedClients, Transport {
   private static final Duration TURN_INTERVAL = Duration.ofMillis(500);
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration LATENCY = Duration.ofMillis(1);
   private static final int CLIENTS = 8;
-  private static final String THREE_VOTERS =
-      "troupe.voters = [\"127.0.0.1\", \"127.0.0.2\", \"127.0.0.3\"]";
 
   private record Running(Definition.Started started) {}
 
@@ -47,14 +42,6 @@ final class CheckedWorkload implements Transport {
     turn();
   }
 
-  static Config settings(Definition<?> workload) {
-    Config given = ConfigFactory.load(workload.config());
-    return Definition.hasDefaultVoter(given)
-        ? ConfigFactory.load(
-            ConfigFactory.parseString(THREE_VOTERS).withFallback(workload.config()))
-        : given;
-  }
-
   static Behavior<Void> guardian(Class<?> workload) {
     return Behaviors.setup(
         context -> {
@@ -71,12 +58,8 @@ final class CheckedWorkload implements Transport {
     sim.after(TURN_INTERVAL, this::turn);
   }
 
-  /**
-   * Stops the clients for an audit, and fails if that breaks an expectation.
-   *
-   * @param isLast whether an inconclusive expectation fails too
-   */
-  void audit(Duration timeout, boolean isLast) {
+  @Override
+  public void audit(Duration timeout, boolean isLast) {
     isSending = false;
     driver.settle(expected);
     sim.runUntil(
@@ -92,14 +75,14 @@ final class CheckedWorkload implements Transport {
       if (isBroken || (isLast && result.verdict() == Verdict.UNKNOWN)) {
         String kind = "'%s' is %s".formatted(result.name(), isBroken ? "broken" : "inconclusive");
         String details = result.evidence().stream().findFirst().orElse(result.detail());
-        throw SimulationFailure.of(
-            sim, new SimulationFailure.Reason(kind + ": " + details, kind, false), null);
+        throw ApplicationRun.failure(sim, kind, details);
       }
     }
     isSending = !isLast;
   }
 
-  String summary() {
+  @Override
+  public String summary() {
     return "calls of the workload: %d, of which %d succeeded; its expectations %s"
         .formatted(
             driver.calls().size(),
@@ -109,7 +92,7 @@ final class CheckedWorkload implements Transport {
 
   @Override
   public List<String> nodes() {
-    return sim.registry().servers().stream().map(SimulatedNode::toString).toList();
+    return ApplicationRun.servers(sim).stream().map(SimulatedNode::toString).toList();
   }
 
   @Override
@@ -118,7 +101,7 @@ final class CheckedWorkload implements Transport {
     var unused = reply.thenAccept(it -> sim.after(LATENCY, () -> then.accept(it)));
     sim.after(CALL_TIMEOUT, () -> reply.complete(Reply.timedOut(CALL_TIMEOUT)));
     SimulatedNode node = sim.node(name);
-    if (!node.isReady()) {
+    if (!ApplicationRun.isReady(node)) {
       reply.complete(new Reply(Reply.Kind.NOT_SENT, name + " is not ready"));
       return;
     }

@@ -5,6 +5,7 @@ import dev.troupe.checkers.Verdict;
 import dev.troupe.checkers.history.HistoryRecorder;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.trace.TraceEvent;
+import dev.troupe.harness.world.FailureText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -228,7 +229,7 @@ public final class Driver {
   public List<CheckResult> verdicts(List<String> expected) {
     var all = new ArrayList<CheckResult>();
     if (!defects.isEmpty()) {
-      all.add(CheckResult.broken(Defects.CHECK, defects.getFirst(), List.copyOf(defects)));
+      all.add(CheckResult.broken(FailureText.CHECK, defects.getFirst(), List.copyOf(defects)));
     } else if (verdicts.isEmpty()) {
       all.add(incomplete());
     }

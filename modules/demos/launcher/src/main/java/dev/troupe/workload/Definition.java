@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.settings.SettingsException;
+import dev.troupe.harness.world.FailureText;
 import dev.troupe.simulation.UserCode;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
@@ -81,7 +82,7 @@ public final class Definition<A> {
 
   /** Returns whether the plan allows this exception, or one of its causes. */
   public boolean allows(Throwable failure) {
-    return Defects.causes(failure)
+    return FailureText.causes(failure)
         .anyMatch(
             cause ->
                 cause instanceof UserCode.InjectedFailure
