@@ -5,7 +5,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaMethod;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -73,9 +72,8 @@ final class ReachableCode {
     }
   }
 
-  /** A test of the architecture reads the bytecode of all classes, also of the internal ones. */
   private void useClass(JavaClass type) {
-    usesInternals |= release.isInternal(type) || type.isEquivalentTo(ClassFileImporter.class);
+    usesInternals |= release.isInternal(type);
     if (release.isTestCode(type) && classes.add(type)) {
       type.getRawSuperclass().ifPresent(this::useClass);
       type.getRawInterfaces().forEach(this::useClass);

@@ -67,7 +67,6 @@ class TestSelectionTest {
         @Test void callback() { new Thread() { public void run() { Engine.run(); } }; }
         @Test void implementation() { new Engine.Part() {}; }
         @Test void classLiteral() { Object type = Engine.class; }
-        @Test void architecture() { new com.tngtech.archunit.core.importer.ClassFileImporter(); }
         @Test void internalHalfOfAHelper() { new Helper().internalHalf(); }
         @ParameterizedTest @MethodSource("engines") void arguments(Object engine) {}
         static Object[] engines() { return new Object[] {new Engine()}; }
@@ -127,7 +126,6 @@ class TestSelectionTest {
         "CartTest#callback",
         "CartTest#implementation",
         "CartTest#classLiteral",
-        "CartTest#architecture",
         "CartTest#internalHalfOfAHelper",
         "CartTest#arguments",
         "SetUpTest#test",
