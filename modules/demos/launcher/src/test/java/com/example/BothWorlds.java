@@ -70,6 +70,9 @@ abstract class BothWorlds {
   @ParameterizedTest
   @CsvSource({
     "singleton, ✗ no-exceptions .*JournalFailureException.*restartWithBackoff",
+    "singleton-parent, ✗ no-exceptions .*shelf.*JournalFailureException.*restartWithBackoff",
+    "parent, ✗ no-exceptions .*shelf.*JournalFailureException.*restartWithBackoff",
+    "watched-parent, " + HOLDS,
     "none, " + HOLDS
   })
   void journalFailureBreaksTheRunUnlessTheParentStartsTheActorAgain(

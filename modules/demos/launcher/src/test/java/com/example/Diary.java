@@ -85,6 +85,16 @@ final class Diary implements Workload<ActorRef<Integer>> {
       var singleton = SingletonActor.of(new Book("all", mistake), "book");
       return ClusterSingleton.get(guardian.getSystem()).init(singleton);
     }
+    if (mistake.equals("singleton-parent")) {
+      var singleton = SingletonActor.of(watching(new Book("all", mistake)), "shelf");
+      return ClusterSingleton.get(guardian.getSystem()).init(singleton);
+    }
+    if (mistake.equals("parent")) {
+      return guardian.spawn(watching(book), "shelf");
+    }
+    if (mistake.equals("watched-parent")) {
+      return guardian.spawn(restarting(watching(book)), "room");
+    }
     if (mistake.equals("none")) {
       guardian.classicActorContext().system().log().error(new IllegalStateException(), "handled");
       return guardian.spawn(restarting(book), "shelf");
@@ -92,8 +102,22 @@ final class Diary implements Workload<ActorRef<Integer>> {
     return guardian.spawn(book, "book");
   }
 
+  /** Stops with the book, because it does not handle its termination. */
+  private static Behavior<Integer> watching(Book book) {
+    return Behaviors.setup(
+        context -> {
+          ActorRef<Integer> child = context.spawn(book, "book");
+          context.watch(child);
+          return Behaviors.receiveMessage(
+              turn -> {
+                child.tell(turn);
+                return Behaviors.same();
+              });
+        });
+  }
+
   /** Starts the book again whenever it has stopped. */
-  private static Behavior<Integer> restarting(Book book) {
+  private static Behavior<Integer> restarting(Behavior<Integer> book) {
     return Behaviors.setup(
         context -> {
           ActorRef<Integer> child = context.spawnAnonymous(book);

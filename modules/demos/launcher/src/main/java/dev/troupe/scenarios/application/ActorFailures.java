@@ -8,6 +8,7 @@ import ch.qos.logback.core.spi.FilterReply;
 import dev.troupe.core.trace.Trace;
 import dev.troupe.harness.world.FailureText;
 import dev.troupe.simulation.pekko.StorageFailures;
+import dev.troupe.simulation.pekko.StorageStops;
 import dev.troupe.workload.Defects;
 import dev.troupe.workload.Definition;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.typed.DeathPactException;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,7 @@ import org.slf4j.helpers.MessageFormatter;
  *
  * <p>It reports a value that cannot be serialized, and an exception that stops one of the user's
  * actors. A journal failure does not count if the actor's parent watches it, because that parent
- * can start it again.
+ * can start it again. If the parent stops too, the same rule applies to it.
  */
 final class ActorFailures extends TurboFilter {
   static final String EVENT = "application-failed";
@@ -57,6 +59,7 @@ final class ActorFailures extends TurboFilter {
   private final Definition<?> workload;
   private final ActorSystem system;
   private final Trace trace;
+  private final StorageStops stops = new StorageStops();
 
   private ActorFailures(Definition<?> workload, ActorSystem system, Trace trace) {
     this.system = system;
@@ -106,18 +109,28 @@ final class ActorFailures extends TurboFilter {
     String actor =
         Objects.requireNonNullElse(MDC.get("pekkoSource"), "")
             + (logger.getName().equals(PEKKO + "actor.SupervisorStrategy") ? ANY_CHILD : "");
+    if (thrown instanceof DeathPactException pact && followsItsChild(actor, pact)) {
+      ActorRef parent = StorageStops.find(system, pact.getRef().path().parent().toString());
+      return ofStorage(parent, stops.causeOf(parent, pact));
+    }
     if (StorageFailures.isOfStorage(thrown)) {
-      return isUsers(actor) && !StorageFailures.canBeStartedAgain(system, actor)
-          ? Optional.of(
-              "%s has stopped, and nothing starts it again: %s. %s"
-                  .formatted(actor, Defects.describe(thrown), FailureText.BACKOFF))
+      return isUsers(actor)
+          ? ofStorage(StorageStops.find(system, actor), thrown)
           : Optional.empty();
     }
     return FailureText.causes(thrown)
         .filter(Defects::hasUsersFrame)
         .findFirst()
-        .or(() -> Optional.of(thrown).filter(it -> isUsers(actor) && !followsItsChild(actor, it)))
+        .or(() -> Optional.of(thrown).filter(it -> isUsers(actor)))
         .map(it -> "an actor failed: " + Defects.describe(it));
+  }
+
+  private Optional<String> ofStorage(ActorRef actor, Throwable cause) {
+    return StorageFailures.isOfStorage(cause) && !stops.canBeStartedAgain(actor, cause)
+        ? Optional.of(
+            "%s has stopped, and nothing starts it again: %s. %s"
+                .formatted(actor.path(), Defects.describe(cause), FailureText.BACKOFF))
+        : Optional.empty();
   }
 
   private static boolean isOfSerialization(Throwable thrown) {
@@ -132,10 +145,7 @@ final class ActorFailures extends TurboFilter {
   }
 
   /** A parent that watches a child without handling its termination has chosen to stop with it. */
-  private static boolean followsItsChild(String actor, Throwable thrown) {
-    if (!(thrown instanceof DeathPactException pact)) {
-      return false;
-    }
+  private static boolean followsItsChild(String actor, DeathPactException pact) {
     ActorPath parent = pact.getRef().path().parent();
     return actor.endsWith(parent.toStringWithoutAddress())
         || (parent.elements().size() > 1

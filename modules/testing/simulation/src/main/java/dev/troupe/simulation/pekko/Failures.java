@@ -66,7 +66,8 @@ public final class Failures extends Logging.StandardOutLogger {
 
   /** Called when an actor reports a failure to its parent, because no supervisor handled it. */
   void ended(ActorRef actor, Throwable thrown) {
-    Throwable cause = thrown instanceof TypedActorFailedException typed ? typed.cause() : thrown;
+    Throwable own = thrown instanceof TypedActorFailedException typed ? typed.cause() : thrown;
+    Throwable cause = run.storageFailures().causeOf(actor, own);
     if (isOfCluster(actor) || run.storageFailures().accepts(actor, cause)) {
       restarted.add(actor.path().toString()); // Pekko also logs it
       return;
