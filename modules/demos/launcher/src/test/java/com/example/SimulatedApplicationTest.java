@@ -123,6 +123,26 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @Test
+  void retriedCallsSucceedAfterAnOutageOfAllNodes() {
+    String script = "faults = [ { at = 1s, kill = all, for = 3s } ], expect = [all-answered]";
+
+    assertThat(run(RetriedTally.class, script)).contains(HOLDS);
+  }
+
+  @Test
+  void retriedCallThatNeverSucceedsBreaksTheRun() {
+    assertThat(run(RetriedTally.class, "settings.tally.mistake = refusal, settle = 5s"))
+        .containsPattern("✗ application-recovers .*the retried call add.*closed today");
+  }
+
+  @Test
+  void equalViolationsAreShownOnce() {
+    assertThat(run(RetriedTally.class, "expect = [repeats-itself]"))
+        .contains("3 of 3 checks failed")
+        .containsOnlyOnce("the same");
+  }
+
+  @Test
   void faultsOfUserCodeReachTheCodeThatIsWrapped() {
     String script =
         """

@@ -51,4 +51,13 @@ public final class Client {
   public <O> CompletionStage<O> call(Operation<Void, O> query) {
     return session.call(query, null);
   }
+
+  /**
+   * Calls an operation until it succeeds, as a client does that must get an answer. After any other
+   * outcome it waits for half a second, and tries the next node. Each attempt is a recorded call.
+   * The audit begins only when all such calls have succeeded.
+   */
+  public <I, O> CompletionStage<O> callUntilSucceeded(Operation<I, O> operation, I argument) {
+    return session.callUntilSucceeded(operation, argument);
+  }
 }

@@ -211,13 +211,24 @@ public final class Driver {
 
   /** Says what the audit is waiting for. */
   public String waitingFor() {
+    String unfinished =
+        audit.isPresent()
+            ? "the audit has not finished its reads"
+            : "the stage of a client's turn has not completed";
+    return failingCall().orElse(unfinished);
+  }
+
+  /** Describes the last attempt of a read or call that is retried until it succeeds. */
+  private Optional<String> failingCall() {
     return audit
-        .map(
-            it ->
-                it.failingRead()
-                    .map(read -> "the audit's read " + read)
-                    .orElse("the audit has not finished its reads"))
-        .orElse("the stage of a client's turn has not completed");
+        .flatMap(Audit::failingRead)
+        .map(read -> "the audit's read " + read)
+        .or(
+            () ->
+                busy.stream()
+                    .flatMap(it -> it.retried().stream())
+                    .findFirst()
+                    .map("the retried call "::concat));
   }
 
   /** Returns the clients' calls that have ended. */
@@ -241,7 +252,7 @@ public final class Driver {
 
   /** An audit that is merely long proves nothing against the application. */
   private CheckResult incomplete() {
-    return audit.flatMap(Audit::failingRead).isPresent()
+    return failingCall().isPresent()
         ? CheckResult.broken(RECOVERS, "in the end " + waitingFor(), List.of())
         : CheckResult.unknown(RECOVERS, waitingFor());
   }

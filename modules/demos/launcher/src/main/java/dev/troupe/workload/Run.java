@@ -7,7 +7,11 @@ import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -23,7 +27,10 @@ public final class Run {
   private final Supplier<History> history;
   private final List<CheckResult> results = new ArrayList<>();
   private Findings findings = new Findings("");
+  private final Set<String> violations = new HashSet<>(); // never iterated
+  private Optional<String> summary = Optional.empty();
   private long checks;
+  private long failures;
 
   Run(
       Plan<?> plan,
@@ -103,7 +110,11 @@ public final class Run {
   public void check(boolean condition, String violation, Object... values) {
     checks++;
     if (!condition) {
-      findings.add(violation, values);
+      failures++;
+      String text = values.length == 0 ? violation : String.format(Locale.ROOT, violation, values);
+      if (violations.add(text)) {
+        findings.add(text);
+      }
     }
   }
 
@@ -112,9 +123,17 @@ public final class Run {
     results.add(result);
   }
 
+  /** Says what this expectation has checked. Unless it is broken, the report shows that text. */
+  public void summarize(String checked) {
+    summary = Optional.of(checked);
+  }
+
   CheckResult evaluate(Plan.Expectation expectation) {
     findings = new Findings(expectation.name());
+    summary = Optional.empty();
     checks = 0;
+    failures = 0;
+    violations.clear();
     results.clear();
     try {
       expectation.check().accept(this);
@@ -135,12 +154,14 @@ public final class Run {
   }
 
   private CheckResult ofChecks() {
-    if (findings.count() > 1) {
-      findings.ifBroken("%d of %d checks failed", findings.count(), checks);
+    if (failures > 1 || findings.count() > 1) {
+      findings.ifBroken("%d of %d checks failed", failures, checks);
     }
+    String passed = checks == 1 ? "1 check passed" : checks + " checks passed";
     return findings
-        .unknownIf(checks == 0, "it has checked nothing: run.check was never called")
-        .elseHolds(checks, checks == 1 ? "%d check passed" : "%d checks passed", checks);
+        .unknownIf(
+            checks == 0, "it has checked nothing: " + summary.orElse("run.check was never called"))
+        .elseHolds(checks, summary.orElse(passed));
   }
 
   private static int severity(CheckResult result) {

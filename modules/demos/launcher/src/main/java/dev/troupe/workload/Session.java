@@ -2,10 +2,14 @@ package dev.troupe.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.checkers.history.HistoryRecorder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -20,6 +24,8 @@ final class Session {
     }
   }
 
+  private static final Duration RETRY_AFTER = Duration.ofMillis(500);
+
   private final Transport transport;
   private final HistoryRecorder history;
   private final Consumer<Call<?, ?>> onEnd;
@@ -28,6 +34,7 @@ final class Session {
   private final Deque<Integer> idle = new ArrayDeque<>();
 
   private List<String> nodes = List.of();
+  private Optional<String> retried = Optional.empty();
 
   Session(Transport transport, HistoryRecorder history, Consumer<Call<?, ?>> onEnd) {
     this.transport = transport;
@@ -60,6 +67,33 @@ final class Session {
           }
         });
     return result;
+  }
+
+  <I, O> CompletionStage<O> callUntilSucceeded(Operation<I, O> operation, I argument) {
+    var result = new CompletableFuture<O>();
+    attempt(operation, argument, result);
+    return result;
+  }
+
+  private <I, O> void attempt(Operation<I, O> operation, I argument, CompletableFuture<O> result) {
+    call(operation, argument)
+        .whenComplete(
+            (value, failure) -> {
+              retried = Optional.ofNullable(failure).map(Throwable::getMessage);
+              if (failure == null) {
+                result.complete(value);
+              } else {
+                var rotated = new ArrayList<>(nodes);
+                Collections.rotate(rotated, -1);
+                use(rotated);
+                transport.after(RETRY_AFTER, () -> attempt(operation, argument, result));
+              }
+            });
+  }
+
+  /** Describes the last attempt of a call that is still being retried. */
+  Optional<String> retried() {
+    return retried;
   }
 
   private <I, O> void send(

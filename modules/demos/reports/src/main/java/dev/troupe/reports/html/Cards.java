@@ -57,7 +57,9 @@ final class Cards {
     long refusals = LatencyChart.count(side.recording(), Type.FAIL);
     long unknown = LatencyChart.count(side.recording(), Type.UNKNOWN);
     if (answered + refusals + unknown > 0) {
-      facts.add("%d calls answered, %d refused, %d unknown".formatted(answered, refusals, unknown));
+      String calls = side.role().equals("Application") ? "calls and audit reads" : "calls";
+      facts.add(
+          "%d %s answered, %d refused, %d unknown".formatted(answered, calls, refusals, unknown));
     }
     return facts;
   }
