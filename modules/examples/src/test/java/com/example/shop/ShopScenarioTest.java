@@ -19,6 +19,17 @@ class ShopScenarioTest {
     Scenario.load("shop.conf").runOnJvms();
   }
 
+  @Test
+  void waitingSagasSurviveAKilledNodeInTheSimulation() {
+    Scenario.load("waiting.conf").simulate(3);
+  }
+
+  @Test
+  @Tag("cluster")
+  void waitingSagasSurviveAKilledNodeOnRealJvms() {
+    Scenario.load("waiting.conf").runOnJvms();
+  }
+
   /** {@code -Dshop.slowest=PT5M} adds calls that outlast their timeouts and their nodes. */
   @Test
   @Tag("cluster")

@@ -14,11 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.h2.jdbcx.JdbcDataSource;
 
-/** Each customer orders three times, and can afford two of the orders. */
+/** Each customer orders three times, and can afford two. An order is retried until it has ended. */
 public final class ShopWorkload implements Workload<ShopWorkload.Node> {
   private static final int QUANTITY = 4;
 
@@ -36,8 +35,11 @@ public final class ShopWorkload implements Workload<ShopWorkload.Node> {
     }
   }
 
-  /** An order whose call timed out may never have started. */
-  record Found(Optional<SagaStatus> status) {}
+  record Found(Optional<SagaStatus> status) {
+    boolean is(SagaStatus expected) {
+      return status.equals(Optional.of(expected));
+    }
+  }
 
   record Totals(long revenueCents, long receipts) {}
 
@@ -59,7 +61,7 @@ public final class ShopWorkload implements Workload<ShopWorkload.Node> {
     var totals = plan.query("totals", Totals.class, Node::totals);
     plan.sharedDatabase("mails.sql");
 
-    plan.clients(client -> client.call(place, order(client.turn())));
+    plan.clients(client -> client.callUntilSucceeded(place, order(client.turn())));
     plan.audit(find, run -> run.calls(place).stream().map(Call::argument).toList());
     plan.audit(stock, run -> run.calls(place).stream().map(it -> it.argument().item()).toList());
     plan.audit(totals);
@@ -67,24 +69,23 @@ public final class ShopWorkload implements Workload<ShopWorkload.Node> {
     plan.expectEventually(
         "orders-finish",
         run -> {
-          for (var it : run.audited(find)) {
-            SagaStatus status = it.result().status().orElse(COMPENSATED);
-            run.check(status == COMPLETED || status == COMPENSATED, "%s", it);
-          }
-          List<Order> sold = sold(run, find);
-          for (var it : run.succeeded(place)) {
-            run.check(it.result() != COMPLETED || sold.contains(it.argument()), "lost: %s", it);
+          for (var placed : run.succeeded(place)) {
+            SagaStatus status = placed.result();
+            run.check(status == COMPLETED || status == COMPENSATED, "%s", placed);
+            run.audited(find).stream()
+                .filter(it -> it.argument().equals(placed.argument()))
+                .forEach(it -> run.check(it.result().is(status), "%s, but %s", placed, it));
           }
         });
     plan.expectEventually(
         "stock-matches-orders",
         run -> {
-          List<Order> started = orders(run, find, Optional::isPresent);
+          List<Order> placed = run.succeeded(place).stream().map(Call::argument).toList();
           List<Order> sold = sold(run, find);
           for (var it : run.audited(stock)) {
             long sales = count(sold, it.argument());
             run.check(it.result() == Shop.INITIAL_STOCK - sales * QUANTITY, "%s", it);
-            long affordable = Math.min(2, count(started, it.argument()));
+            long affordable = Math.min(2, count(placed, it.argument()));
             run.check(sales == affordable, "%d sales of %s", sales, it.argument());
           }
         });
@@ -107,13 +108,8 @@ public final class ShopWorkload implements Workload<ShopWorkload.Node> {
   }
 
   private static List<Order> sold(Run run, Operation<Order, Found> find) {
-    return orders(run, find, Optional.of(COMPLETED)::equals);
-  }
-
-  private static List<Order> orders(
-      Run run, Operation<Order, Found> find, Predicate<Optional<SagaStatus>> hasStatus) {
     return run.audited(find).stream()
-        .filter(it -> hasStatus.test(it.result().status()))
+        .filter(it -> it.result().is(COMPLETED))
         .map(Call::argument)
         .distinct()
         .toList();

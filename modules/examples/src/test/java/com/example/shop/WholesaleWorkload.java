@@ -100,9 +100,7 @@ public final class WholesaleWorkload implements Workload<WholesaleWorkload.Node>
       Client client, Operation<Order, Void> place) {
     return client.turn() > BURST
         ? CompletableFuture.completedFuture(null)
-        : client
-            .call(place, order(client.turn()))
-            .exceptionallyCompose(failure -> placeUntilConfirmed(client, place));
+        : client.callUntilSucceeded(place, order(client.turn()));
   }
 
   private static Order order(int turn) {
