@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.blackfriday;
 
 import dev.troupe.core.extension.Troupe;
+import dev.troupe.demos.blackfriday.BlackFridayApplication;
 import dev.troupe.node.Spawner;
 import dev.troupe.node.StoreRole;
 import dev.troupe.scenarios.store.StoreWithoutHints;
@@ -9,7 +10,10 @@ import dev.troupe.workload.Workload;
 import java.util.Map;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
-/** The shop, or its naive twin. No setting or public method gives a store without hints. */
+/**
+ * Adds to the workload what only the built-in scenario has: the node's routes under {@code /carts},
+ * and the naive twin. No setting or public method gives a store without hints.
+ */
 final class ShopOrTwin implements Workload<ShopWorkload.Node> {
   /** Only the twin has this setting. */
   static final String TWIN = "black-friday.without-hints";
@@ -25,7 +29,9 @@ final class ShopOrTwin implements Workload<ShopWorkload.Node> {
           .prepare(node.id(), config)
           .start(node, new Spawner(guardian, Map.of()));
     }
-    return shop.start(guardian);
+    ShopWorkload.Node started = shop.start(guardian);
+    BlackFridayApplication.serve(guardian.getSystem(), started.shop());
+    return started;
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.troupe.scenarios.blackfriday;
 
-import static dev.troupe.harness.support.Tooling.JSON;
-
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.demos.blackfriday.Cart;
 import dev.troupe.demos.blackfriday.Shop;
@@ -16,9 +15,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.serialization.jackson.JacksonObjectMapperProvider;
 
 /** The audit's reads of one node, for which the shop itself has no use. */
 record ShopProbe(ActorSystem<?> system, Shop shop) {
@@ -61,9 +62,11 @@ record ShopProbe(ActorSystem<?> system, Shop shop) {
             });
   }
 
-  private static List<String> items(Content sibling) {
+  private List<String> items(Content sibling) {
+    ObjectMapper json =
+        JacksonObjectMapperProvider.get(system).getOrCreate("jackson-json", Optional.empty());
     try {
-      return List.copyOf(JSON.readValue(sibling.value().orElseThrow().array(), Cart.class).items());
+      return List.copyOf(json.readValue(sibling.value().orElseThrow().array(), Cart.class).items());
     } catch (IOException e) {
       throw new UncheckedIOException("The store returned a cart that is not JSON: " + sibling, e);
     }

@@ -1,29 +1,32 @@
 package dev.troupe.scenarios.blackfriday;
 
-import dev.troupe.checkers.history.History;
 import dev.troupe.core.extension.Troupe;
-import dev.troupe.demos.blackfriday.BlackFridayApplication;
 import dev.troupe.demos.blackfriday.Cart;
 import dev.troupe.demos.blackfriday.Providers;
 import dev.troupe.demos.blackfriday.Shop;
 import dev.troupe.scenarios.blackfriday.checkers.AuditedCart;
+import dev.troupe.scenarios.blackfriday.checkers.Cases;
 import dev.troupe.scenarios.blackfriday.checkers.EveryReplicaHasTheCart;
 import dev.troupe.scenarios.blackfriday.checkers.GossipTracksTheNode;
 import dev.troupe.scenarios.blackfriday.checkers.HeartbeatsResume;
 import dev.troupe.scenarios.blackfriday.checkers.PaymentsMatchOrders;
 import dev.troupe.scenarios.blackfriday.checkers.PhiDetectsTheCrash;
 import dev.troupe.scenarios.blackfriday.checkers.SagasFailOver;
+import dev.troupe.scenarios.blackfriday.checkers.Timeline;
 import dev.troupe.workload.Call;
 import dev.troupe.workload.Client;
 import dev.troupe.workload.Operation;
 import dev.troupe.workload.Plan;
 import dev.troupe.workload.Run;
 import dev.troupe.workload.Workload;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -32,6 +35,8 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 /**
  * Each turn brings a new customer, who puts two items into a cart and checks out. A customer whose
  * request fails leaves. The audit reads each cart's order, and each node's replica of the cart.
+ *
+ * <p>It uses only the public API, as your own workload would.
  */
 public final class ShopWorkload implements Workload<ShopWorkload.Node> {
   private static final String RESOURCES = "dev/troupe/demos/blackfriday/";
@@ -62,7 +67,7 @@ public final class ShopWorkload implements Workload<ShopWorkload.Node> {
     ActorSystem<?> system = guardian.getSystem();
     String ledger = system.settings().config().getString("troupe.scenario.database");
     var shop = new Shop(system, new Providers(ledger, Troupe.get(system).node().trace()));
-    return new Node(BlackFridayApplication.serve(system, shop), new ShopProbe(system, shop));
+    return new Node(shop, new ShopProbe(system, shop));
   }
 
   @Override
@@ -86,19 +91,37 @@ public final class ShopWorkload implements Workload<ShopWorkload.Node> {
     plan.audit(shop.order, run -> names(run, shop));
     plan.audit(shop.replica, run -> names(run, shop));
 
-    Function<Run, History> events = run -> CrashHistory.of(run, run.audited(shop.order));
-    for (var detection :
-        List.of(new HeartbeatsResume(), new PhiDetectsTheCrash(), new GossipTracksTheNode())) {
-      plan.expectEventually(detection.name(), run -> run.check(detection.check(events.apply(run))));
-    }
-    plan.expectEventually(
+    expect(
+        plan,
+        HeartbeatsResume.NAME,
+        (run, cases) -> HeartbeatsResume.check(timeline(run, shop), cases));
+    expect(
+        plan,
+        PhiDetectsTheCrash.NAME,
+        (run, cases) -> PhiDetectsTheCrash.check(timeline(run, shop), cases));
+    expect(
+        plan,
+        GossipTracksTheNode.NAME,
+        (run, cases) -> GossipTracksTheNode.check(timeline(run, shop), cases));
+    expect(
+        plan,
         EveryReplicaHasTheCart.NAME,
-        run -> run.check(EveryReplicaHasTheCart.check(carts(run, shop))));
-    plan.expectEventually(
+        (run, cases) -> EveryReplicaHasTheCart.check(carts(run, shop), cases));
+    expect(
+        plan,
         SagasFailOver.NAME,
-        run -> run.check(SagasFailOver.check(events.apply(run), carts(run, shop))));
-    plan.expectEventually(
-        PaymentsMatchOrders.NAME, run -> run.check(PaymentsMatchOrders.check(carts(run, shop))));
+        (run, cases) -> SagasFailOver.check(timeline(run, shop), carts(run, shop), cases));
+    expect(
+        plan,
+        PaymentsMatchOrders.NAME,
+        (run, cases) -> PaymentsMatchOrders.check(carts(run, shop), cases));
+  }
+
+  /**
+   * @param check returns what it has checked
+   */
+  private static void expect(Plan<Node> plan, String name, BiFunction<Run, Cases, String> check) {
+    plan.expectEventually(name, run -> run.summarize(check.apply(run, new Cases(run::check))));
   }
 
   private static CompletionStage<?> visit(Client client, Operations shop) {
@@ -109,6 +132,18 @@ public final class ShopWorkload implements Workload<ShopWorkload.Node> {
         .call(shop.add, new Addition(cart, client.oneOf(ITEMS)))
         .thenCompose(added -> client.call(shop.add, new Addition(cart, client.oneOf(ITEMS))))
         .thenCompose(added -> client.call(shop.checkout, new Checkout(cart, address)));
+  }
+
+  private static Timeline timeline(Run run, Operations shop) {
+    Instant end =
+        run.audited(shop.order).stream()
+            .map(Call::end)
+            .max(Instant::compareTo)
+            .orElse(Instant.EPOCH);
+    return new Timeline(
+        run.nodes(),
+        run.events(Timeline.eventNames()),
+        ChronoUnit.MICROS.between(Instant.EPOCH, end));
   }
 
   private static List<String> names(Run run, Operations shop) {

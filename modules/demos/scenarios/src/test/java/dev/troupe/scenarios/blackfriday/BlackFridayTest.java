@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Simulates the README's scenario once. Each check has its own test, which is the killer of a
@@ -95,6 +96,32 @@ public class BlackFridayTest {
             "The audit reads")
         .containsSubsequence("kept as a hint", "is started again", "The hints are replayed")
         .hasLineCount(11);
+  }
+
+  /** The script of 0.6.0, whose node is back before its sagas can move. */
+  @Test
+  void scriptWithAShortOutageHolds(@TempDir Path folder) throws IOException {
+    String script = Files.readString(SCRIPT.source()).replaceAll("for = \\d+s", "for = 20s");
+
+    assertHolds(folder, script);
+  }
+
+  /** Only the built-in workload has the condition {@code charge-refunded}. */
+  @Test
+  void workloadHoldsAsAUsersClass(@TempDir Path folder) throws IOException {
+    String script =
+        Files.readString(SCRIPT.source())
+            .replace("kind = black-friday", "kind = " + ShopWorkload.class.getName())
+            .replace("charge-refunded", "refunded");
+
+    assertHolds(folder, script);
+  }
+
+  private static void assertHolds(Path folder, String text) throws IOException {
+    Path file = Files.writeString(folder.resolve("black-friday.conf"), text);
+    Script script = Scripts.named(file.toString(), ScriptsTest.FOLDER);
+    RunResult result = ScenarioRunner.pattern(script, SimulatedStage.fast(), 1).verdicts();
+    assertThat(result.verdict()).as("%s", result).isEqualTo(RunVerdict.HOLDS);
   }
 
   /** A mutant that only makes the check inconclusive must not count as caught. */

@@ -1,7 +1,5 @@
 package dev.troupe.scenarios.blackfriday.checkers;
 
-import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.form.Findings;
 import java.util.List;
 
 /**
@@ -16,16 +14,17 @@ public final class EveryReplicaHasTheCart {
 
   private EveryReplicaHasTheCart() {}
 
-  public static CheckResult check(List<AuditedCart> all) {
-    var findings = new Findings(NAME);
+  public static String check(List<AuditedCart> all, Cases cases) {
     var carts = all.stream().filter(it -> !it.added().isEmpty()).toList();
     for (AuditedCart cart : carts) {
       for (AuditedCart.Replica replica : cart.replicas()) {
-        if (!replica.items().containsAll(cart.added().keySet())) {
-          findings.add(
-              "%s added %s, but %s has %s",
-              cart.name(), cart.added().keySet(), replica.node(), replica.items());
-        }
+        cases.check(
+            replica.items().containsAll(cart.added().keySet()),
+            "%s added %s, but %s has %s",
+            cart.name(),
+            cart.added().keySet(),
+            replica.node(),
+            replica.items());
       }
     }
     long copies =
@@ -33,10 +32,7 @@ public final class EveryReplicaHasTheCart {
             .mapToLong(
                 it -> it.replicas().stream().map(AuditedCart.Replica::node).distinct().count())
             .sum();
-    return findings
-        .skip(REPLICAS * carts.size() - copies, "replicas whose read another one answered")
-        .ifBroken("%d replicas of a cart lack an acknowledged item", findings.count())
-        .elseHolds(
-            copies, "%d replicas of %d carts, each with all its items", copies, carts.size());
+    cases.skip(REPLICAS * carts.size() - copies, "replicas whose read another one answered");
+    return cases.summary("%d replicas of %d carts, each with all its items", copies, carts.size());
   }
 }

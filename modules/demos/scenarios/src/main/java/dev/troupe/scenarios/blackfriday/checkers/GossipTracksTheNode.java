@@ -1,42 +1,40 @@
 package dev.troupe.scenarios.blackfriday.checkers;
 
-import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.form.Fields;
-import dev.troupe.checkers.form.NamedChecker;
-import dev.troupe.checkers.history.History;
+import dev.troupe.core.trace.TraceEvent;
 
 /**
  * Checks that every member lists a crashed node as down within 15 s, and as up after its restart.
  */
-public final class GossipTracksTheNode extends NamedChecker {
+public final class GossipTracksTheNode {
+  public static final String NAME = "gossip-tracks-the-node";
 
-  @Override
-  public CheckResult check(History history) {
-    var findings = findings();
-    int checked = 0;
-    for (Observation it : Observation.all(history)) {
-      if (it.verdict(it.statuses()).filter(GossipTracksTheNode::isGone).isEmpty()) {
-        if (it.allHadTime()) { // Gossip needs the other members as accusers.
-          findings.add("%s still listed %s as up 15 s after its crash", it.observer(), it.node());
-        } else {
-          findings.skip(1, Observation.INTERRUPTED);
-        }
-      } else if (it.afterRestart(it.statuses(), GossipTracksTheNode::isUp)) {
-        checked++;
-      } else if (it.crash().isHealed()) {
-        findings.add("%s never listed %s as up after its restart", it.observer(), it.node());
+  private GossipTracksTheNode() {}
+
+  public static String check(Timeline run, Cases cases) {
+    for (Observation it : Observation.all(run)) {
+      boolean wasGone = it.verdict(it.statuses()).filter(GossipTracksTheNode::isGone).isPresent();
+      boolean isBack = it.afterRestart(it.statuses(), GossipTracksTheNode::isUp);
+      // Gossip needs the other members as accusers.
+      if (wasGone ? isBack || it.crash().isHealed() : it.allHadTime()) {
+        cases.check(
+            wasGone && isBack,
+            wasGone
+                ? "%s never listed %s as up after its restart"
+                : "%s still listed %s as up 15 s after its crash",
+            it.observer(),
+            it.node());
       } else {
-        findings.skip(1, "recoveries while a fault lasted");
+        cases.skip(1, wasGone ? "recoveries while a fault lasted" : Observation.INTERRUPTED);
       }
     }
-    return findings.elseHolds(checked, "%d members listed it as down, and later as up", checked);
+    return cases.summary("%d members listed it as down, and later as up", cases.count());
   }
 
-  private static boolean isGone(Fields change) {
+  private static boolean isGone(TraceEvent change) {
     return change.text("status").equals("down") || change.text("status").equals("left");
   }
 
-  private static boolean isUp(Fields change) {
+  private static boolean isUp(TraceEvent change) {
     return change.text("status").equals("up");
   }
 }

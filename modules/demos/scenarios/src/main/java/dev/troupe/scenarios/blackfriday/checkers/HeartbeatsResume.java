@@ -1,35 +1,32 @@
 package dev.troupe.scenarios.blackfriday.checkers;
 
-import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.form.Fields;
-import dev.troupe.checkers.form.NamedChecker;
-import dev.troupe.checkers.history.History;
+import dev.troupe.core.trace.TraceEvent;
 import java.util.List;
 
 /** Checks that every other node marks a crashed node as healthy after its restart. */
-public final class HeartbeatsResume extends NamedChecker {
+public final class HeartbeatsResume {
+  public static final String NAME = "heartbeats-resume";
 
-  @Override
-  public CheckResult check(History history) {
-    var findings = findings();
-    int checked = 0;
-    for (Observation it : Observation.all(history)) {
-      List<Fields> levels = it.levels();
-      if (it.afterRestart(levels, HeartbeatsResume::isHealthy)) {
-        checked++;
-      } else if (!it.crash().isHealed()) {
-        findings.skip(1, "recoveries while a fault lasted");
-      } else if (it.hadTime() || (!levels.isEmpty() && !isHealthy(levels.getLast()))) {
-        findings.add("%s never marked %s as healthy after its restart", it.observer(), it.node());
+  private HeartbeatsResume() {}
+
+  public static String check(Timeline run, Cases cases) {
+    for (Observation it : Observation.all(run)) {
+      List<TraceEvent> levels = it.levels();
+      boolean isBack = it.afterRestart(levels, HeartbeatsResume::isHealthy);
+      boolean wasMissed = it.hadTime() || (!levels.isEmpty() && !isHealthy(levels.getLast()));
+      if (isBack || (it.crash().isHealed() && wasMissed)) {
+        cases.check(
+            isBack, "%s never marked %s as healthy after its restart", it.observer(), it.node());
+      } else if (it.crash().isHealed()) {
+        cases.skip(1, "restarts that an observer did not notice");
       } else {
-        findings.skip(1, "restarts that an observer did not notice");
+        cases.skip(1, "recoveries while a fault lasted");
       }
     }
-    return findings.elseHolds(
-        checked, "%d observers marked the restarted node as healthy", checked);
+    return cases.summary("%d observers marked the restarted node as healthy", cases.count());
   }
 
-  private static boolean isHealthy(Fields change) {
+  private static boolean isHealthy(TraceEvent change) {
     return change.text("to").equals("HEALTHY");
   }
 }

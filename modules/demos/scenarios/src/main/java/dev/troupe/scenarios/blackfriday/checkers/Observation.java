@@ -1,7 +1,6 @@
 package dev.troupe.scenarios.blackfriday.checkers;
 
-import dev.troupe.checkers.form.Fields;
-import dev.troupe.checkers.history.History;
+import dev.troupe.core.trace.TraceEvent;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
@@ -19,8 +18,8 @@ record Observation(Crash crash, String observer) {
   /** Enough for the default detector and for gossip, also after irregular heartbeats. */
   private static final long DETECTION = 15_000_000;
 
-  static List<Observation> all(History history) {
-    return Crash.all(history).stream()
+  static List<Observation> all(Timeline run) {
+    return Crash.all(run).stream()
         .flatMap(crash -> crash.observers().stream().map(it -> new Observation(crash, it)))
         .toList();
   }
@@ -31,18 +30,20 @@ record Observation(Crash crash, String observer) {
   }
 
   /** Returns the changes of its health level on the observer, over the whole run. */
-  List<Fields> levels() {
+  List<TraceEvent> levels() {
     return changes("level-changed", "peer");
   }
 
   /** Returns the changes of its gossip status on the observer, over the whole run. */
-  List<Fields> statuses() {
+  List<TraceEvent> statuses() {
     return changes("member-changed", "member");
   }
 
-  private List<Fields> changes(String what, String subject) {
-    return Crash.events(crash.history(), what)
-        .filter(it -> it.text("node").equals(observer) && it.text(subject).equals(node()))
+  private List<TraceEvent> changes(String what, String subject) {
+    return crash
+        .run()
+        .events(what)
+        .filter(it -> it.node().equals(observer) && it.text(subject).equals(node()))
         .toList();
   }
 
@@ -50,9 +51,9 @@ record Observation(Crash crash, String observer) {
   boolean hadTime() {
     return hasMetTheNode()
         && deadline() < crash.restart()
-        && deadline() <= crash.faults().end()
-        && throughout(time -> crash.faults().areWell(List.of(observer), time))
-        && throughout(time -> !crash.faults().link(node(), observer).at(time).isSlow());
+        && deadline() <= crash.run().end()
+        && throughout(time -> crash.run().areWell(List.of(observer), time))
+        && throughout(time -> !crash.run().isSlow(node(), observer, time));
   }
 
   /**
@@ -60,19 +61,24 @@ record Observation(Crash crash, String observer) {
    */
   boolean allHadTime() {
     return crash.observers().stream().allMatch(it -> new Observation(crash, it).hadTime())
-        && throughout(time -> crash.faults().areWell(crash.observers(), time));
+        && throughout(time -> crash.run().areWell(crash.observers(), time));
   }
 
   /** An observer that has just restarted may not have received any heartbeat of the node yet. */
   private boolean hasMetTheNode() {
-    return crash.faults().deaths(observer).stream()
+    return crash
+        .run()
+        .deaths(observer)
         .filter(death -> death <= crash.at())
         .allMatch(death -> between(levels(), death, crash.at()).findAny().isPresent());
   }
 
   private boolean throughout(LongPredicate condition) {
-    return crash.faults().times().subSet(crash.at(), true, deadline(), true).stream()
-        .allMatch(condition::test);
+    return crash
+        .run()
+        .times()
+        .filter(it -> it >= crash.at() && it <= deadline())
+        .allMatch(condition);
   }
 
   private long deadline() {
@@ -83,18 +89,18 @@ record Observation(Crash crash, String observer) {
    * Returns the last change before the deadline and the node's restart. One from before the crash
    * counts only if it has stood for the full time.
    */
-  Optional<Fields> verdict(List<Fields> changes) {
+  Optional<TraceEvent> verdict(List<TraceEvent> changes) {
     long since = hadTime() ? Long.MIN_VALUE : crash.at();
     return between(changes, since, Math.min(deadline(), crash.restart()))
         .reduce((earlier, later) -> later);
   }
 
   /** Returns whether there was such a change after the node's restart. */
-  boolean afterRestart(List<Fields> changes, Predicate<Fields> expected) {
+  boolean afterRestart(List<TraceEvent> changes, Predicate<TraceEvent> expected) {
     return between(changes, crash.restart(), Long.MAX_VALUE).anyMatch(expected);
   }
 
-  private static Stream<Fields> between(List<Fields> changes, long after, long until) {
-    return changes.stream().filter(it -> it.number("at") > after && it.number("at") <= until);
+  private static Stream<TraceEvent> between(List<TraceEvent> changes, long after, long until) {
+    return changes.stream().filter(it -> it.atMicros() > after && it.atMicros() <= until);
   }
 }

@@ -1,7 +1,5 @@
 package dev.troupe.scenarios.blackfriday.checkers;
 
-import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.form.Findings;
 import java.util.List;
 
 /**
@@ -17,31 +15,34 @@ public final class PaymentsMatchOrders {
 
   private PaymentsMatchOrders() {}
 
-  public static CheckResult check(List<AuditedCart> carts) {
-    var findings = new Findings(NAME);
+  public static String check(List<AuditedCart> carts, Cases cases) {
     for (AuditedCart cart : carts) {
-      long price = cart.added().values().stream().mapToLong(Long::longValue).sum();
-      if (!agreesWithLedger(cart)) {
-        findings.add(
-            "the order of %s has the state '%s', and the ledger has %s",
-            cart.name(), cart.state(), cart.effects());
-      } else if (cart.amounts().stream().anyMatch(cents -> cents != price)) {
-        findings.add(
-            "the cart of %s costs %d cents, but the ledger has %s",
-            cart.name(), price, cart.amounts());
+      if (cart.state().equals("none") && !cart.isOrdered() && cart.effects().isEmpty()) {
+        continue;
       }
+      long price = cart.added().values().stream().mapToLong(Long::longValue).sum();
+      cases.check(
+          agreesWithLedger(cart),
+          "the order of %s has the state '%s', and the ledger has %s",
+          cart.name(),
+          cart.state(),
+          cart.effects());
+      cases.check(
+          cart.amounts().stream().allMatch(cents -> cents == price),
+          "the cart of %s costs %d cents, but the ledger has %s",
+          cart.name(),
+          price,
+          cart.amounts());
     }
     long shipped = carts.stream().filter(it -> it.effects().equals(SHIPPED)).count();
     long refunded = carts.stream().filter(it -> it.effects().equals(REFUNDED)).count();
-    return findings.elseHolds(
-        shipped + refunded, "%d orders paid once and shipped, %d refunded", shipped, refunded);
+    return cases.summary("%d orders paid once and shipped, %d refunded", shipped, refunded);
   }
 
   private static boolean agreesWithLedger(AuditedCart cart) {
     return switch (cart.state()) {
       case "completed" -> cart.effects().equals(SHIPPED);
       case "compensated" -> cart.effects().equals(REFUNDED);
-      case "none" -> !cart.isOrdered() && cart.effects().isEmpty();
       default -> false;
     };
   }

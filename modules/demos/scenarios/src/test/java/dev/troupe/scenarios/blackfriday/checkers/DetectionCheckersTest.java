@@ -5,24 +5,22 @@ import static dev.troupe.checkers.Verdict.HOLDS;
 import static dev.troupe.checkers.Verdict.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.checkers.Verdict;
-import dev.troupe.checkers.history.HistoryRecorder;
+import dev.troupe.core.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** In each history, n1 is down from second 10 to second 30, and n2 and n3 observe it. */
+/** In each run, n1 is down from second 10 to second 30, and n2 and n3 observe it. */
 class DetectionCheckersTest {
 
-  private long nanos;
-  private final HistoryRecorder history = HistoryRecorder.inMemory(() -> nanos);
+  private final List<TraceEvent> events = new ArrayList<>();
 
   @BeforeEach
   void crash() {
-    List.of("n1", "n2", "n3").forEach(node -> note("node", event(0, node)));
     down("n1", 10, 30);
   }
 
@@ -67,39 +65,39 @@ class DetectionCheckersTest {
   }
 
   private void assertVerdicts(Verdict phi, Verdict gossip, Verdict heartbeats) {
-    nanos = 60_000_000_000L;
-    note("end", event(60, "n1"));
+    events.sort(Comparator.comparingLong(TraceEvent::atMicros));
+    var run = new Timeline(List.of("n1", "n2", "n3"), events, 60_000_000);
     assertThat(
-            Stream.of(new PhiDetectsTheCrash(), new GossipTracksTheNode(), new HeartbeatsResume()))
-        .map(it -> it.check(history.history()).verdict())
+            List.of(
+                verdict(run, PhiDetectsTheCrash::check),
+                verdict(run, GossipTracksTheNode::check),
+                verdict(run, HeartbeatsResume::check)))
         .containsExactly(phi, gossip, heartbeats);
   }
 
+  private static Verdict verdict(Timeline run, BiConsumer<Timeline, Cases> expectation) {
+    var results = new ArrayList<Boolean>();
+    expectation.accept(run, new Cases((holds, violation, values) -> results.add(holds)));
+    return results.isEmpty() ? UNKNOWN : results.contains(false) ? BROKEN : HOLDS;
+  }
+
   private void down(String node, int from, int until) {
-    note("fault", event(from, node).put("what", "crashed"));
-    note("fault", event(until, node).put("what", "started"));
-    note("fault", event(until, node).put("what", "up"));
+    add(from, node, "crashed");
+    add(until, node, "node-started");
+    add(until, node, "member-up");
   }
 
   private void detects(String observer, int second) {
-    sees(event(second, observer).put("to", "SUSPECT").put("phi", 9).put("status", "down"));
+    add(second, observer, "level-changed", "peer", "n1", "to", "SUSPECT", "phi", 9);
+    add(second, observer, "member-changed", "member", "n1", "status", "down");
   }
 
   private void seesItReturn(String observer) {
-    sees(event(32, observer).put("to", "HEALTHY").put("phi", 0).put("status", "up"));
+    add(32, observer, "level-changed", "peer", "n1", "to", "HEALTHY", "phi", 0);
+    add(32, observer, "member-changed", "member", "n1", "status", "up");
   }
 
-  private void sees(ObjectNode change) {
-    note("level-changed", change.deepCopy().put("peer", "n1"));
-    note("member-changed", change.deepCopy().put("member", "n1"));
-  }
-
-  private static ObjectNode event(int second, String node) {
-    return JsonNodeFactory.instance.objectNode().put("at", second * 1_000_000L).put("node", node);
-  }
-
-  private void note(String function, ObjectNode event) {
-    history.invoke(0, function, event);
-    history.ok(0);
+  private void add(int second, String node, String what, Object... details) {
+    events.add(TraceEvent.of(second * 1_000_000L, node, what, details));
   }
 }
