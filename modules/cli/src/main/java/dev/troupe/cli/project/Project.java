@@ -1,7 +1,5 @@
 package dev.troupe.cli.project;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import dev.troupe.cli.support.Installation;
 import dev.troupe.core.TroupeVersion;
 import dev.troupe.core.settings.SettingsException;
@@ -21,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The Maven project that has a script's workload. */
@@ -54,7 +51,7 @@ public final class Project {
     Optional<String> missing =
         ScriptParser.workloadClass(file).filter(it -> ApplicationJob.load(it).isEmpty());
     if (Installation.project().isPresent()) {
-      silenceSimulatedNodes();
+      SimulatedLogs.silence();
     } else if (missing.isPresent()) {
       var root = command.root().commandLine();
       Project project = around(file, missing.get());
@@ -62,13 +59,6 @@ public final class Project {
       return OptionalInt.of(project.run(root.getParseResult().originalArgs()));
     }
     return OptionalInt.empty();
-  }
-
-  /** The log lines of all nodes and seeds would hide the verdict. A real node has its own log. */
-  private static void silenceSimulatedNodes() {
-    if (LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME) instanceof Logger root) {
-      root.setLevel(Level.OFF);
-    }
   }
 
   private static Project around(Path script, String workload) {

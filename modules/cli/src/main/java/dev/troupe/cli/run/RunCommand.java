@@ -3,6 +3,7 @@ package dev.troupe.cli.run;
 import dev.troupe.cli.catalog.Catalog;
 import dev.troupe.cli.install.ClassData;
 import dev.troupe.cli.project.Project;
+import dev.troupe.cli.project.SimulatedLogs;
 import dev.troupe.cli.support.DurationConverter;
 import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.OutputPaths;
@@ -290,7 +291,8 @@ public final class RunCommand implements Callable<Integer> {
   private int playAll(Script script, Path folder, PrintWriter terminal) {
     var flags =
         new SweepRun.Flags(swarm == null || swarm, Optional.ofNullable(timeBudget), keepSeeds);
-    return new SweepRun(typed(), script, flags, terminal).run(seeds, folder, this::write);
+    var sweep = new SweepRun(typed(), script, flags, terminal);
+    return SimulatedLogs.without(() -> sweep.run(seeds, folder, this::write));
   }
 
   private String replay() {
