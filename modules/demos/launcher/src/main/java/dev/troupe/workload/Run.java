@@ -7,11 +7,8 @@ import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -27,10 +24,8 @@ public final class Run {
   private final Supplier<History> history;
   private final List<CheckResult> results = new ArrayList<>();
   private Findings findings = new Findings("");
-  private final Set<String> violations = new HashSet<>(); // never iterated
   private Optional<String> summary = Optional.empty();
   private long checks;
-  private long failures;
 
   Run(
       Plan<?> plan,
@@ -110,11 +105,7 @@ public final class Run {
   public void check(boolean condition, String violation, Object... values) {
     checks++;
     if (!condition) {
-      failures++;
-      String text = values.length == 0 ? violation : String.format(Locale.ROOT, violation, values);
-      if (violations.add(text)) {
-        findings.add(text);
-      }
+      findings.add(violation, values);
     }
   }
 
@@ -132,8 +123,6 @@ public final class Run {
     findings = new Findings(expectation.name());
     summary = Optional.empty();
     checks = 0;
-    failures = 0;
-    violations.clear();
     results.clear();
     try {
       expectation.check().accept(this);
@@ -149,13 +138,13 @@ public final class Run {
         expectation.name(),
         worst.verdict(),
         worst.detail(),
-        worst.evidence(),
+        worst.evidence().stream().distinct().toList(),
         worst.counterexample());
   }
 
   private CheckResult ofChecks() {
-    if (failures > 1 || findings.count() > 1) {
-      findings.ifBroken("%d of %d checks failed", failures, checks);
+    if (findings.count() > 1) {
+      findings.ifBroken("%d of %d checks failed", findings.count(), checks);
     }
     String passed = checks == 1 ? "1 check passed" : checks + " checks passed";
     return findings

@@ -38,8 +38,8 @@ public final class Cases {
   }
 
   /** Returns this text, followed by the skipped cases. */
-  String summary(String format, Object... values) {
-    var text = new StringBuilder(format.formatted(values));
+  String summary(String checked) {
+    var text = new StringBuilder(checked);
     skipped.forEach((cases, number) -> text.append("; skipped: " + cases + " (" + number + ")"));
     return text.toString();
   }

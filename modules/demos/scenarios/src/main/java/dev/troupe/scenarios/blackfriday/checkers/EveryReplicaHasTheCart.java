@@ -33,6 +33,7 @@ public final class EveryReplicaHasTheCart {
                 it -> it.replicas().stream().map(AuditedCart.Replica::node).distinct().count())
             .sum();
     cases.skip(REPLICAS * carts.size() - copies, "replicas whose read another one answered");
-    return cases.summary("%d replicas of %d carts, each with all its items", copies, carts.size());
+    return cases.summary(
+        "%d replicas of %d carts, each with all its items".formatted(copies, carts.size()));
   }
 }

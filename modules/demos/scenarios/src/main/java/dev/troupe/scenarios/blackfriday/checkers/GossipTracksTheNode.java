@@ -27,7 +27,7 @@ public final class GossipTracksTheNode {
         cases.skip(1, wasGone ? "recoveries while a fault lasted" : Observation.INTERRUPTED);
       }
     }
-    return cases.summary("%d members listed it as down, and later as up", cases.count());
+    return cases.summary("%d members listed it as down, and later as up".formatted(cases.count()));
   }
 
   private static boolean isGone(TraceEvent change) {

@@ -23,7 +23,8 @@ public final class HeartbeatsResume {
         cases.skip(1, "recoveries while a fault lasted");
       }
     }
-    return cases.summary("%d observers marked the restarted node as healthy", cases.count());
+    return cases.summary(
+        "%d observers marked the restarted node as healthy".formatted(cases.count()));
   }
 
   private static boolean isHealthy(TraceEvent change) {

@@ -36,7 +36,8 @@ public final class PaymentsMatchOrders {
     }
     long shipped = carts.stream().filter(it -> it.effects().equals(SHIPPED)).count();
     long refunded = carts.stream().filter(it -> it.effects().equals(REFUNDED)).count();
-    return cases.summary("%d orders paid once and shipped, %d refunded", shipped, refunded);
+    return cases.summary(
+        "%d orders paid once and shipped, %d refunded".formatted(shipped, refunded));
   }
 
   private static boolean agreesWithLedger(AuditedCart cart) {

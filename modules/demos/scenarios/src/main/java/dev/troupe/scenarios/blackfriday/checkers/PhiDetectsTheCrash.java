@@ -26,6 +26,6 @@ public final class PhiDetectsTheCrash {
         cases.skip(1, Observation.INTERRUPTED);
       }
     }
-    return cases.summary("%d observers suspected the crashed node", cases.count());
+    return cases.summary("%d observers suspected the crashed node".formatted(cases.count()));
   }
 }

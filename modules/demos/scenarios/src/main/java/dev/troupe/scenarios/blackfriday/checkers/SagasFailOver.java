@@ -42,7 +42,7 @@ public final class SagasFailOver {
       }
     }
     return cases.summary(
-        "interrupted sagas that finished: %d, on another node: %d", cases.count(), moved);
+        "interrupted sagas that finished: %d, on another node: %d".formatted(cases.count(), moved));
   }
 
   private static SortedMap<String, String> hostsOfUnfinishedSagas(Timeline run, long time) {
