@@ -6,6 +6,7 @@ import dev.troupe.workload.Workload;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -93,7 +94,9 @@ final class Diary implements Workload<ActorRef<Integer>> {
       return guardian.spawn(watching(book), "shelf");
     }
     if (mistake.equals("watched-parent")) {
-      return guardian.spawn(restarting(watching(book)), "room");
+      Behavior<Integer> shelves = // Sharding supervises an entity in this way.
+          Behaviors.supervise(watching(watching(book))).onFailure(SupervisorStrategy.stop());
+      return guardian.spawn(restarting(shelves), "room");
     }
     if (mistake.equals("none")) {
       guardian.classicActorContext().system().log().error(new IllegalStateException(), "handled");
@@ -103,7 +106,7 @@ final class Diary implements Workload<ActorRef<Integer>> {
   }
 
   /** Stops with the book, because it does not handle its termination. */
-  private static Behavior<Integer> watching(Book book) {
+  private static Behavior<Integer> watching(Behavior<Integer> book) {
     return Behaviors.setup(
         context -> {
           ActorRef<Integer> child = context.spawn(book, "book");

@@ -38,7 +38,6 @@ final class ActorFailures extends TurboFilter {
   static final String EVENT = "application-failed";
 
   private static final String PEKKO = "org.apache.pekko.";
-  private static final String ANY_CHILD = "/*";
   private static final List<String> LOGGING =
       List.of(ActorFailures.class.getName(), "ch.qos.logback.", "org.slf4j.");
   private static final List<String> SUPERVISORS =
@@ -51,10 +50,10 @@ final class ActorFailures extends TurboFilter {
   private static final String REMEDY =
       "Each event, state and remote message needs a serializer: with troupe.conf, implement dev.troupe.core.Wire";
 
-  /** Matches the path of the guardian's descendants, of sharded entities and of singletons. */
+  /** Matches the guardian, sharded entities and singletons, and their descendants. */
   private static final Pattern USERS_ACTOR =
       Pattern.compile(
-          "\\w+://[^/]+/(user|system/sharding/[^/]+(?<!Coordinator)/[^/]+|system/singletonManager[^/]+)/.+");
+          "\\w+://[^/]+/(user(/.+)?|system/(sharding/[^/]+(?<!Coordinator)/[^/]+|singletonManager[^/]+)/.+)");
 
   private final Definition<?> workload;
   private final ActorSystem system;
@@ -105,10 +104,7 @@ final class ActorFailures extends TurboFilter {
     if (level != Level.ERROR || !isUnsupervised(logger)) {
       return Optional.empty();
     }
-    // A typed parent logs the failure of its child under its own path.
-    String actor =
-        Objects.requireNonNullElse(MDC.get("pekkoSource"), "")
-            + (logger.getName().equals(PEKKO + "actor.SupervisorStrategy") ? ANY_CHILD : "");
+    String actor = Objects.requireNonNullElse(MDC.get("pekkoSource"), "");
     if (thrown instanceof DeathPactException pact && followsItsChild(actor, pact)) {
       ActorRef parent = StorageStops.find(system, pact.getRef().path().parent().toString());
       return ofStorage(parent, stops.causeOf(parent, pact));
@@ -144,12 +140,15 @@ final class ActorFailures extends TurboFilter {
     return USERS_ACTOR.matcher(actor).matches();
   }
 
-  /** A parent that watches a child without handling its termination has chosen to stop with it. */
-  private static boolean followsItsChild(String actor, DeathPactException pact) {
+  /**
+   * A parent that watches a child without handling its termination has chosen to stop with it.
+   *
+   * @param logging the actor that logs the failure: the parent itself, or its own typed parent
+   */
+  private static boolean followsItsChild(String logging, DeathPactException pact) {
     ActorPath parent = pact.getRef().path().parent();
-    return actor.endsWith(parent.toStringWithoutAddress())
-        || (parent.elements().size() > 1
-            && actor.endsWith(parent.parent().toStringWithoutAddress() + ANY_CHILD));
+    return Stream.of(parent, parent.parent())
+        .anyMatch(it -> logging.endsWith(it.toStringWithoutAddress()));
   }
 
   /** Returns whether Pekko itself is logging, and not for a supervisor that keeps the actor. */
