@@ -1,5 +1,6 @@
 package com.example;
 
+import dev.troupe.checkers.CheckResult;
 import dev.troupe.workload.Plan;
 import dev.troupe.workload.Workload;
 import java.util.TreeSet;
@@ -31,6 +32,12 @@ final class RetriedTally implements Workload<Tally.Node> {
           run.succeeded(add).forEach(it -> open.remove(it.argument()));
           run.check(open.isEmpty(), "%s have no answer", open);
           run.check(run.calls(add).size() > run.succeeded(add).size(), "no call was retried");
+        });
+    plan.expect(
+        "summarized",
+        run -> {
+          run.check(CheckResult.holds("checker", "the checker's words"));
+          run.summarize("100% in my words");
         });
     plan.expect("repeats-itself", run -> run.nodes().forEach(it -> run.check(false, "the same")));
   }

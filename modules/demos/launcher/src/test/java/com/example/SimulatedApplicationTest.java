@@ -136,6 +136,12 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @Test
+  void summaryReplacesTheTextOfAChecker() {
+    assertThat(run(RetriedTally.class, "expect = [summarized]"))
+        .contains("100% in my words", HOLDS);
+  }
+
+  @Test
   void equalViolationsAreShownOnce() {
     assertThat(run(RetriedTally.class, "expect = [repeats-itself]"))
         .contains("3 of 3 checks failed")

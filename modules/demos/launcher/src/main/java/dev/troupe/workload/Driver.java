@@ -253,7 +253,8 @@ public final class Driver {
   /** An audit that is merely long proves nothing against the application. */
   private CheckResult incomplete() {
     return failingCall().isPresent()
-        ? CheckResult.broken(RECOVERS, "in the end " + waitingFor(), List.of())
+        ? CheckResult.broken(
+            RECOVERS, "when the time to settle was over, " + waitingFor(), List.of())
         : CheckResult.unknown(RECOVERS, waitingFor());
   }
 

@@ -1,6 +1,7 @@
 package dev.troupe.workload;
 
 import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Verdict;
 import dev.troupe.checkers.form.Findings;
 import dev.troupe.checkers.history.History;
 import dev.troupe.core.extension.Callbacks;
@@ -137,7 +138,7 @@ public final class Run {
     return new CheckResult(
         expectation.name(),
         worst.verdict(),
-        worst.detail(),
+        worst.verdict() == Verdict.HOLDS ? summary.orElse(worst.detail()) : worst.detail(),
         worst.evidence().stream().distinct().toList(),
         worst.counterexample());
   }
@@ -150,7 +151,7 @@ public final class Run {
     return findings
         .unknownIf(
             checks == 0, "it has checked nothing: " + summary.orElse("run.check was never called"))
-        .elseHolds(checks, summary.orElse(passed));
+        .elseHolds(checks, passed);
   }
 
   private static int severity(CheckResult result) {
