@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Mixin;
@@ -172,8 +173,10 @@ public final class RunCommand implements Callable<Integer> {
     if (!script.story().isEmpty()) {
       terminal.println(TextFormat.wrapped(script.story(), "  "));
     }
-    int code =
-        seeds == null ? playOne(script, folder, terminal) : playAll(script, folder, terminal);
+    IntSupplier play =
+        () -> seeds == null ? playOne(script, folder, terminal) : playAll(script, folder, terminal);
+    boolean isNoisy = world == World.sim && JobRegistry.job(script).application().isPresent();
+    int code = isNoisy ? SimulatedLogs.without(play) : play.getAsInt();
     terminal.println("files:  " + folder.toAbsolutePath());
     if (raftTrace != null) {
       terminal.println("raft:   " + raftTrace.toAbsolutePath());
@@ -291,8 +294,7 @@ public final class RunCommand implements Callable<Integer> {
   private int playAll(Script script, Path folder, PrintWriter terminal) {
     var flags =
         new SweepRun.Flags(swarm == null || swarm, Optional.ofNullable(timeBudget), keepSeeds);
-    var sweep = new SweepRun(typed(), script, flags, terminal);
-    return SimulatedLogs.without(() -> sweep.run(seeds, folder, this::write));
+    return new SweepRun(typed(), script, flags, terminal).run(seeds, folder, this::write);
   }
 
   private String replay() {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Describes what followed the last crash of a run. Each line comes from an event of the trace, and
- * is omitted if that event did not occur. A run without a crash has no story.
+ * is omitted if that event did not occur before the next fault. A run without a crash has no story.
  */
 final class Story {
 
@@ -107,7 +107,9 @@ final class Story {
             .mapToLong(TraceEvent::atMicros)
             .findFirst()
             .orElse(Long.MAX_VALUE);
-    var recovered = after(crash, "sagas-recovered").filter(it -> it.atMicros() < restart).toList();
+    var all = after(crash, "sagas-recovered").toList();
+    var moved = all.stream().filter(it -> it.atMicros() < restart).toList();
+    var recovered = moved.isEmpty() ? all : moved;
     String hosts =
         recovered.stream()
             .map(TraceEvent::node)
@@ -174,7 +176,19 @@ final class Story {
   }
 
   private Stream<TraceEvent> after(TraceEvent start, String what) {
-    return events(what).filter(event -> event.atMicros() > start.atMicros());
+    long nextFault =
+        run.later().stream()
+            .filter(it -> it.atMicros() > start.atMicros() && isFault(it))
+            .mapToLong(TraceEvent::atMicros)
+            .findFirst()
+            .orElse(Long.MAX_VALUE);
+    return events(what).filter(it -> it.atMicros() > start.atMicros() && it.atMicros() < nextFault);
+  }
+
+  private static boolean isFault(TraceEvent event) {
+    return event.what().equals("link")
+        ? !event.text("rule").equals("pass")
+        : List.of("paused", "node-exited", "asked-to-leave").contains(event.what());
   }
 
   private static Predicate<TraceEvent> has(String detail, String value) {

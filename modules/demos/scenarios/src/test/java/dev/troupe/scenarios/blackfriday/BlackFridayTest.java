@@ -19,6 +19,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Simulates the README's scenario once. Each check has its own test, which is the killer of a
@@ -98,30 +100,66 @@ public class BlackFridayTest {
         .hasLineCount(11);
   }
 
-  /** The script of 0.6.0, whose node is back before its sagas can move. */
-  @Test
-  void scriptWithAShortOutageHolds(@TempDir Path folder) throws IOException {
-    String script = Files.readString(SCRIPT.source()).replaceAll("for = \\d+s", "for = 20s");
-
-    assertHolds(folder, script);
+  /** As in scripts of 0.6.0, the node is back before its sagas can move, and settle is 10 s. */
+  @ParameterizedTest
+  @ValueSource(ints = {8, 20, 45})
+  void scriptWithAShortOutageHolds(int seconds, @TempDir Path folder) throws IOException {
+    assertHolds(folder, shortened(seconds).replace("sagas-moved, ", ""));
   }
 
-  /** Only the built-in workload has the condition {@code charge-refunded}. */
+  @Test
+  void shippedScriptIsInconclusiveIfNoSagaMoves(@TempDir Path folder) throws IOException {
+    RunResult result = simulate(folder, shortened(20));
+
+    assertThat(result.verdict()).isEqualTo(RunVerdict.INCONCLUSIVE);
+    assertThat(result.reached()).containsEntry("sagas-moved", 0L);
+    assertThat(result.story()).anyMatch(it -> it.contains("recover from their events, on node-1"));
+  }
+
+  @Test
+  void storyOmitsTheEffectsOfALaterFault(@TempDir Path folder) throws IOException {
+    String script =
+        """
+        nodes = 3
+        workload { kind = black-friday, rate = 1/s }
+        faults = [
+          { at = 4s, kill = node-1, for = 200ms }
+          { at = 35s, partition = { between = node-1, and = all }, for = 12s }
+        ]
+        expect = [ payments-match-orders ]
+        """;
+
+    assertThat(String.join("\n", simulate(folder, script).story()))
+        .contains("node-1 is killed", "The audit reads")
+        .doesNotContain("Gossip marks");
+  }
+
+  private static String shortened(int seconds) throws IOException {
+    return Files.readString(SCRIPT.source())
+        .replace("for = 55s", "for = %ds".formatted(seconds))
+        .replaceAll("settle .*", "");
+  }
+
+  /** Only the built-in workload has conditions that are not trace events. */
   @Test
   void workloadHoldsAsAUsersClass(@TempDir Path folder) throws IOException {
     String script =
         Files.readString(SCRIPT.source())
             .replace("kind = black-friday", "kind = " + ShopWorkload.class.getName())
-            .replace("charge-refunded", "refunded");
+            .replaceAll("reached .*", "reached = [ refunded ]");
 
     assertHolds(folder, script);
   }
 
-  private static void assertHolds(Path folder, String text) throws IOException {
+  private static void assertHolds(Path folder, String script) throws IOException {
+    RunResult result = simulate(folder, script);
+    assertThat(result.verdict()).as("%s", result).isEqualTo(RunVerdict.HOLDS);
+  }
+
+  private static RunResult simulate(Path folder, String text) throws IOException {
     Path file = Files.writeString(folder.resolve("black-friday.conf"), text);
     Script script = Scripts.named(file.toString(), ScriptsTest.FOLDER);
-    RunResult result = ScenarioRunner.pattern(script, SimulatedStage.fast(), 1).verdicts();
-    assertThat(result.verdict()).as("%s", result).isEqualTo(RunVerdict.HOLDS);
+    return ScenarioRunner.pattern(script, SimulatedStage.fast(), 1).verdicts();
   }
 
   /** A mutant that only makes the check inconclusive must not count as caught. */

@@ -27,7 +27,10 @@ public final class Timeline {
   public Timeline(List<String> nodes, List<TraceEvent> events, long end) {
     this.nodes = nodes;
     this.events = events;
-    this.faults = events.stream().filter(it -> !OBSERVATIONS.contains(it.what())).toList();
+    this.faults =
+        events.stream()
+            .filter(it -> DEATHS.contains(it.what()) || CHANGES.contains(it.what()))
+            .toList();
     this.end = end;
   }
 
