@@ -413,12 +413,24 @@ final class PartitionHost {
     return !knowsTheTime || Pause.of(context.getSystem()).isOn(Pause.Reason.STARTUP);
   }
 
+  /**
+   * A coordinator also moves to an older member that has registered the name later. Its host then
+   * goes on like any other. But a singleton lease ends with the coordinator, and the successor may
+   * not find a member that is leaving.
+   */
+  private boolean mayOutliveCoordinator() {
+    var settings = context.getSystem().settings();
+    return settings.classicSettings().HasCluster()
+        && settings.config().getString("pekko.cluster.singleton.use-lease").isEmpty()
+        && Cluster.get(context.getSystem()).selfMember().status() == MemberStatus.up();
+  }
+
   private Behavior<Message> terminated(Terminated signal) {
     ActorRef<Object> actor = signal.getRef().unsafeUpcast();
     if (actor.equals(coordinator)) {
       coordinator = null;
-      // A singleton lease ends with its coordinator, and the successor may not find a leaving host.
-      if (actor.path().address().hasLocalScope() || assigned().findAny().isEmpty()) {
+      if ((actor.path().address().hasLocalScope() && !mayOutliveCoordinator())
+          || assigned().findAny().isEmpty()) {
         reset();
       }
     }
