@@ -83,6 +83,7 @@ final class Story {
         .filter(it -> it.node().equals(node))
         .findFirst()
         .ifPresent(this::tellReturn);
+    nextFault(crash).ifPresent(it -> add(it, "Another fault begins, so this account ends."));
   }
 
   private void tellHints(TraceEvent crash) {
@@ -176,13 +177,14 @@ final class Story {
   }
 
   private Stream<TraceEvent> after(TraceEvent start, String what) {
-    long nextFault =
-        run.later().stream()
-            .filter(it -> it.atMicros() > start.atMicros() && isFault(it))
-            .mapToLong(TraceEvent::atMicros)
-            .findFirst()
-            .orElse(Long.MAX_VALUE);
-    return events(what).filter(it -> it.atMicros() > start.atMicros() && it.atMicros() < nextFault);
+    long end = nextFault(start).map(TraceEvent::atMicros).orElse(Long.MAX_VALUE);
+    return events(what).filter(it -> it.atMicros() > start.atMicros() && it.atMicros() < end);
+  }
+
+  private Optional<TraceEvent> nextFault(TraceEvent start) {
+    return run.later().stream()
+        .filter(it -> it.atMicros() > start.atMicros() && isFault(it))
+        .findFirst();
   }
 
   private static boolean isFault(TraceEvent event) {

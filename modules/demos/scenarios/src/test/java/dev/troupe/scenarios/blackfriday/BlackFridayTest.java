@@ -130,7 +130,7 @@ public class BlackFridayTest {
         """;
 
     assertThat(String.join("\n", simulate(folder, script).story()))
-        .contains("node-1 is killed", "The audit reads")
+        .containsSubsequence("node-1 is killed", "Another fault begins", "The audit reads")
         .doesNotContain("Gossip marks");
   }
 
