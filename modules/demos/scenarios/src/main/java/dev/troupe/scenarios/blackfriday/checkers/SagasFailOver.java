@@ -55,6 +55,6 @@ public final class SagasFailOver {
     run.events("saga-ended")
         .filter(it -> it.atMicros() <= time)
         .forEach(it -> hosts.remove(it.text("saga")));
-    return hosts.keySet().stream().filter(it -> hosts.get(it).equals(crash.node())).toList();
+    return hosts.keySet().stream().filter(it -> crash.node().equals(hosts.get(it))).toList();
   }
 }
