@@ -45,6 +45,8 @@ final class ActorFailures extends TurboFilter {
           PEKKO + "actor.typed.internal.RestartSupervisor",
           PEKKO + "actor.typed.internal.ResumeSupervisor");
 
+  private static final String STOP_SUPERVISOR = PEKKO + "actor.typed.internal.StopSupervisor";
+
   private static final List<String> CODECS =
       List.of(PEKKO + "remote.artery.Encoder", PEKKO + "remote.artery.Deserializer");
   private static final String REMEDY =
@@ -143,12 +145,14 @@ final class ActorFailures extends TurboFilter {
   /**
    * A parent that watches a child without handling its termination has chosen to stop with it.
    *
-   * @param logging the actor that logs the failure: the parent itself, or its own typed parent
+   * @param logging the failed actor if it has a supervisor, or else its typed parent
    */
   private static boolean followsItsChild(String logging, DeathPactException pact) {
     ActorPath parent = pact.getRef().path().parent();
-    return Stream.of(parent, parent.parent())
-        .anyMatch(it -> logging.endsWith(it.toStringWithoutAddress()));
+    boolean logsItself =
+        Stream.of(new Throwable().getStackTrace())
+            .anyMatch(it -> it.getClassName().startsWith(STOP_SUPERVISOR));
+    return logging.endsWith((logsItself ? parent : parent.parent()).toStringWithoutAddress());
   }
 
   /** Returns whether Pekko itself is logging, and not for a supervisor that keeps the actor. */
