@@ -31,11 +31,6 @@ public interface Clients {
     return true;
   }
 
-  /** Returns how long the nodes get to recover before the script's {@code settle} time counts. */
-  default Duration failover() {
-    return Duration.ZERO;
-  }
-
   /** Records the current result even if it is not final. Called when the time to settle is over. */
   default void giveUp() {}
 

@@ -251,13 +251,13 @@ public final class Run {
     workload.finish();
     progress.accept("clients stopped; settling");
     Duration before = world.now();
-    Duration limit = workload.failover().plus(script.settle());
-    boolean settled = world.runUntil(workload::settled, limit);
+    boolean settled = world.runUntil(workload::settled, script.settle());
     if (settled) {
       progress.accept("settled after " + seconds(world.now().minus(before)));
     } else {
       progress.accept(
-          "not settled after %s; recording the end result as it is".formatted(seconds(limit)));
+          "not settled after %s; recording the end result as it is"
+              .formatted(seconds(script.settle())));
       workload.giveUp();
       world.runUntil(workload::settled, script.settle());
     }

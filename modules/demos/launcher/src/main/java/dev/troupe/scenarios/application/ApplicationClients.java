@@ -33,14 +33,12 @@ final class ApplicationClients implements Clients, Transport {
   private final ClientContext context;
   private final World world;
   private final Duration timeout;
-  private final Duration failover;
   private final Driver driver;
   private final RequestSchedule turns;
   private List<String> expected = List.of();
   private boolean isWarmingUp;
 
-  ApplicationClients(Definition<?> workload, ClientContext context, Duration failover) {
-    this.failover = failover;
+  ApplicationClients(Definition<?> workload, ClientContext context) {
     this.context = context;
     this.world = context.world();
     this.timeout = context.workload().duration(TIMEOUT, Duration.ofSeconds(5));
@@ -115,11 +113,6 @@ final class ApplicationClients implements Clients, Transport {
   @Override
   public boolean settled() {
     return driver.isSettled();
-  }
-
-  @Override
-  public Duration failover() {
-    return failover;
   }
 
   @Override

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -49,19 +48,15 @@ public final class ApplicationJob {
                     new SettingsException(
                         "the workload %s is not on the class path: give the class's full name, with its package"
                             .formatted(name)));
-    return of(name, type, Duration.ZERO).userCodeFaults(UserCodeFault.values());
+    return of(name, type).userCodeFaults(UserCodeFault.values());
   }
 
-  /**
-   * Returns the job with the name that scripts use for it.
-   *
-   * @param failover is added to each script's {@code settle} time
-   */
-  public static Job of(String name, Class<?> workload, Duration failover) {
+  /** Returns the job with the name that scripts use for it. */
+  public static Job of(String name, Class<?> workload) {
     Definition<?> definition = Definition.of(workload);
     var settings = new ApplicationSettings(definition);
     Job job =
-        new Job(name, context -> new ApplicationClients(Definition.of(workload), context, failover))
+        new Job(name, context -> new ApplicationClients(Definition.of(workload), context))
             .application(new ApplicationNodes(workload, settings), definition.expectations())
             .settings(FixedRateClients.SETTINGS)
             .settings(Map.of(ApplicationClients.TIMEOUT, Setting.DURATION))

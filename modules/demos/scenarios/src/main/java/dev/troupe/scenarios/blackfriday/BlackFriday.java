@@ -2,10 +2,7 @@ package dev.troupe.scenarios.blackfriday;
 
 import dev.troupe.harness.recording.Marks;
 import dev.troupe.scenarios.application.ApplicationJob;
-import dev.troupe.scenarios.blackfriday.checkers.SagasFailOver;
-import dev.troupe.scenarios.blackfriday.checkers.Timeline;
 import dev.troupe.scenarios.stage.Job;
-import java.time.Duration;
 
 /** Gives {@link ShopWorkload} its name in scripts, a naive twin, and the story of its report. */
 public final class BlackFriday {
@@ -19,22 +16,24 @@ public final class BlackFriday {
           .unlisted("reserved", "charged", "shipped", "refunded", "released")
           .unlisted("homes-settled", "emergent-leader");
 
-  /**
-   * Pekko's defaults: 5 s to detect a crash, 20 s to down the node, and a margin of 20 s. Scripts
-   * of 0.6.0 leave no time for that, because its nodes had faster settings.
-   */
-  private static final Duration FAILOVER = Duration.ofSeconds(45);
-
   private BlackFriday() {}
 
-  public static Job job() {
-    return ApplicationJob.of("black-friday", ShopOrTwin.class, FAILOVER)
+  /** Its nodes run on {@code troupe.conf}, where sagas move 45 s after a crash. */
+  public static Job shopping() {
+    return job("shopping");
+  }
+
+  /** Scripts with this name were written for nodes whose sagas move within about 12 s. */
+  public static Job withShortTimeouts() {
+    return job("black-friday").including("troupe-loopback.conf");
+  }
+
+  private static Job job(String name) {
+    return ApplicationJob.of(name, ShopOrTwin.class)
         .twin(
             "hints", "no hints are stored for a replica that missed a write", ShopOrTwin.TWIN, true)
         .reached("hints-replayed", run -> run.later("hints-replayed"))
         .reached("sagas-recovered", run -> run.later("sagas-recovered"))
-        .reached(
-            "sagas-moved", run -> SagasFailOver.moved(new Timeline(run.nodes(), run.later(), 0)))
         .reached("charge-refunded", run -> run.later("refunded"))
         .tracePoints(
             "charged",

@@ -26,7 +26,8 @@ public final class BuiltInJobs implements JobProvider {
   public List<Job> jobs() {
     return List.of(
         Invoicing.job(),
-        BlackFriday.job(),
+        BlackFriday.shopping(),
+        BlackFriday.withShortTimeouts(),
         Watching.job(),
         Gossiping.honest(),
         Gossiping.poisoned(),

@@ -100,19 +100,25 @@ public class BlackFridayTest {
         .hasLineCount(11);
   }
 
-  /** As in scripts of 0.6.0, the node is back before its sagas can move, and settle is 10 s. */
+  /** This is the script that 0.6.0 shipped, except that it has the default time to settle. */
   @ParameterizedTest
-  @ValueSource(ints = {8, 20, 45})
-  void scriptWithAShortOutageHolds(int seconds, @TempDir Path folder) throws IOException {
-    assertHolds(folder, shortened(seconds).replace("sagas-moved, ", ""));
+  @ValueSource(ints = {20, 45})
+  void sagasOfAnEarlierScriptMoveDuringItsOutage(int seconds, @TempDir Path folder)
+      throws IOException {
+    String script = shortened(seconds).replace("kind = shopping", "kind = black-friday");
+
+    RunResult result = simulate(folder, script.replaceAll("settle .*", ""));
+
+    assertThat(result.verdict()).as("%s", result).isEqualTo(RunVerdict.HOLDS);
+    assertThat(check(result, "sagas-fail-over").detail()).doesNotContain("restarted node");
+    assertThat(result.story()).noneMatch(it -> it.contains("recover from their events, on node-1"));
   }
 
   @Test
-  void shippedScriptIsInconclusiveIfNoSagaMoves(@TempDir Path folder) throws IOException {
+  void checkOfTheFailoverIsInconclusiveIfNoSagaMoves(@TempDir Path folder) throws IOException {
     RunResult result = simulate(folder, shortened(20));
 
-    assertThat(result.verdict()).isEqualTo(RunVerdict.INCONCLUSIVE);
-    assertThat(result.reached()).containsEntry("sagas-moved", 0L);
+    assertThat(check(result, "sagas-fail-over").verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(result.story()).anyMatch(it -> it.contains("recover from their events, on node-1"));
   }
 
@@ -121,7 +127,7 @@ public class BlackFridayTest {
     String script =
         """
         nodes = 3
-        workload { kind = black-friday, rate = 1/s }
+        workload { kind = shopping, rate = 1/s }
         faults = [
           { at = 4s, kill = node-1, for = 200ms }
           { at = 35s, partition = { between = node-1, and = all }, for = 12s }
@@ -135,9 +141,7 @@ public class BlackFridayTest {
   }
 
   private static String shortened(int seconds) throws IOException {
-    return Files.readString(SCRIPT.source())
-        .replace("for = 55s", "for = %ds".formatted(seconds))
-        .replaceAll("settle .*", "");
+    return Files.readString(SCRIPT.source()).replace("for = 55s", "for = %ds".formatted(seconds));
   }
 
   /** Only the built-in workload has conditions that are not trace events. */
@@ -145,7 +149,7 @@ public class BlackFridayTest {
   void workloadHoldsAsAUsersClass(@TempDir Path folder) throws IOException {
     String script =
         Files.readString(SCRIPT.source())
-            .replace("kind = black-friday", "kind = " + ShopWorkload.class.getName())
+            .replace("kind = shopping", "kind = " + ShopWorkload.class.getName())
             .replaceAll("reached .*", "reached = [ refunded ]");
 
     assertHolds(folder, script);
@@ -162,10 +166,13 @@ public class BlackFridayTest {
     return ScenarioRunner.pattern(script, SimulatedStage.fast(), 1).verdicts();
   }
 
+  private static CheckResult check(RunResult result, String name) {
+    return result.checks().stream().filter(it -> it.name().equals(name)).findAny().orElseThrow();
+  }
+
   /** A mutant that only makes the check inconclusive must not count as caught. */
   private static void assertNotBroken(String name) {
-    CheckResult check =
-        run.checks().stream().filter(it -> it.name().equals(name)).findAny().orElseThrow();
+    CheckResult check = check(run, name);
     assertThat(check.verdict()).as(check.detail()).isNotEqualTo(Verdict.BROKEN);
   }
 }

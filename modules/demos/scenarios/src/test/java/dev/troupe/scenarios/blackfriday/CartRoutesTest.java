@@ -30,7 +30,7 @@ class CartRoutesTest {
   void openShop() {
     var side =
         new Stage.Side(
-            BlackFriday.job(),
+            BlackFriday.shopping(),
             NodeProgram.STANDARD,
             3,
             1,

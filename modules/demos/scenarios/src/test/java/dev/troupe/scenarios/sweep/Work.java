@@ -33,7 +33,7 @@ final class Work {
   private static List<String> operations(String workload) {
     return switch (workload) {
       case "invoicing" -> List.of("submit");
-      case "black-friday" -> List.of("add", "checkout");
+      case "shopping" -> List.of("add", "checkout");
       case "registering" -> List.of("write", "cas", "read");
       case "mailing" -> List.of("mailed");
       case "deciding" -> List.of("propose");

@@ -3,17 +3,28 @@ package dev.troupe.scenarios.blackfriday.checkers;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Checks that each saga that a crash interrupted has finished. */
+/**
+ * Checks that each saga that a crash interrupted has finished. Only one that finished on another
+ * node shows a failover.
+ */
 public final class SagasFailOver {
   public static final String NAME = "sagas-fail-over";
 
   private SagasFailOver() {}
 
   public static String check(Timeline run, List<AuditedCart> carts, Cases cases) {
+    var endedOn = new TreeMap<String, String>();
+    run.events("saga-ended").forEach(it -> endedOn.put(it.text("saga"), it.node()));
     for (Crash crash : Crash.all(run)) {
       List<String> interrupted = interrupted(crash);
       for (AuditedCart cart : carts) {
-        if (interrupted.contains("checkout:" + cart.name() + "/1")) {
+        String saga = "checkout:" + cart.name() + "/1";
+        if (!interrupted.contains(saga)) {
+          continue;
+        }
+        if (cart.isFinished() && endedOn.getOrDefault(saga, crash.node()).equals(crash.node())) {
+          cases.skip(1, "sagas that finished on the restarted node");
+        } else {
           cases.check(
               cart.isFinished(),
               "%s crashed during the order of %s, whose state is '%s'",
@@ -23,26 +34,7 @@ public final class SagasFailOver {
         }
       }
     }
-    return cases.summary(
-        "interrupted sagas that finished: %d, of them on another node: %d"
-            .formatted(cases.count(), moved(run)));
-  }
-
-  /**
-   * Counts the interrupted sagas that finished on another node. A node that is back before Pekko
-   * Cluster has moved its shards gets them again.
-   */
-  public static long moved(Timeline run) {
-    var endedOn = new TreeMap<String, String>();
-    run.events("saga-ended").forEach(it -> endedOn.put(it.text("saga"), it.node()));
-    long moved = 0;
-    for (Crash crash : Crash.all(run)) {
-      moved +=
-          interrupted(crash).stream()
-              .filter(it -> !endedOn.getOrDefault(it, crash.node()).equals(crash.node()))
-              .count();
-    }
-    return moved;
+    return cases.summary("interrupted sagas that finished on another node: " + cases.count());
   }
 
   private static List<String> interrupted(Crash crash) {
