@@ -12,17 +12,14 @@ import dev.troupe.simulation.pekko.StorageStops;
 import dev.troupe.workload.Defects;
 import dev.troupe.workload.Definition;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.typed.DeathPactException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
-import org.slf4j.MDC;
 import org.slf4j.Marker;
 import org.slf4j.helpers.MessageFormatter;
 
@@ -38,15 +35,6 @@ final class ActorFailures extends TurboFilter {
   static final String EVENT = "application-failed";
 
   private static final String PEKKO = "org.apache.pekko.";
-  private static final List<String> LOGGING =
-      List.of(ActorFailures.class.getName(), "ch.qos.logback.", "org.slf4j.");
-  private static final List<String> SUPERVISORS =
-      List.of(
-          PEKKO + "actor.typed.internal.RestartSupervisor",
-          PEKKO + "actor.typed.internal.ResumeSupervisor");
-
-  private static final String STOP_SUPERVISOR = PEKKO + "actor.typed.internal.StopSupervisor";
-
   private static final List<String> CODECS =
       List.of(PEKKO + "remote.artery.Encoder", PEKKO + "remote.artery.Deserializer");
   private static final String REMEDY =
@@ -55,7 +43,7 @@ final class ActorFailures extends TurboFilter {
   /** Matches the guardian, sharded entities and singletons, and their descendants. */
   private static final Pattern USERS_ACTOR =
       Pattern.compile(
-          "\\w+://[^/]+/(user(/.+)?|system/(sharding/[^/]+(?<!Coordinator)/[^/]+|singletonManager[^/]+)/.+)");
+          "/(user(/.+)?|system/(sharding/[^/]+(?<!Coordinator)/[^/]+|singletonManager[^/]+)/.+)");
 
   private final Definition<?> workload;
   private final ActorSystem system;
@@ -93,28 +81,28 @@ final class ActorFailures extends TurboFilter {
       return FilterReply.ACCEPT;
     }
     if (thrown != null && level.isGreaterOrEqual(Level.WARN) && !workload.allows(thrown)) {
-      describe(thrown, level, logger).ifPresent(it -> trace.emit(EVENT, "error", it));
+      describe(thrown, logger).ifPresent(it -> trace.emit(EVENT, "error", it));
     }
     return FilterReply.NEUTRAL;
   }
 
-  private Optional<String> describe(Throwable thrown, Level level, Logger logger) {
+  private Optional<String> describe(Throwable thrown, Logger logger) {
     if (FailureText.causes(thrown).anyMatch(ActorFailures::isOfSerialization)) {
       return Optional.of(
           "serialization failed: %s. %s".formatted(Defects.describe(thrown), REMEDY));
     }
-    if (level != Level.ERROR || !isUnsupervised(logger)) {
-      return Optional.empty();
-    }
-    String actor = Objects.requireNonNullElse(MDC.get("pekkoSource"), "");
-    if (thrown instanceof DeathPactException pact && followsItsChild(actor, pact)) {
-      ActorRef parent = StorageStops.find(system, pact.getRef().path().parent().toString());
-      return ofStorage(parent, stops.causeOf(parent, pact));
+    return StoppedActor.ofThisLogCall(system, logger.getName())
+        .flatMap(actor -> describe(actor, thrown));
+  }
+
+  private Optional<String> describe(ActorRef actor, Throwable thrown) {
+    // A parent that watches a child without handling its termination has chosen to stop with it.
+    if (thrown instanceof DeathPactException pact
+        && pact.getRef().path().parent().equals(actor.path())) {
+      return ofStorage(actor, stops.causeOf(actor, pact));
     }
     if (StorageFailures.isOfStorage(thrown)) {
-      return isUsers(actor)
-          ? ofStorage(StorageStops.find(system, actor), thrown)
-          : Optional.empty();
+      return isUsers(actor) ? ofStorage(actor, thrown) : Optional.empty();
     }
     return FailureText.causes(thrown)
         .filter(Defects::hasUsersFrame)
@@ -138,35 +126,7 @@ final class ActorFailures extends TurboFilter {
         .anyMatch(it -> it.startsWith(PEKKO + "serialization."));
   }
 
-  private static boolean isUsers(String actor) {
-    return USERS_ACTOR.matcher(actor).matches();
-  }
-
-  /**
-   * A parent that watches a child without handling its termination has chosen to stop with it.
-   *
-   * @param logging the failed actor if it has a supervisor, or else its typed parent
-   */
-  private static boolean followsItsChild(String logging, DeathPactException pact) {
-    ActorPath parent = pact.getRef().path().parent();
-    boolean logsItself =
-        Stream.of(new Throwable().getStackTrace())
-            .anyMatch(it -> it.getClassName().startsWith(STOP_SUPERVISOR));
-    return logging.endsWith((logsItself ? parent : parent.parent()).toStringWithoutAddress());
-  }
-
-  /** Returns whether Pekko itself is logging, and not for a supervisor that keeps the actor. */
-  private static boolean isUnsupervised(Logger logger) {
-    List<String> callers =
-        Stream.of(new Throwable().getStackTrace())
-            .map(StackTraceElement::getClassName)
-            .dropWhile(it -> LOGGING.stream().anyMatch(it::startsWith))
-            .toList();
-    if (callers.getFirst().startsWith(PEKKO + "event.slf4j.")) {
-      // This actor also writes what a classic actor logs about an exception that it has handled.
-      return logger.getName().matches(PEKKO + ".*(Strategy|Dispatcher)");
-    }
-    return callers.getFirst().startsWith(PEKKO)
-        && callers.stream().noneMatch(it -> SUPERVISORS.stream().anyMatch(it::startsWith));
+  private static boolean isUsers(ActorRef actor) {
+    return USERS_ACTOR.matcher(actor.path().toStringWithoutAddress()).matches();
   }
 }

@@ -26,6 +26,15 @@ public final class StorageStops {
     return ((ExtendedActorSystem) system).provider().resolveActorRef(ActorPaths.fromString(path));
   }
 
+  /**
+   * Returns the child whose failure the parent is deciding about. Call it on the parent's thread.
+   */
+  public static ActorRef failedChildOf(ActorRef parent) {
+    return parent instanceof ActorRefWithCell ref && ref.underlying() instanceof ActorCell cell
+        ? cell.sender()
+        : parent;
+  }
+
   /** Returns whether its parent watches it. A singleton's manager does, but starts nothing. */
   public boolean canBeStartedAgain(ActorRef actor, Throwable failure) {
     boolean isWatched =
