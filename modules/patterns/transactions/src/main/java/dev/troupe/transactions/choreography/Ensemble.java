@@ -9,8 +9,8 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.node.ProtocolKey;
-import dev.troupe.journal.query.LogReadJournal;
 import dev.troupe.transactions.choreography.DomainEvent.Publishable;
+import dev.troupe.transactions.offsets.ReadJournals;
 import dev.troupe.transactions.outbox.Outbox;
 import dev.troupe.transactions.outbox.Receipt;
 import dev.troupe.transactions.outbox.Receipt.Refused;
@@ -226,8 +226,8 @@ public final class Ensemble {
    * from before that rule keeps the common tag, under which its outbox has an offset.
    */
   String ownerTag(ActorSystem<?> system, NodeId node, boolean hasOldData) {
-    String journal = system.settings().config().getString("troupe.outbox.read-journal");
-    boolean isShared = !journal.equals(LogReadJournal.IDENTIFIER);
+    String journal = ReadJournals.of(system.settings().config(), "troupe.outbox.read-journal");
+    boolean isShared = !journal.equals(ReadJournals.EMBEDDED);
     return isShared && !hasOldData ? tag(OWNER) + "-" + node : tag(OWNER);
   }
 

@@ -2,6 +2,7 @@ package dev.troupe.transactions.cqrs;
 
 import com.typesafe.config.Config;
 import dev.troupe.core.settings.Keys;
+import dev.troupe.transactions.offsets.ReadJournals;
 import java.time.Duration;
 
 /**
@@ -22,7 +23,7 @@ public record CqrsSettings(String readJournal, int batch, Duration pause) {
    */
   public static CqrsSettings from(Config config) {
     var keys = new Keys(config);
-    String readJournal = keys.text(PATH + "read-journal");
+    String readJournal = ReadJournals.of(config, PATH + "read-journal");
     if (!config.hasPath(readJournal)) {
       throw keys.refuse(
           PATH + "read-journal", "there is no such section: troupe.read-journal is one");

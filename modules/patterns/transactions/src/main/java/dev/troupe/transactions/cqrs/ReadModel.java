@@ -14,6 +14,7 @@ import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.transactions.cqrs.Projector.Rebuild;
 import dev.troupe.transactions.cqrs.Projector.RequestRebuild;
+import dev.troupe.transactions.offsets.ReadJournals;
 import dev.troupe.transactions.placement.Placement;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -117,7 +118,7 @@ public final class ReadModel {
       Projection... older) {
     var system = placement.system();
     var node = Troupe.get(system).node();
-    var config = placement.configWithReadJournal("troupe.cqrs.read-journal");
+    var config = ReadJournals.requireKnown(system.settings().config(), "troupe.cqrs.read-journal");
     var view = View.of(system, node, config, true, database, projection, older);
     String copy = isPerNode ? "@" + node.id() : "";
     Optional<ViewWorkers> workers =

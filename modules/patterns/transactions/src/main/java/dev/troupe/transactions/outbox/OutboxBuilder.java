@@ -6,6 +6,7 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.runner.DroppedStageCheck;
+import dev.troupe.transactions.offsets.ReadJournals;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.placement.Workers;
 import java.time.Duration;
@@ -52,7 +53,9 @@ public final class OutboxBuilder<P> {
   public static <E> OutboxBuilder<E> of(Placement placement, String name, Class<E> type) {
     return new OutboxBuilder<>(
         placement,
-        OutboxSettings.from(placement.configWithReadJournal("troupe.outbox.read-journal")),
+        OutboxSettings.from(
+            ReadJournals.requireKnown(
+                placement.system().settings().config(), "troupe.outbox.read-journal")),
         name,
         name,
         type,

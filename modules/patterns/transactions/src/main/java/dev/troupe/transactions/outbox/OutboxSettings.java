@@ -5,6 +5,7 @@ import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.runner.CallLimit;
 import dev.troupe.core.settings.Keys;
+import dev.troupe.transactions.offsets.ReadJournals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -83,7 +84,7 @@ record OutboxSettings(
   static OutboxSettings from(Config config) {
     var keys = new Keys(config);
     Duration least = Duration.ofMillis(1);
-    String readJournal = keys.text(PATH + "read-journal");
+    String readJournal = ReadJournals.of(config, PATH + "read-journal");
     if (!config.hasPath(readJournal)) {
       throw keys.refuse(PATH + "read-journal", "name the section of a read journal");
     }

@@ -1,7 +1,6 @@
 package dev.troupe.transactions.placement;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.calendar.ClusterCalendar;
 import dev.troupe.core.extension.Troupe;
@@ -11,6 +10,7 @@ import dev.troupe.core.settings.SettingsException;
 import dev.troupe.journal.rows.JournalClass;
 import dev.troupe.journal.rows.Leadership;
 import dev.troupe.pekko.PluginAccess;
+import dev.troupe.transactions.offsets.ReadJournals;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -428,32 +428,12 @@ public final class Placement {
         timeout -> CompletableFuture.failedStage(onTimeout.apply(message.formatted(actor))));
   }
 
-  /** Returns the configuration, with the journal's own read journal if the key has its default. */
-  public Config configWithReadJournal(String key) {
-    if (journal.isEmpty() || !config.getString(key).equals("troupe.read-journal")) {
-      return config;
-    }
-    return ownReadJournal()
-        .map(plugin -> config.withValue(key, ConfigValueFactory.fromAnyRef(plugin)))
-        .orElseThrow(
-            () -> SettingsException.of(config, key, "name the read journal of " + journal));
-  }
-
   /** Returns the read journal of the default journal, which has the sagas, if that is known. */
   public Optional<String> readJournalOfSagas() {
-    return journal.isEmpty()
-        ? Optional.of("troupe.read-journal")
-        : ownReadJournal()
-            .or(
-                () ->
-                    Optional.of(config.getString("troupe.outbox.read-journal"))
-                        .filter(it -> !it.equals("troupe.read-journal")));
-  }
-
-  private Optional<String> ownReadJournal() {
-    return Stream.of("read-journal", "query", "queries")
-        .map(suffix -> journal.replaceFirst("journal$", suffix))
-        .filter(plugin -> !plugin.equals(journal) && config.hasPath(plugin + ".class"))
-        .findFirst();
+    return ReadJournals.ofDefaultJournal(config)
+        .or(
+            () ->
+                Optional.of(config.getString("troupe.outbox.read-journal"))
+                    .filter(it -> !it.equals(ReadJournals.EMBEDDED)));
   }
 }

@@ -25,8 +25,7 @@ import org.apiguardian.api.API;
  * <p><b>Failover.</b> An owner's name can be a logical one, which a {@code ShardedDaemonProcess}
  * runs on one node and restarts on another. That node must be able to read the events, so use the
  * cluster journal or a database. The cluster journal fences an owner that was replaced, so no step
- * runs twice. An owner can also run an outbox, with {@code troupe.outbox.read-journal =
- * troupe.cluster-read-journal}.
+ * runs twice. An owner can also run an outbox.
  */
 public final class SagaOrchestrator {
 
