@@ -108,7 +108,8 @@ public final class RaftGroup {
         hasOwnVoters(config, name) ? config : Troupe.get(system).configWithVoters(VOTERS), name);
   }
 
-  static boolean hasOwnVoters(Config config, String name) {
+  /** Returns whether the settings give a group other voters than {@code troupe.voters}. */
+  public static boolean hasOwnVoters(Config config, String name) {
     return config.hasPath("troupe.replicated-log.groups." + name + ".voters")
         || !config.getStringList(VOTERS).isEmpty();
   }

@@ -116,6 +116,7 @@ public record ReplicatedLogSettings(
   }
 
   private static final String PATH = "troupe.replicated-log";
+  private static final String VOTERS = "troupe.voters";
   private static final Duration MILLISECOND = Duration.ofMillis(1);
   private static final int GIBIBYTE = 1 << 30;
 
@@ -183,7 +184,7 @@ public record ReplicatedLogSettings(
 
   /**
    * Reads a group's settings from {@code troupe.replicated-log.groups.GROUP}, with {@code
-   * troupe.replicated-log} as the fallback.
+   * troupe.replicated-log} as the fallback. Its voters default to {@code troupe.voters}.
    *
    * @throws dev.troupe.core.settings.SettingsException naming the key of an invalid value
    */
@@ -265,7 +266,8 @@ public record ReplicatedLogSettings(
   }
 
   private static Members founders(Keys keys) {
-    String key = PATH + ".voters";
+    String own = PATH + ".voters";
+    String key = keys.texts(own).isEmpty() && !keys.texts(VOTERS).isEmpty() ? VOTERS : own;
     return keys.validated(
         key, () -> Members.of(keys.texts(key).stream().map(NodeId::new).toList()));
   }

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.twophase;
 
 import com.typesafe.config.Config;
+import dev.troupe.consensus.extension.RaftGroup;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.StateClient;
@@ -137,12 +138,12 @@ public final class TwoPhase {
       Config config,
       Work work,
       Optional<Resource> resource,
-      Behavior<StateClient.Message> decisions) {
+      ActorRef<StateClient.Message> decisions) {
     var settings = TwoPhaseSettings.from(config);
     system = context.getSystem();
     groupTimeout = settings.patience();
     timeout = settings.patience().multipliedBy(3);
-    group = Actors.spawnWatched(context, decisions, GROUP, OwnThreads.DISPATCHER);
+    group = decisions;
     var shared = new TwoPhaseContext(node, settings, group);
     var enlisted = resource.map(it -> new EnlistedResource(it, context.getSystem(), shared));
     participant =
@@ -153,16 +154,17 @@ public final class TwoPhase {
 
   /**
    * Starts two-phase commit on this node, with Troupe's string map as its data. Call it once per
-   * node, from an actor that lives as long as the node. The nodes in {@code
-   * troupe.replicated-log.voters} also record the decisions. If a journal fails, the calling actor
-   * receives {@code Terminated}, and the node must stop.
+   * node, from an actor that lives as long as the node. The nodes in {@code troupe.voters} also
+   * record the decisions. If a journal fails, the calling actor receives {@code Terminated}, and
+   * the node must stop.
    *
    * @param work computes the new values of this node's keys
    * @throws dev.troupe.core.settings.SettingsException if a setting is invalid
    */
   public static TwoPhase start(ActorContext<?> context, NodeContext node, Work work) {
     Config config = context.getSystem().settings().config();
-    return start(context, node, config, work, decisions(node, config));
+    return new TwoPhase(context, node, config, work, Optional.empty(), startGroup(context, node))
+        .register();
   }
 
   /**
@@ -174,7 +176,7 @@ public final class TwoPhase {
     // The participant still locks the keys and persists the branch, but changes no values.
     Work unchanged = (what, values) -> new Work.Possible(values);
     return new TwoPhase(
-            context, node, config, unchanged, Optional.of(resource), decisions(node, config))
+            context, node, config, unchanged, Optional.of(resource), startGroup(context, node))
         .register();
   }
 
@@ -186,7 +188,8 @@ public final class TwoPhase {
       Config config,
       Work work,
       Behavior<StateClient.Message> decisions) {
-    return new TwoPhase(context, node, config, work, Optional.empty(), decisions).register();
+    return new TwoPhase(context, node, config, work, Optional.empty(), spawn(context, decisions))
+        .register();
   }
 
   private TwoPhase register() {
@@ -194,9 +197,23 @@ public final class TwoPhase {
     return this;
   }
 
-  private static Behavior<StateClient.Message> decisions(NodeContext node, Config config) {
+  /**
+   * The cluster journal backs up and moves a group on {@code troupe.voters}, like those of the
+   * extensions. A group with its own voters has always had its log in the default journal.
+   */
+  private static ActorRef<StateClient.Message> startGroup(
+      ActorContext<?> context, NodeContext node) {
+    Config config = context.getSystem().settings().config();
+    if (!RaftGroup.hasOwnVoters(config, GROUP)) {
+      return RaftGroup.start(context.getSystem(), Decisions.group(TwoPhaseSettings.from(config)));
+    }
     boolean isVoter = ReplicatedLogSettings.from(config, GROUP).founders().isVoter(node.id());
-    return decisions(node, config, isVoter);
+    return spawn(context, decisions(node, config, isVoter));
+  }
+
+  private static ActorRef<StateClient.Message> spawn(
+      ActorContext<?> context, Behavior<StateClient.Message> decisions) {
+    return Actors.spawnWatched(context, decisions, GROUP, OwnThreads.DISPATCHER);
   }
 
   /**
