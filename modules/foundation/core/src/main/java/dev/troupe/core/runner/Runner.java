@@ -35,6 +35,9 @@ public final class Runner {
   private static final List<String> UNATTENDED_KINDS =
       List.of("saga", "service", "job", "outbox", "outbox-workers");
 
+  /** These calls wait too, because a recovered transaction is committed or rolled back unasked. */
+  private static final String RESOURCE = "resource";
+
   final CallEnvironment environment;
   final String kind;
   final String name;
@@ -70,7 +73,8 @@ public final class Runner {
     this.environment = CallEnvironment.INSTANCE.in(system);
     this.kind = kind;
     this.name = name;
-    this.pause = isUnattended() ? Optional.of(Pause.of(system)) : Optional.empty();
+    this.pause =
+        isUnattended() || kind.equals(RESOURCE) ? Optional.of(Pause.of(system)) : Optional.empty();
     this.turns = new Turns(environment, turn);
     this.open = environment.gauges.open(kind, name);
     this.waiting = environment.gauges.waiting(kind, name);

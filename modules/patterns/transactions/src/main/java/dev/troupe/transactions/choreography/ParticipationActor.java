@@ -1,5 +1,6 @@
 package dev.troupe.transactions.choreography;
 
+import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
@@ -8,7 +9,7 @@ import dev.troupe.transactions.choreography.Participation.Noted;
 import dev.troupe.transactions.choreography.Participation.PendingRequest;
 import dev.troupe.transactions.choreography.Participation.Snapshot;
 import dev.troupe.transactions.outbox.Receipt.Taken;
-import dev.troupe.transactions.saga.Participant;
+import dev.troupe.transactions.saga.ExternalParticipant;
 import dev.troupe.transactions.saga.Participant.Expired;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.Participant.Refused;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -46,7 +48,13 @@ final class ParticipationActor extends PersistentActor<Object, Event, Participat
   private final Ensemble ensemble;
   private final NodeContext node;
   private final String participant;
+  private final ExternalParticipant service;
+  private final FailureReporter failures;
   private final String epoch;
+
+  /** The pending requests that were resent before. A single resend is normal after a restart. */
+  private final Set<Long> overdue = new TreeSet<>();
+
   private final ActorRef<Object> self;
   private final ActorRef<Reply> replies;
 
@@ -65,6 +73,10 @@ final class ParticipationActor extends PersistentActor<Object, Event, Participat
     this.ensemble = ensemble;
     this.node = node;
     this.participant = participant;
+    this.service = new ExternalParticipant(context.getSystem(), node, participant);
+    this.failures =
+        FailureReporter.of(
+            context.getSystem(), FailureReporter.Kind.SAGA, ensemble.versions().current().name());
     this.epoch = Ensemble.newEpoch(node);
     this.self = context.getSelf();
     this.replies = context.messageAdapter(Reply.class, reply -> reply);
@@ -148,7 +160,7 @@ final class ParticipationActor extends PersistentActor<Object, Event, Participat
     state
         .reaction(request)
         .map(it -> new Perform(key, saga, it.step(), request.what(), request.facts(), replies))
-        .ifPresent(it -> node.discovery().peers(Participant.key(participant)).tell(node.id(), it));
+        .ifPresent(it -> service.tell(node.id(), it));
   }
 
   private void retry(Participation state, Set<Long> begun) {
@@ -159,9 +171,16 @@ final class ParticipationActor extends PersistentActor<Object, Event, Participat
             .toList();
     recent.clear();
     for (PendingRequest request : late) {
+      if (!service.isPaused() && overdue.contains(request.number())) {
+        String problem =
+            "the participant '%s' has not replied to '%s'".formatted(participant, request.what());
+        failures.attemptFailed(request.saga(), new TimeoutException(problem));
+      }
       node.trace().emit("step-retried", "saga", request.saga().toString(), "step", request.what());
       send(state, request);
+      overdue.add(request.number());
     }
+    overdue.retainAll(begun);
   }
 
   @Override

@@ -42,7 +42,7 @@ final class ActionRunner {
     this.trace = new SagaTrace(spec.node().trace());
     this.waiters = waiters;
     this.waitsWithEqualSignals = WAITS_WITH_EQUAL_SIGNALS.in(context.getSystem());
-    var external = new ExternalDelivery(spec, replyAddress(context));
+    var external = new ExternalDelivery(context.getSystem(), spec, replyAddress(context));
     this.delivery =
         spec.host().<Delivery>map(it -> new HostedDelivery(it, external, shard)).orElse(external);
   }

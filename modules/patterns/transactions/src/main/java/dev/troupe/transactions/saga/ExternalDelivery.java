@@ -1,18 +1,21 @@
 package dev.troupe.transactions.saga;
 
 import dev.troupe.core.idempotent.RequestKey;
-import dev.troupe.core.node.Peers;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Sends each request to the participant on the node that {@code troupe.saga.owners} names. */
 final class ExternalDelivery implements Delivery {
+  private final ActorSystem<?> system;
   private final SagaShard.Spec spec;
   private final ActorRef<Participant.Reply> replies;
-  private final Map<String, Peers<Participant.Perform>> participants = new TreeMap<>();
+  private final Map<String, ExternalParticipant> participants = new TreeMap<>();
 
-  ExternalDelivery(SagaShard.Spec spec, ActorRef<Participant.Reply> replies) {
+  ExternalDelivery(
+      ActorSystem<?> system, SagaShard.Spec spec, ActorRef<Participant.Reply> replies) {
+    this.system = system;
     this.spec = spec;
     this.replies = replies;
     // Start discovery now, or the first request would be lost.
@@ -45,13 +48,13 @@ final class ExternalDelivery implements Delivery {
   }
 
   /** A stored request can name a participant that no definition has any more. */
-  private Peers<Participant.Perform> participant(String name) {
+  private ExternalParticipant participant(String name) {
     return participants.computeIfAbsent(
         name,
         unknown -> {
-          Peers<Participant.Perform> peers = spec.node().discovery().peers(Participant.key(name));
-          peers.find(spec.settings().home(name));
-          return peers;
+          var participant = new ExternalParticipant(system, spec.node(), name);
+          participant.lookUp(spec.settings().home(name));
+          return participant;
         });
   }
 }

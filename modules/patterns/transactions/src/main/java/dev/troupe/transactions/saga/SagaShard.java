@@ -275,7 +275,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     machine = Optional.of(machineOf(state));
     actions.measure(state);
     maintain(state);
-    if (host.filter(SagaHost::isPaused).isPresent()) {
+    if (host.map(SagaHost::isPaused).orElseGet(() -> pause.isOn(Pause.Reason.COPY))) {
       var unused =
           pause
               .whenOver()
