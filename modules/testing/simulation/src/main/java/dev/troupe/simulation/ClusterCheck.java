@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -49,6 +50,7 @@ public final class ClusterCheck {
   Optional<Function<Simulation, AuditedClients>> clients = Optional.empty();
   int nodes = 3;
   boolean allowsParkedSagas;
+  final Set<String> mayBeStuck = new TreeSet<>();
   Duration recoveryTimeout = Duration.ofMinutes(3);
   Consumer<SimulationBuilder> customizations = builder -> {};
   Consumer<Simulation> onStart = simulation -> {};
@@ -178,6 +180,15 @@ public final class ClusterCheck {
   /** Lets sagas be parked in the final minute, for a workload that causes that on purpose. */
   public ClusterCheck allowParkedSagas() {
     allowsParkedSagas = true;
+    return this;
+  }
+
+  /**
+   * Lets the outboxes, views and job queues with these names end with dead letters or an old
+   * backlog, for a workload that causes that on purpose.
+   */
+  public ClusterCheck allowStuckWork(String... names) {
+    mayBeStuck.addAll(List.of(names));
     return this;
   }
 

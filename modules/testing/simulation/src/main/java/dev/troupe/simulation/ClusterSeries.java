@@ -96,7 +96,10 @@ final class ClusterSeries {
     health.requireWorkingSettings(); // of the new release
     List<String> unfinished =
         new QuietMinute(
-                sim, exits, new StuckWork(sim, check.allowsParkedSagas), check.recoveryTimeout)
+                sim,
+                exits,
+                new StuckWork(sim, check.allowsParkedSagas, check.mayBeStuck),
+                check.recoveryTimeout)
             .await();
     health.awaitRecovery();
     runTestCode(() -> workload.ifPresent(it -> it.audit(check.recoveryTimeout, true)));

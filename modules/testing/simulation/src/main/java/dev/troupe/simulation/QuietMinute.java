@@ -20,6 +20,7 @@ record QuietMinute(Simulation sim, List<String> exits, StuckWork stuck, Duration
   private static final Duration MAX_BACKOFF = Duration.ofMinutes(15);
   private static final String KEEPS_FAILING = "something keeps failing without any fault";
   private static final String ASSERTION = "an assertion failed in code that was then retried";
+  private static final String STUCK = "work is stuck";
   static final String BEHIND = "a projection does not catch up";
 
   /** Returns what was still unfinished at the end, for the report. */
@@ -52,7 +53,8 @@ record QuietMinute(Simulation sim, List<String> exits, StuckWork stuck, Duration
               .map(it -> it + ". If this is expected, add allowFailure(...) through customize")
               .or(() -> stuck.latestAfter(position))
               .or(stuck::stranded);
-      if (failure.isEmpty() && behind.get().isEmpty()) {
+      Optional<String> backlog = stuck.backlog();
+      if (failure.isEmpty() && backlog.isEmpty() && behind.get().isEmpty()) {
         var unfinished = new ArrayList<>(stuck.stillUnfinished(calls));
         if (failures.lastRestart().compareTo(sim.time()) > 0) {
           failures
@@ -64,7 +66,9 @@ record QuietMinute(Simulation sim, List<String> exits, StuckWork stuck, Duration
       if (sim.time().compareTo(deadline) >= 0) {
         throw failure.isPresent()
             ? failure(KEEPS_FAILING, failure.get())
-            : failure(BEHIND, String.join("; ", behind.get()));
+            : backlog
+                .map(it -> failure(STUCK, it))
+                .orElseGet(() -> failure(BEHIND, String.join("; ", behind.get())));
       }
     }
   }
