@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
@@ -102,6 +104,45 @@ class ServicesTest {
     sim.runFor(ofSeconds(40));
 
     assertThat(ask(new Key.Get(KEY)).value()).contains("new");
+  }
+
+  @Test
+  void instanceIsDeregisteredBeforeItsServerStopsAcceptingConnections() {
+    sim.runFor(ofSeconds(5));
+    spawn("registration", Services.register(nodes.get("n2"), "mail", "a", "address"));
+    sim.runFor(ofSeconds(5));
+    assertThat(ask(new Key.Get(KEY)).value()).contains("address");
+
+    shutDownUntilUnbind();
+
+    assertThat(ask(new Key.Get(KEY)).value()).isEmpty();
+  }
+
+  @Test
+  void instanceThatShutsDownSparesItsSuccessorsRegistration() {
+    sim.runFor(ofSeconds(5));
+    spawn("registration", Services.register(nodes.get("n2"), "mail", "a", "address"));
+    sim.runFor(ofSeconds(5));
+    ask(new Key.Write(0, List.of(), List.of(Key.Operation.put(KEY, "successor"))));
+
+    shutDownUntilUnbind();
+
+    assertThat(ask(new Key.Get(KEY)).value()).contains("successor");
+  }
+
+  /** The shutdown of n2 then waits in that phase. */
+  private void shutDownUntilUnbind() {
+    var reached = new CompletableFuture<Done>();
+    CoordinatedShutdown.get(nodes.get("n2").system())
+        .addTask(
+            CoordinatedShutdown.PhaseServiceUnbind(),
+            "unbind",
+            () -> {
+              reached.complete(Done.done());
+              return new CompletableFuture<>();
+            });
+    sim.node("n2").stop();
+    sim.eventually(ofSeconds(10), "the phase service-unbind", reached::isDone);
   }
 
   /** A holder reports a lease as lost while the group still accepts writes under it. */
