@@ -98,6 +98,15 @@ final class ApplicationSettings {
                 .toList());
       }
     }
+    // A copy of the voters stays a copy, so that it follows a script's "reconfigure".
+    Config followers =
+        resolve(ConfigFactory.parseMap(lists).withOnlyPath(VOTERS).withFallback(settings));
+    lists
+        .entrySet()
+        .removeIf(
+            it ->
+                !it.getKey().equals(VOTERS)
+                    && followers.getAnyRef(it.getKey()).equals(it.getValue()));
     return ConfigFactory.parseMap(lists).withFallback(settings);
   }
 
