@@ -153,6 +153,11 @@ public final class ClusterWorld implements World {
   }
 
   @Override
+  public void reserve(String node) {
+    member(node).isReserved = true;
+  }
+
+  @Override
   public void apply(String node, FaultAction action, boolean active) {
     Member member = member(node);
     Runnable report = () -> report(FaultEvent.of(traceMicros(), node, action, active));

@@ -34,6 +34,8 @@ final class Member {
   /** Whether this incarnation has reported that it is ready. */
   boolean ready;
 
+  boolean isReserved;
+
   /** Whether the node has reported that it joined its cluster. */
   boolean joined;
 

@@ -70,10 +70,10 @@ final class Supervisor implements AutoCloseable {
 
   void startAll() {
     begun = loop.now();
-    members.forEach(this::spawn);
+    initial().forEach(this::spawn);
     boolean up =
         loop.runUntil(
-            () -> failure != null || members.stream().allMatch(member -> member.ready),
+            () -> failure != null || initial().stream().allMatch(member -> member.ready),
             spec.startLimit());
     if (failure != null) {
       throw failure;
@@ -82,7 +82,11 @@ final class Supervisor implements AutoCloseable {
       throw notReady();
     }
     started = true;
-    progress.accept("all %d nodes ready after %s".formatted(members.size(), since(begun)));
+    progress.accept("all %d nodes ready after %s".formatted(initial().size(), since(begun)));
+  }
+
+  private List<Member> initial() {
+    return members.stream().filter(member -> !member.isReserved).toList();
   }
 
   /** A node joins the cluster before it is ready, because it still has to discover its peers. */
@@ -91,8 +95,8 @@ final class Supervisor implements AutoCloseable {
       members.stream()
           .filter(member -> member.id().equals(event.node()))
           .forEach(m -> m.joined = true);
-      if (!started && members.stream().allMatch(member -> member.joined)) {
-        progress.accept("all %d members up after %s".formatted(members.size(), since(begun)));
+      if (!started && initial().stream().allMatch(member -> member.joined)) {
+        progress.accept("all %d members up after %s".formatted(initial().size(), since(begun)));
       }
     }
   }
@@ -194,7 +198,7 @@ final class Supervisor implements AutoCloseable {
   }
 
   private WorldException notReady() {
-    List<Member> late = members.stream().filter(member -> !member.ready).toList();
+    List<Member> late = initial().stream().filter(member -> !member.ready).toList();
     if (late.isEmpty() || isClosing()) {
       return new WorldException("The cluster was closed while it started");
     }
@@ -206,8 +210,8 @@ final class Supervisor implements AutoCloseable {
                 member.id(),
                 spec.startLimit().toSeconds(),
                 member.http,
-                members.size() - late.size(),
-                members.size(),
+                initial().size() - late.size(),
+                initial().size(),
                 member.folder.output(),
                 member.folder.lastOutput()));
   }

@@ -2,6 +2,7 @@ package dev.troupe.harness.simulated;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import dev.troupe.core.cluster.Formation;
 import dev.troupe.core.node.NodeContext;
@@ -62,8 +63,15 @@ public final class SimulatedWorld implements World {
   private final LinkSettings links;
   private final SimulationBuilder builder;
   private final Map<String, Boolean> isKeptDown = new TreeMap<>();
+  private final Map<String, Function<NodeContext, Behavior<?>>> guardians;
+  private final Map<String, Config> ownSettings = new TreeMap<>();
+  private final Set<String> reserved = new TreeSet<>();
   private final Set<String> members = new TreeSet<>();
   private BiFunction<String, Config, Config> reconfiguration = (node, settings) -> settings;
+
+  /** Configures the application, once it is known which nodes start first and serve as seeds. */
+  private Consumer<List<String>> application = nodes -> {};
+
   private boolean idle;
   private boolean isCluster;
   private boolean isApplication;
@@ -91,7 +99,7 @@ public final class SimulatedWorld implements World {
             .onEvent(trace::reportFromNode)
             .withoutCheck(Check.RESTART_LOOP) // the trace reports exits, and the checkers decide
             .onExit(this::exited);
-    guardians.forEach(builder::node);
+    this.guardians = guardians;
   }
 
   /** Overrides settings of all nodes' actor systems, such as those of Pekko's plugins. */
@@ -119,9 +127,25 @@ public final class SimulatedWorld implements World {
   public void runApplication(Config settings, Map<String, Config> ofNodes, boolean isRecorded) {
     isCluster = true;
     isApplication = true;
-    ApplicationRun.configure(builder, settings, isRecorded);
-    ofNodes.forEach(
-        (node, own) -> builder.nodeConfig(node, own.root().render(ConfigRenderOptions.concise())));
+    application =
+        nodes ->
+            ApplicationRun.configure(
+                builder,
+                reserved.isEmpty() ? settings : ApplicationRun.onNodes(settings, nodes),
+                isRecorded);
+    ownSettings.putAll(ofNodes);
+  }
+
+  private String ownSettings(String node) {
+    return ownSettings
+        .getOrDefault(node, ConfigFactory.empty())
+        .root()
+        .render(ConfigRenderOptions.concise());
+  }
+
+  @Override
+  public void reserve(String node) {
+    reserved.add(node);
   }
 
   /**
@@ -158,6 +182,12 @@ public final class SimulatedWorld implements World {
 
   @Override
   public void start() {
+    List<String> initial = names.stream().filter(it -> !reserved.contains(it)).toList();
+    application.accept(initial);
+    initial.forEach(it -> builder.node(it, guardians.get(it)));
+    initial.stream()
+        .filter(ownSettings::containsKey)
+        .forEach(it -> builder.nodeConfig(it, ownSettings(it)));
     simulation = stoppable(builder::start);
     if (isApplication) {
       for (String problem : ApplicationRun.problems(node(names.getFirst()))) {
@@ -178,7 +208,7 @@ public final class SimulatedWorld implements World {
             members.add(event.node());
           }
         });
-    if (!runUntil(() -> members.size() == names.size(), FORMATION_TIMEOUT)) {
+    if (!runUntil(() -> members.size() == names.size() - reserved.size(), FORMATION_TIMEOUT)) {
       throw new WorldException(
           "of the nodes %s, only %s had joined the cluster after %d s"
               .formatted(names, members, FORMATION_TIMEOUT.toSeconds()));
@@ -187,6 +217,10 @@ public final class SimulatedWorld implements World {
 
   @Override
   public void apply(String name, FaultAction action, boolean active) {
+    if (reserved.contains(name)) {
+      applyToReserved(name, action, active);
+      return;
+    }
     SimulatedNode node = node(name);
     switch (action) {
       case ProcessFault fault -> {
@@ -213,6 +247,18 @@ public final class SimulatedWorld implements World {
       }
     }
     trace.enqueue(FaultEvent.of(traceMicros(), name, action, active));
+  }
+
+  private void applyToReserved(String name, FaultAction action, boolean active) {
+    if (action instanceof Reconfigure(var settings)) {
+      Config changed = reconfiguration.apply(name, settings);
+      ownSettings.merge(name, changed, (own, later) -> later.withFallback(own));
+    } else if (action instanceof ProcessFault && !active) {
+      reserved.remove(name);
+      running().addNode(name, guardians.get(name), ownSettings(name));
+    } else {
+      throw new WorldException(name + " has not been started yet");
+    }
   }
 
   private void applyToProcess(SimulatedNode node, ProcessFault fault, boolean active) {

@@ -31,6 +31,14 @@ public interface World extends AutoCloseable {
   void start();
 
   /**
+   * Keeps a node out of {@link #start}, so that its name and address are new to the others when
+   * {@link #restart} starts it. Until then, only {@link FaultAction.Reconfigure} applies to it.
+   */
+  default void reserve(String node) {
+    throw new WorldException("This world cannot add a node later");
+  }
+
+  /**
    * Injects a fault, or heals it if {@code active} is false. Only faults of the process and of
    * application code are healed this way: a clock rate or a disk condition replaces the previous
    * one. To replace its disk, the node must be down. A node that leaves is restarted.
