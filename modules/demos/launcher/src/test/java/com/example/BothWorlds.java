@@ -50,6 +50,16 @@ abstract class BothWorlds {
         .containsPattern("✗ no-exceptions .{0,200}no-such-setting.*Tally.java:\\d+");
   }
 
+  /** Pekko wraps it in the exception of a journal failure, which this actor's parent may handle. */
+  @Test
+  void exceptionOfTheUsersCodeDuringARecoveryBreaksTheRun() {
+    String script =
+        "faults = [ { at = 3s, kill = node-3, for = 1s } ], duration = 40s, settings.diary.mistake = recovery";
+
+    assertThat(run(Diary.class, script))
+        .containsPattern("✗ no-exceptions .*cannot continue this book");
+  }
+
   @Test
   void messageWithoutASerializerBreaksTheRun() {
     assertThat(run(Tally.class, "settings.tally.mistake = serializer, expect = [nothing-lost]"))

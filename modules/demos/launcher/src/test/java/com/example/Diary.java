@@ -13,9 +13,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 
 /**
  * An actor on each node that fails where no stack trace has a line of it, and no client notices.
@@ -53,6 +55,19 @@ final class Diary implements Workload<ActorRef<Integer>> {
     @Override
     public EventHandler<Pages, Entry> eventHandler() {
       return (pages, entry) -> new Pages(pages.count + 1);
+    }
+
+    @Override
+    public SignalHandler<Pages> signalHandler() {
+      return newSignalHandlerBuilder()
+          .onSignal(
+              RecoveryCompleted.instance(),
+              pages -> {
+                if (mistake.equals("recovery") && pages.count > 0) {
+                  throw new IllegalStateException("cannot continue this book");
+                }
+              })
+          .build();
     }
 
     @Override
@@ -97,6 +112,9 @@ final class Diary implements Workload<ActorRef<Integer>> {
       Behavior<Integer> shelves = // Sharding supervises an entity in this way.
           Behaviors.supervise(watching(watching(book))).onFailure(SupervisorStrategy.stop());
       return guardian.spawn(restarting(shelves), "room");
+    }
+    if (mistake.equals("recovery")) {
+      return guardian.spawn(restarting(book), "shelf");
     }
     if (mistake.equals("none")) {
       guardian.classicActorContext().system().log().error(new IllegalStateException(), "handled");

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import dev.troupe.core.trace.Trace;
 import dev.troupe.harness.world.FailureText;
+import dev.troupe.simulation.pekko.FailureHooks;
 import dev.troupe.simulation.pekko.StorageFailures;
 import dev.troupe.simulation.pekko.StorageStops;
 import dev.troupe.workload.Defects;
@@ -25,7 +26,8 @@ import org.slf4j.helpers.MessageFormatter;
 
 /**
  * Detects failures of the user's code on a real JVM. The simulation stops at such a failure, but a
- * real Pekko system only logs it, so this Logback filter turns the log call into a trace event.
+ * real Pekko system goes on, so this turns it into a trace event. A failure of serialization stops
+ * no actor, and is only logged, so this is also a Logback filter.
  *
  * <p>It reports a value that cannot be serialized, and an exception that stops one of the user's
  * actors. A journal failure does not count if the actor's parent watches it, because that parent
@@ -46,19 +48,18 @@ final class ActorFailures extends TurboFilter {
           "/(user(/.+)?|system/(sharding/[^/]+(?<!Coordinator)/[^/]+|singletonManager[^/]+)/.+)");
 
   private final Definition<?> workload;
-  private final ActorSystem system;
   private final Trace trace;
   private final StorageStops stops = new StorageStops();
 
-  private ActorFailures(Definition<?> workload, ActorSystem system, Trace trace) {
-    this.system = system;
+  private ActorFailures(Definition<?> workload, Trace trace) {
     this.workload = workload;
     this.trace = trace;
   }
 
   static void report(Definition<?> workload, ActorSystem system, Trace trace) {
+    var filter = new ActorFailures(workload, trace);
+    FailureHooks.listen(system, filter::failed);
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logback) {
-      var filter = new ActorFailures(workload, system, trace);
       filter.start();
       logback.addTurboFilter(filter);
     }
@@ -80,19 +81,22 @@ final class ActorFailures extends TurboFilter {
       }
       return FilterReply.ACCEPT;
     }
-    if (thrown != null && level.isGreaterOrEqual(Level.WARN) && !workload.allows(thrown)) {
-      describe(thrown, logger).ifPresent(it -> trace.emit(EVENT, "error", it));
+    if (thrown != null
+        && level.isGreaterOrEqual(Level.WARN)
+        && !workload.allows(thrown)
+        && FailureText.causes(thrown).anyMatch(ActorFailures::isOfSerialization)) {
+      trace.emit(
+          EVENT,
+          "error",
+          "serialization failed: %s. %s".formatted(Defects.describe(thrown), REMEDY));
     }
     return FilterReply.NEUTRAL;
   }
 
-  private Optional<String> describe(Throwable thrown, Logger logger) {
-    if (FailureText.causes(thrown).anyMatch(ActorFailures::isOfSerialization)) {
-      return Optional.of(
-          "serialization failed: %s. %s".formatted(Defects.describe(thrown), REMEDY));
+  private void failed(ActorRef actor, Throwable thrown) {
+    if (!workload.allows(thrown)) {
+      describe(actor, thrown).ifPresent(it -> trace.emit(EVENT, "error", it));
     }
-    return StoppedActor.ofThisLogCall(system, logger.getName())
-        .flatMap(actor -> describe(actor, thrown));
   }
 
   private Optional<String> describe(ActorRef actor, Throwable thrown) {

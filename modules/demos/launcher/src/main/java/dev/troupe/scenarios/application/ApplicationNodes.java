@@ -22,6 +22,7 @@ import dev.troupe.simulation.ApplicationRun;
 import dev.troupe.simulation.UserCode;
 import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.simulation.network.Messages;
+import dev.troupe.simulation.pekko.FailureHooks;
 import dev.troupe.workload.Definition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -81,6 +82,7 @@ final class ApplicationNodes implements HostedApplication {
     var flags = new ArrayList<>(spec.jvmFlags());
     flags.removeIf(it -> it.matches("-Djavax.net.ssl.*|-Xmx.*|-Xss.*"));
     flags.add("-Xmx256m");
+    flags.add("-javaagent:" + FailureHooks.agentJar());
     flags.add("-D%s=%s".formatted(ApplicationMain.WORKLOAD, workload.getName()));
     String options = script.text(JVM_OPTIONS, "").strip();
     if (options.matches(".*-XX:\\+Use\\w+GC.*")) {

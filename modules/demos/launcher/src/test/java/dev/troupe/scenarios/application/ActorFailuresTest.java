@@ -81,6 +81,27 @@ class ActorFailuresTest {
   }
 
   @Test
+  void exceptionAfterWhichABackoffGivesUpIsReported() throws Exception {
+    var once =
+        SupervisorStrategy.restartWithBackoff(Duration.ofMillis(1), Duration.ofMillis(1), 0)
+            .withResetBackoffAfter(Duration.ofHours(1))
+            .withMaxRestarts(1);
+
+    run(parent -> send(parent.spawn(supervised(worker(), once), "worker"), FAIL, FAIL));
+
+    assertThat(reported).hasSize(1);
+  }
+
+  @Test
+  void stopThatIsNotLoggedIsReported() throws Exception {
+    var silent = SupervisorStrategy.stop().withLoggingEnabled(false);
+
+    run(parent -> send(parent.spawn(supervised(worker(), silent), "worker"), FAIL));
+
+    assertThat(reported).hasSize(1);
+  }
+
+  @Test
   void parentThatStopsWithItsChildIsNotReported() throws Exception {
     run(parent -> parent.spawn(watching(it -> send(it.spawn(worker(), "child"), QUIT)), "owner"));
 

@@ -1,5 +1,7 @@
 package dev.troupe.simulation.pekko;
 
+import dev.troupe.simulation.kernel.CallerFrame;
+import java.util.regex.Pattern;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.persistence.typed.internal.JournalFailureException;
 import org.apache.pekko.persistence.typed.state.internal.DurableStateStoreException;
@@ -14,6 +16,11 @@ public final class StorageFailures {
   /** Troupe's own actors with this prefix start their children again. */
   private static final String PARTITION_HOST = "troupe-partitions-";
 
+  private static final Pattern RECOVERING =
+      Pattern.compile("org\\.apache\\.pekko\\.persistence\\.typed\\..*\\.(Replaying|Recovering)");
+  private static final Pattern LIBRARY =
+      Pattern.compile("(java|jdk|sun|scala|org\\.apache\\.pekko|com\\.fasterxml|dev\\.troupe)\\.");
+
   private final StorageStops stops = new StorageStops();
   private boolean isTolerated;
   private final HandledFailures handled;
@@ -23,9 +30,24 @@ public final class StorageFailures {
   }
 
   public static boolean isOfStorage(Throwable thrown) {
-    return thrown instanceof JournalFailureException
-        || thrown instanceof DurableStateStoreException
-        || thrown != null && isOfStorage(thrown.getCause());
+    if (thrown instanceof JournalFailureException || thrown instanceof DurableStateStoreException) {
+      return thrown.getCause() == null || !isOfUsersHandler(thrown.getCause());
+    }
+    return thrown != null && isOfStorage(thrown.getCause());
+  }
+
+  /**
+   * During a recovery, Pekko wraps the exceptions of an actor's handlers like those of its journal.
+   */
+  private static boolean isOfUsersHandler(Throwable cause) {
+    boolean hasUsersFrame = false;
+    for (StackTraceElement frame : CallerFrame.ofStep(cause.getStackTrace()).toList()) {
+      if (RECOVERING.matcher(frame.getClassName()).lookingAt()) {
+        return hasUsersFrame;
+      }
+      hasUsersFrame |= !LIBRARY.matcher(frame.getClassName()).lookingAt();
+    }
+    return false;
   }
 
   public void tolerate() {

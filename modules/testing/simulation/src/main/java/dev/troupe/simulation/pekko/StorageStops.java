@@ -3,11 +3,8 @@ package dev.troupe.simulation.pekko;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.ActorCell;
-import org.apache.pekko.actor.ActorPaths;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorRefWithCell;
-import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.DeathPactException;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apiguardian.api.API;
@@ -20,20 +17,6 @@ import org.apiguardian.api.API;
 public final class StorageStops {
   private final Map<ActorRef, Throwable> leftToParents =
       new ConcurrentHashMap<>(); // never iterated
-
-  /** Returns the actor that now has this path. Pekko's lookup by text may return an earlier one. */
-  public static ActorRef find(ActorSystem system, String path) {
-    return ((ExtendedActorSystem) system).provider().resolveActorRef(ActorPaths.fromString(path));
-  }
-
-  /**
-   * Returns the child whose failure the parent is deciding about. Call it on the parent's thread.
-   */
-  public static ActorRef failedChildOf(ActorRef parent) {
-    return parent instanceof ActorRefWithCell ref && ref.underlying() instanceof ActorCell cell
-        ? cell.sender()
-        : parent;
-  }
 
   /** Returns whether its parent watches it. A singleton's manager does, but starts nothing. */
   public boolean canBeStartedAgain(ActorRef actor, Throwable failure) {
