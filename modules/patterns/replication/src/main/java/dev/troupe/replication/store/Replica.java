@@ -126,6 +126,9 @@ public final class Replica {
   /** Deletes the partition, because this node is no longer one of its replicas. */
   record Leave(int partition) implements Command {}
 
+  /** From a timer: repeats {@link FetchGiven} to the replicas that have not replied. */
+  record PollGiven(int partition) implements Command {}
+
   /** Another replica's reply to {@link FetchGiven}. */
   record Recalled(int partition, Page page) implements Command {}
 
@@ -216,15 +219,9 @@ public final class Replica {
   /** The new state of a key. */
   public record Stored(String key, Siblings<Content> state) implements Event {
 
-    /** An allowance for the counter and framing of each entry of the context. */
-    private static final int ENTRY_BYTES = 16;
-
     /** Returns the approximate size in a message. */
     public int size() {
-      int size = key.getBytes(StandardCharsets.UTF_8).length;
-      for (String replica : state.context().counters().keySet()) {
-        size += replica.length() + ENTRY_BYTES;
-      }
+      int size = key.getBytes(StandardCharsets.UTF_8).length + Contexts.size(state.context());
       for (Content value : state.values()) {
         size += value.size();
       }

@@ -18,6 +18,7 @@ import dev.troupe.replication.store.Replica.Leave;
 import dev.troupe.replication.store.Replica.Left;
 import dev.troupe.replication.store.Replica.Merge;
 import dev.troupe.replication.store.Replica.Outdated;
+import dev.troupe.replication.store.Replica.PollGiven;
 import dev.troupe.replication.store.Replica.Recalled;
 import dev.troupe.replication.store.Replica.Settle;
 import dev.troupe.replication.store.Replica.TakePage;
@@ -169,6 +170,10 @@ final class ReplicaActor extends PersistentActor<Command, Event, ReplicaState> {
           case Update c when state.forgotten().filter(dotRecovery::isWorthWaiting).isPresent() ->
               delay(c);
           case Update c -> update(state, c);
+          case PollGiven c -> {
+            state.forgotten().ifPresent(dotRecovery::poll);
+            yield Effect().none();
+          }
           case FetchGiven c -> Effect().none().thenReply(c.replyTo(), s -> s.given(c));
           case Recalled c -> {
             dotRecovery.heard(c.page().by());

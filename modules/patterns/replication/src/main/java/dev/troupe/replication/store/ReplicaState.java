@@ -187,7 +187,8 @@ final class ReplicaState {
             .map(fresh -> new Dot(fresh.name(), 1))
             .orElseGet(() -> new Dot(name.orElseThrow(), next()));
     var before = c.written().map(stored(c.key())::without).orElse(stored(c.key()));
-    var next = Content.fenced(before.update(c.seen(), c.content(), dot));
+    var seen = Contexts.admitted(c.seen(), before.context());
+    var next = Content.fenced(before.update(seen, c.content(), dot));
     int size = next.values().stream().mapToInt(Content::size).sum();
     if (size > maxSiblingBytes) {
       return rejected(

@@ -9,9 +9,6 @@ import java.util.regex.Pattern;
 /** Validates requests. */
 final class RequestLimits {
 
-  /** More entries than a ring's replicas produce, and few enough to fit a message. */
-  private static final int MAX_CONTEXT_ENTRIES = 100;
-
   /** A node id and the random suffix that identifies its disk; see {@link ReplicaActor}. */
   private static final Pattern REPLICA_NAME =
       Pattern.compile("[A-Za-z0-9._-]{1,64}(~[a-z0-9]{1,8})?");
@@ -39,10 +36,10 @@ final class RequestLimits {
           "the value has %d bytes, where %d are allowed (troupe.store.max-value-bytes): split it across several keys"
               .formatted(size, settings.maxValueBytes()));
     }
-    if (seen.counters().size() > MAX_CONTEXT_ENTRIES) {
+    if (Contexts.size(seen) > Contexts.MAX_REQUEST_BYTES) {
       return Optional.of(
-          "the context names %d replicas, where %d are allowed: use the context of a read"
-              .formatted(seen.counters().size(), MAX_CONTEXT_ENTRIES));
+          "the context names %d replicas, which take more than the %d bytes that are allowed: use the context of a read"
+              .formatted(seen.counters().size(), Contexts.MAX_REQUEST_BYTES));
     }
     return seen.counters().keySet().stream()
         .filter(replica -> !REPLICA_NAME.matcher(replica).matches())

@@ -57,12 +57,13 @@
  * of its journal, so a new disk never repeats a lost disk's dots. The counter is persisted with
  * each write, and at most one dot is announced before it is persisted. A restarted replica may
  * therefore have lost one dot. That write was never acknowledged, but other replicas may have it,
- * and the next dot would hide it. So the replica first asks the others, who assign the dots
- * meanwhile. If they do not reply within the timeout, it takes a new name. It also does so when it
- * sees dots of its name that it cannot have assigned, because its journal was rolled back or a
- * client made up a context. A made-up context can hide the versions that it claims to have seen,
- * but no later write. A key's context has one entry per name that has written the key. With more
- * than 100 entries the key can no longer be replaced.
+ * and the next dot would hide it. So the replica asks the others from its start until all have
+ * replied, and they assign the dots meanwhile. If a write needs it after the timeout, and one has
+ * not replied yet, it takes a new name. It also does so when it sees dots of its name that it
+ * cannot have assigned, because its journal was rolled back or a client made up a context. A
+ * made-up context can hide the versions that it claims to have seen, but no later write. A key's
+ * context has one entry per name that has written the key. If a write's context would grow it
+ * beyond 12 KiB, the replica ignores the names that it does not know.
  *
  * <p><b>An empty disk.</b> A replica cannot know whether it is new or has lost its data. It accepts
  * writes at once, but first copies each partition from all other replicas, page by page, resuming

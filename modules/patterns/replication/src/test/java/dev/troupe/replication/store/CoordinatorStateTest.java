@@ -287,10 +287,10 @@ class CoordinatorStateTest {
     assertThat(refusal("k".repeat(1_025), new byte[1], NOTHING)).contains("1025");
     assertThat(refusal("", new byte[1], NOTHING)).contains("use 1 to 1024");
     var wide = NOTHING;
-    for (int i = 0; i <= 100; i++) {
+    for (int i = 0; i < 4_000; i++) {
       wide = wide.with(new Dot("r" + i, 1));
     }
-    assertThat(refusal("k", new byte[1], wide)).contains("101 replicas");
+    assertThat(refusal("k", new byte[1], wide)).contains("4000 replicas", "65536");
     assertThat(answers(outside.read(1, "", Level.ONE, 0)).getFirst()).isInstanceOf(Refused.class);
   }
 
