@@ -130,7 +130,8 @@ final class Story {
         has("target", node).and(it -> it.atMicros() <= restart.atMicros());
     long waiting =
         sum(events("hints-stored").filter(soFar), "hints")
-            - sum(events("hints-replayed").filter(soFar), "hints");
+            - sum(events("hints-replayed").filter(soFar), "hints")
+            - sum(events("hints-transferred").filter(soFar), "hints");
     add(restart, "%s is started again. Hints have piled up for it: %d.".formatted(node, waiting));
     tellFirst(
         after(restart, "member-changed")

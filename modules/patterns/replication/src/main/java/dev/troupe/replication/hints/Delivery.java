@@ -41,7 +41,7 @@ final class Delivery {
         context.messageAdapter(
             Replica.Reply.class, reply -> new Target.Acknowledged(reply.request()));
     this.kept =
-        context.messageAdapter(Kept.class, reply -> new Target.Acknowledged(reply.request()));
+        context.messageAdapter(Kept.class, reply -> new Target.Transferred(reply.request()));
     replicas.find(target); // Start the lookup now, so that the first hint is not lost.
   }
 

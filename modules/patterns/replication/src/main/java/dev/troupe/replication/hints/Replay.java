@@ -24,6 +24,7 @@ final class Replay {
   private final SortedMap<Long, Integer> sent = new TreeMap<>();
   private final List<String> expired = new ArrayList<>();
   private int next;
+  private int transferred;
 
   /** The current limit on hints in flight. Not {@link HintsSettings#window}, their maximum age. */
   private int window;
@@ -92,6 +93,18 @@ final class Replay {
       window = settings.outstanding();
       lastReplyAt = now;
     }
+  }
+
+  /** Settles a hint like {@link #acknowledged}, although its target has not received it. */
+  void transferred(long request, long now) {
+    int before = settled();
+    acknowledged(request, now);
+    transferred += settled() - before;
+  }
+
+  /** Returns how many of the {@link #replayed} hints did not go to their target. */
+  int transferred() {
+    return transferred;
   }
 
   /** Returns whether hints are in flight and the acknowledgement timeout has passed. */

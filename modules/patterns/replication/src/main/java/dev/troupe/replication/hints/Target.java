@@ -53,8 +53,11 @@ final class Target {
 
   record GetLeftOver(ActorRef<LeftOver> replyTo) implements Command {}
 
-  /** The target, or the node that takes over, has persisted the hint. */
+  /** The target has persisted the hint. */
   record Acknowledged(long request) implements Command {}
+
+  /** Another node has persisted the hint, or has succeeded a target that left the ring. */
+  record Transferred(long request) implements Command {}
 
   // From pages
 

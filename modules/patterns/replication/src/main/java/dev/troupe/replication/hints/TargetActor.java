@@ -134,6 +134,10 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
         silent = false;
         replay().ifPresent(replay -> replay.acknowledged(request, now()));
       }
+      case Target.Transferred(var request) -> {
+        silent = false;
+        replay().ifPresent(replay -> replay.transferred(request, now()));
+      }
       case Target.Away gone -> {
         away = true;
         replay().ifPresent(Replay::restart);
@@ -207,7 +211,7 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
   /** A node that left the ring needs no hints: its successors copied from the other replicas. */
   private void deliver(Replay.Send send) {
     if (departed) {
-      context.getSelf().tell(new Target.Acknowledged(send.request()));
+      context.getSelf().tell(new Target.Transferred(send.request()));
     } else {
       delivery.send(send);
     }
@@ -234,11 +238,22 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
       case PageOpened(var slot) -> intake.opened(slot, spawnPage(slot, false));
       case PageSealed(var slot, var hints, var bytes, var newest) -> intake.sealed(slot);
       case PageClosed(var slot, var replayed) -> {
+        int transferred = replay().orElseThrow().transferred();
         reading = Optional.empty();
-        node.trace().emit("hints-replayed", "target", target.name(), "hints", replayed);
+        traceClosedPage(replayed - transferred, transferred);
       }
     }
     context.getSelf().tell(new Target.Continue());
+  }
+
+  /** A page whose hints have all expired counts as a replay of none. */
+  private void traceClosedPage(int delivered, int transferred) {
+    if (transferred > 0) {
+      node.trace().emit("hints-transferred", "target", target.name(), "hints", transferred);
+    }
+    if (delivered > 0 || transferred == 0) {
+      node.trace().emit("hints-replayed", "target", target.name(), "hints", delivered);
+    }
   }
 
   /** Continues with the page that is being replayed, or loads the next one. */

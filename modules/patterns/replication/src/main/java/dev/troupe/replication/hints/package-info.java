@@ -57,8 +57,10 @@
  * dev.troupe.replication.hints.HintedStore} connects all parts. Without a failure detector, a
  * target is probed with one hint every {@code retry-interval}.
  *
- * <p><b>Trace.</b> {@code hints-replayed}, {@code hints-left-over}, and the node's {@code
- * hints-handed-over}. The measurement {@code hints-waiting} reports the backlog.
+ * <p><b>Trace.</b> {@code hints-replayed} for the hints that their target has acknowledged, {@code
+ * hints-transferred} for those that another node took or whose target left the ring, {@code
+ * hints-left-over}, and the node's {@code hints-handed-over}. The measurement {@code hints-waiting}
+ * reports the backlog.
  *
  * <p><b>Settings.</b> {@code troupe.hints} in {@code reference.conf}.
  *

@@ -307,6 +307,28 @@ class HandoffTest {
     }
   }
 
+  @SimulationTest(seeds = 2)
+  void hintsThatAnotherNodeTakesCountAsReplayedOnlyWhenTheTargetHasThem(long seed) {
+    try (var cluster = Cluster.of(seed, FAST)) {
+      var keys = keys(cluster, 30);
+      NodeId target = missing(cluster, keys);
+      handOver(cluster, cluster.homes(keys.getFirst()).getFirst());
+      assertThat(hints(cluster, "hints-replayed", target)).isZero();
+      assertThat(hints(cluster, "hints-transferred", target)).isEqualTo(30);
+
+      cluster.node(target).restart();
+      comesBack(cluster, target, keys);
+      assertThat(hints(cluster, "hints-replayed", target)).isEqualTo(30);
+    }
+  }
+
+  private static long hints(Cluster cluster, String event, NodeId target) {
+    return cluster.sim.events().stream()
+        .filter(it -> it.what().equals(event) && it.text("target").equals(target.name()))
+        .mapToLong(it -> it.number("hints"))
+        .sum();
+  }
+
   /**
    * Another node takes the hints over late in their window, and the target returns after its end.
    */
