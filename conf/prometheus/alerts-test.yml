@@ -79,6 +79,18 @@ tests:
           - {labels: '{alertname="TroupeConsumerLags",instance="bad"}', value: 2}
           - {labels: '{alertname="TroupeCircuitOpen",instance="bad"}', value: 1}
 
+  - name: hints that keep waiting fire also if they move to another node, those of a restart do not
+    interval: 1m
+    input_series:
+      - {series: 'troupe_store_hints_waiting{instance="a",target="gone"}', values: 9x9 0x10}
+      - {series: 'troupe_store_hints_waiting{instance="b",target="gone"}', values: 0x9 9x10}
+      - {series: 'troupe_store_hints_waiting{instance="a",target="restarted"}', values: 0x12 9x7}
+    promql_expr_test:
+      - expr: count by (alertname, target) (ALERTS{alertstate="firing"})
+        eval_time: 18m
+        exp_samples:
+          - {labels: '{alertname="TroupeStoreHintsWait",target="gone"}', value: 1}
+
   - name: dead letters of each kind and lasting failures fire, a short outage does not
     interval: 1m
     input_series:

@@ -83,6 +83,13 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.plugin }} on {{ $labels.instance }} writes slowly. Check its disk."
+      - alert: TroupeStoreHintsWait
+        # Hints move to another node in a deploy, so this sums over the nodes.
+        expr: sum by (job, target) (troupe_store_hints_waiting) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The store's replica {{ $labels.target }} has lacked writes for 15 minutes. Start it. If it is gone, start a node with the same name and empty folders."
       - alert: TroupeOutboxBlocked
         expr: troupe_outbox_blocked > 0
         for: 5m

@@ -150,7 +150,8 @@ public final class JournalAdmin implements Extension {
    * Describes each group of the extensions that only some voters run, or none. That is normal while
    * and after a release adds or removes one, so the {@link #status} counts it for neither {@code
    * problems} nor {@code toleratedFailures}. It also names the data that a node cannot read, while
-   * a deploy may be about to replace that node. It needs no quorum, and does not fail.
+   * a deploy may be about to replace that node, and what the backup or a restore omits, such as the
+   * replicated store. It needs no quorum, and does not fail.
    */
   public CompletionStage<List<String>> notices() {
     return StoppedNode.guard(system, () -> groups.survey().thenApply(StatusReport::notices));
@@ -212,7 +213,9 @@ public final class JournalAdmin implements Extension {
 
   /**
    * Moves all replicas of one node to another, in the same way as {@link #resize}. A node that has
-   * only lost its disk needs no replacement: start it with empty folders.
+   * only lost its disk needs no replacement: start it with empty folders. The replicated store does
+   * not move: if the old node is one of its replicas, the returned status has a problem that names
+   * the remedy.
    *
    * @param oldNode a node that holds replicas, running or not
    * @param newNode a running node that lists itself in {@code troupe.cluster-journal.nodes}, and

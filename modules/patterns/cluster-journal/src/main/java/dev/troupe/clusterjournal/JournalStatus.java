@@ -5,11 +5,12 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * The state of the cluster journal, as far as one node can reach the others.
+ * The state of the cluster journal, as far as one node can reach the others. The tolerated failures
+ * and the problems also cover the replicated store, and Raft groups with their own voters.
  *
  * @param journalId the journal's identity; 0 if it has none yet
  * @param toleratedFailures how many more nodes can fail, in the worst case, before some writes do;
- *     -1 if a group has no leader
+ *     -1 if a group has no leader, or the store has no quorum
  * @param groups the groups that have been bootstrapped: the journal's, and then those of the
  *     extensions that it moves
  * @param nodes the members of all groups, and the other nodes that have replied

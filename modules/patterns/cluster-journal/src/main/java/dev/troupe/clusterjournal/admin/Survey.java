@@ -119,6 +119,12 @@ public record Survey(
     return nodes.values().stream().anyMatch(it -> it.uptime() > 0 && it.uptime() < limit);
   }
 
+  /** Returns whether a node has started so recently that a deploy may be in progress. */
+  public boolean mayBeDeploying() {
+    return nodes.values().stream()
+        .anyMatch(it -> it.uptime() > 0 && it.uptime() < DEPLOY_STEP.toMillis());
+  }
+
   private GroupSurvey group(int number) {
     return number < groups.size() ? groups.get(number) : GroupSurvey.ofJournal(number, layout);
   }

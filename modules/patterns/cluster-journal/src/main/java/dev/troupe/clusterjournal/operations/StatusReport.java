@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -99,13 +100,17 @@ public final class StatusReport {
     var names = deployed.members();
     names.addAll(survey.nodes().keySet());
     var nodes = names.stream().map(name -> node(name, groups)).toList();
+    int tolerated = groups.stream().mapToInt(Group::toleratedFailures).min().orElse(-1);
+    for (PartSurvey part : PartSurvey.all(survey)) {
+      tolerated = Math.min(tolerated, part.check(placement.nodes(), this::add));
+    }
     checkBackups();
     checkBlockedRestore(groups);
     checkConsumers();
     checkUnreadableData();
     return new JournalStatus(
         survey.layout().journal(),
-        groups.stream().mapToInt(Group::toleratedFailures).min().orElse(-1),
+        tolerated,
         all,
         nodes,
         survey.layout().plan().filter(plan -> !plan.done()).map(this::progress),
@@ -230,7 +235,31 @@ public final class StatusReport {
             .filter(survey::mayAwaitDeploy)
             .flatMap(it -> unreadable(it, "If a deploy has yet to replace that node, continue it"));
     var omitted = survey.nodes().values().stream().flatMap(StatusReport::omitted);
-    return Stream.of(partial, unused, outdated, omitted).flatMap(it -> it).toList();
+    var parts = PartSurvey.all(survey).stream().flatMap(PartSurvey::notices);
+    return Stream.of(partial, parts, unused, outdated, omitted, outsideBackup(survey))
+        .flatMap(it -> it)
+        .toList();
+  }
+
+  private static Stream<String> outsideBackup(Survey survey) {
+    String names =
+        PartSurvey.all(survey).stream()
+            .filter(it -> !it.isInBackup())
+            .map(PartSurvey::name)
+            .collect(Collectors.joining(", "));
+    var notices = Stream.<String>builder();
+    if (!names.isEmpty()
+        && survey.nodes().values().stream().anyMatch(it -> it.backups().isPresent())) {
+      notices.add(
+          "the backup omits %s. That data is only in the nodes' data directories, and a restore does not bring it back"
+              .formatted(names));
+    }
+    if (!names.isEmpty() && survey.layout().restored().isPresent()) {
+      notices.add(
+          "the restore omitted %s. That data was in no backup, so nodes with empty folders have started without it"
+              .formatted(names));
+    }
+    return notices.build();
   }
 
   private static Stream<String> omitted(NodeInfo info) {

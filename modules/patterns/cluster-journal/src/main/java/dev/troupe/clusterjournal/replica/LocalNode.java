@@ -6,6 +6,8 @@ import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.consensus.extension.MovableGroups;
 import dev.troupe.core.actor.OwnThreads;
+import dev.troupe.core.extension.ReplicatedParts;
+import dev.troupe.core.extension.ReplicatedParts.Part;
 import dev.troupe.core.extension.UnreadableData;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
@@ -13,6 +15,7 @@ import dev.troupe.core.runner.Pause;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -148,10 +151,12 @@ public final class LocalNode {
     backups
         .map(source -> source.get().thenApply(Optional::of))
         .orElse(completedStage(Optional.empty()))
-        .thenAccept(report -> blocking.execute(() -> replyTo.tell(info(report))));
+        .thenAcceptBoth(
+            ReplicatedParts.of(system).list(),
+            (report, parts) -> blocking.execute(() -> replyTo.tell(info(report, parts))));
   }
 
-  private NodeInfo info(Optional<NodeInfo.Backups> backupReport) {
+  private NodeInfo info(Optional<NodeInfo.Backups> backupReport, List<Part> parts) {
     var usage = DiskSpace.Usage.NONE;
     Optional<String> problem = failure();
     try {
@@ -193,6 +198,7 @@ public final class LocalNode {
         heldEvents.values().stream().flatMap(it -> it.consumers().stream()).distinct().toList(),
         UnreadableData.of(system).list(),
         UnreadableData.omitted(system).list(),
-        Duration.ofNanos(node.monotonic().nanos() - startedAt).toMillis());
+        Duration.ofNanos(node.monotonic().nanos() - startedAt).toMillis(),
+        Optional.of(parts));
   }
 }

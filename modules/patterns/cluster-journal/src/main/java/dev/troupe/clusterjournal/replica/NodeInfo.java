@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal.replica;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.extension.ReplicatedParts.Part;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,6 +29,7 @@ import org.apiguardian.api.API;
  * @param unreadable the stored data that its build needs and cannot read
  * @param omitted the data of another type that its watches leave out
  * @param uptime in milliseconds; 0 from version 0.5
+ * @param parts the replicated parts that the journal does not operate; empty from version 0.6
  */
 @API(status = API.Status.INTERNAL)
 public record NodeInfo(
@@ -50,7 +52,8 @@ public record NodeInfo(
     List<String> idleConsumers,
     List<String> unreadable,
     List<String> omitted,
-    long uptime)
+    long uptime,
+    Optional<List<Part>> parts)
     implements Wire {
 
   public NodeInfo {

@@ -25,4 +25,10 @@ class SurveyTest {
     assertThat(survey.mayAwaitDeploy(first)).isTrue();
     assertThat(survey.mayAwaitDeploy(last)).isFalse();
   }
+
+  @Test
+  void nodeOfAReleaseWithoutPartsDiffersFromOneThatRunsNone() {
+    assertThat(MAPPER.convertValue(Map.of(), NodeInfo.class).parts()).isEmpty();
+    assertThat(MAPPER.convertValue(Map.of("parts", List.of()), NodeInfo.class).parts()).isPresent();
+  }
 }

@@ -14,6 +14,7 @@ import dev.troupe.replication.store.Hinting;
 import dev.troupe.replication.store.Store;
 import dev.troupe.replication.store.StoreKeeper;
 import dev.troupe.replication.store.StoreSettings;
+import dev.troupe.replication.store.StoreStatus;
 import dev.troupe.time.version.Siblings;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -106,11 +107,16 @@ public final class HintedStore {
         context -> {
           var repair = AntiEntropyKeeper.create(node, directory, antiEntropy, store.timeout());
           ActorRef<MarkedRepair> repairs = context.spawn(repair, "anti-entropy").unsafeUpcast();
-          var shared = new HintsContext(node, hints, store.ring(), repairs::tell, plugins);
+          var status = new StoreStatus(node, directory);
+          Runnable unregister = status.register(context.getSystem(), plugins);
+          var shared =
+              new HintsContext(
+                  node, hints, store.ring(), repairs::tell, plugins, status::stalledHints);
           var handoff = context.spawn(HintsKeeper.create(shared, directory), "hints");
           var keeper =
               context.spawn(
-                  StoreKeeper.create(node, store, new HintsOf(handoff), sharing, plugins), "store");
+                  StoreKeeper.create(node, store, new HintsOf(handoff), sharing, plugins, status),
+                  "store");
           if (health) {
             var feed =
                 HealthFeed.create(
@@ -141,6 +147,7 @@ public final class HintedStore {
                   PostStop.class,
                   stopped -> {
                     handover.cancel();
+                    unregister.run();
                     return Behaviors.same();
                   })
               .build();

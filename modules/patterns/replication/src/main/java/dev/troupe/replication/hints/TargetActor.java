@@ -14,9 +14,11 @@ import dev.troupe.replication.hints.Hints.PageOpened;
 import dev.troupe.replication.hints.Hints.PageSealed;
 import dev.troupe.replication.hints.Hints.TargetFigures;
 import dev.troupe.replication.hints.Target.Command;
+import dev.troupe.replication.store.StoreStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -60,6 +62,9 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
 
   /** Anti-entropy is not asked again before this time, in monotonic nanoseconds. */
   private long nextRepairRequest;
+
+  /** Since when hints or marks have waited without progress, in monotonic nanoseconds. */
+  private OptionalLong waitingSince = OptionalLong.empty();
 
   /** The first unused request id. It spans pages, so that a late reply settles no other hint. */
   private long requests;
@@ -131,6 +136,7 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
           reading.orElseThrow().loaded(new Replay(hints, settings, rateLimiter, requests));
       case Target.Erased erased -> reading.orElseThrow().erased();
       case Target.Acknowledged(var request) -> {
+        waitingSince = OptionalLong.empty();
         silent = false;
         replay().ifPresent(replay -> replay.acknowledged(request, now()));
       }
@@ -176,6 +182,7 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
       case Target.Tick tick -> {
         long waiting = figures(state).waiting();
         node.trace().measure("hints-waiting", "target", target.name(), "hints", waiting);
+        reportStall(waiting + state.marks().size());
         requestRepair(state);
       }
       case Target.Continue next -> {}
@@ -196,6 +203,13 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
     if (isBusy && !timers.isTimerActive(new Target.Tick())) {
       timers.startSingleTimer(new Target.Tick(), TICK);
     }
+  }
+
+  private void reportStall(long backlog) {
+    long since = waitingSince.orElse(now());
+    waitingSince = backlog > 0 ? OptionalLong.of(since) : OptionalLong.empty();
+    boolean isStalled = now() - since > StoreStatus.MAX_HINT_STALL.toNanos();
+    shared.stalled().accept(target, isStalled ? backlog : 0);
   }
 
   private void requestRepair(TargetState state) {

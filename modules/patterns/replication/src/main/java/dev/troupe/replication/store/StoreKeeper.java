@@ -62,6 +62,7 @@ public final class StoreKeeper {
   private final Hinting hinting;
   private final Sharing sharing;
   private final Plugins plugins;
+  private final StoreStatus status;
   private final Directory directory;
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
@@ -110,9 +111,23 @@ public final class StoreKeeper {
   @API(status = API.Status.INTERNAL)
   public static Behavior<Command> create(
       NodeContext node, StoreSettings settings, Hinting hinting, Sharing sharing, Plugins plugins) {
+    var unregistered = new StoreStatus(node, sharing.directory());
+    return create(node, settings, hinting, sharing, plugins, unregistered);
+  }
+
+  /** Creates a store that also reports the state of its replicas. */
+  @API(status = API.Status.INTERNAL)
+  public static Behavior<Command> create(
+      NodeContext node,
+      StoreSettings settings,
+      Hinting hinting,
+      Sharing sharing,
+      Plugins plugins,
+      StoreStatus status) {
     return Actors.withTimers(
         (context, timers) -> {
-          var keeper = new StoreKeeper(node, settings, hinting, sharing, plugins, context, timers);
+          var keeper =
+              new StoreKeeper(node, settings, hinting, sharing, plugins, status, context, timers);
           keeper.start();
           return Behaviors.receive(Command.class)
               .onAnyMessage(keeper::receive)
@@ -127,6 +142,7 @@ public final class StoreKeeper {
       Hinting hinting,
       Sharing sharing,
       Plugins plugins,
+      StoreStatus status,
       ActorContext<Command> context,
       TimerScheduler<Command> timers) {
     this.node = node;
@@ -134,6 +150,7 @@ public final class StoreKeeper {
     this.hinting = hinting;
     this.sharing = sharing;
     this.plugins = plugins;
+    this.status = status;
     this.directory = sharing.directory();
     this.context = context;
     this.timers = timers;
@@ -188,6 +205,7 @@ public final class StoreKeeper {
       case Back(var peer) -> state.healthy(peer);
       case Fits(var known) -> open(known);
       case CopiesFrom(var partition, var others) -> {
+        status.copiesFrom(partition, others);
         copying.put(partition, others);
         copying.values().removeIf(Set::isEmpty);
         if (others.isEmpty() && partitioning != null) {
