@@ -7,6 +7,8 @@ import dev.troupe.clusterjournal.JournalAdmin.Health;
 import dev.troupe.clusterjournal.JournalStatus.Replica;
 import dev.troupe.clusterjournal.JournalStatus.State;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,6 +75,27 @@ class JournalStatusTest {
           journal.await(
               "n1", on -> CompletableFuture.completedStage(JournalAdmin.get(on).liveness()));
       assertThat(live.healthy()).as("a restart would not help").isTrue();
+    }
+  }
+
+  @Test
+  void runningNodeThatTheLeaderCannotReachIsNotToBeReplaced() {
+    try (var sim = SimulatedJournal.builder(1, 0, node -> {}).start()) {
+      var journal = new SimulatedJournal(sim);
+      journal.awaitHealth(1, Duration.ofMinutes(1));
+      sim.runFor(Duration.ofSeconds(30)); // until no node counts as starting
+      var others = new ArrayList<>(List.of("n1", "n2", "n3"));
+      String leader = status(journal).groups().getFirst().leader().orElseThrow().substring(5);
+      others.remove(leader);
+
+      sim.network().cut(sim.node(others.getFirst()).id(), sim.node(leader).id());
+      sim.runFor(Duration.ofSeconds(3));
+
+      assertThat(journal.await(others.getLast(), on -> JournalAdmin.get(on).status()).problems())
+          .singleElement()
+          .asString()
+          .startsWith("node-" + others.getFirst() + " is running")
+          .doesNotContain("replace");
     }
   }
 }

@@ -1,7 +1,9 @@
 package dev.troupe.starter;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import dev.troupe.clusterjournal.JournalAdmin;
 import dev.troupe.clusterjournal.backup.BackupFolder;
@@ -10,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +84,41 @@ class RestoreStatusTest {
       app.awaitHealth();
       app.sim.runFor(ofSeconds(3));
       assertThat(problems(app)).isEqualTo("[]");
+    }
+  }
+
+  @Test
+  void nodesAreNotReadyAndNothingDrasticIsAdvisedWhileGroupsAreRestored() {
+    try (var app = new Relay(1, "")) {
+      app.audit();
+      app.run(3);
+      app.admin(it -> it.backup(root.resolve("file")));
+      app.loseAll(RestoreTest.from(root.resolve("file"), ""));
+
+      var problems = new TreeSet<String>();
+      var ready = new TreeSet<String>();
+      var readyTooEarly = new TreeSet<String>();
+      app.sim.eventually(Relay.TIMEOUT, "a cluster", app.sim.cluster()::isWhole);
+      for (int i = 0; i < 100; i++) {
+        for (String node : List.of("n1", "n4")) {
+          if (app.await(node, it -> JournalAdmin.get(it).readiness()).healthy()) {
+            ready.add(node);
+          }
+        }
+        var now = app.admin(JournalAdmin::status).problems();
+        problems.addAll(now);
+        now.stream().filter(it -> !ready.isEmpty()).forEach(readyTooEarly::add);
+        app.sim.runFor(ofMillis(100));
+      }
+
+      assertSoftly(
+          softly -> {
+            softly.assertThat(ready).hasSize(2);
+            softly.assertThat(readyTooEarly).isEmpty();
+            softly
+                .assertThat(problems)
+                .noneMatch(it -> it.contains("force-new-cluster") || it.contains("replace"));
+          });
     }
   }
 }

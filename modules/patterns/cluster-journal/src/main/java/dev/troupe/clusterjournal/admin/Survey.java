@@ -119,6 +119,24 @@ public record Survey(
     return nodes.values().stream().anyMatch(it -> it.uptime() > 0 && it.uptime() < limit);
   }
 
+  /** Returns whether a node has replied, and none of its members has stopped. */
+  public boolean isRunning(String node) {
+    NodeInfo info = nodes.get(node);
+    return info != null && info.failure().isEmpty();
+  }
+
+  /**
+   * Returns whether a group that seems to have no quorum may get one without an operator: it is
+   * being restored, or a voter that has not replied is on a running node, and may even lead it.
+   */
+  public boolean mayRegainQuorum(GroupSurvey group) {
+    return nodes.values().stream()
+            .flatMap(it -> it.restore().stream())
+            .anyMatch(it -> it.loading().contains(group.name()))
+        || group.voterNames().stream()
+            .anyMatch(it -> isRunning(it) && !group.replies().containsKey(new NodeId(it)));
+  }
+
   /** Returns whether a node has started so recently that a deploy may be in progress. */
   public boolean mayBeDeploying() {
     return nodes.values().stream()

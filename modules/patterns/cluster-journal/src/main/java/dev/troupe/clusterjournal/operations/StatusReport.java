@@ -334,8 +334,8 @@ public final class StatusReport {
           Kind.QUORUM,
           spare >= 0
               ? whyElecting(group, up)
-              : "%s has no quorum, so its requests fail: of its voters %s, only %s can vote. Start the others on their disks. If those are lost, force a new cluster: troupe force-new-cluster"
-                  .formatted(group.name(), voting, up));
+              : "%s has no quorum, so its requests fail: of its voters %s, only %s can vote. %s"
+                  .formatted(group.name(), voting, up, quorumRemedy(group)));
     }
     return new Group(
         group.name(),
@@ -349,6 +349,12 @@ public final class StatusReport {
             .orElse(-1),
         voters,
         learning.stream().map(node -> replica(group, node)).toList());
+  }
+
+  private String quorumRemedy(GroupSurvey group) {
+    return survey.mayRegainQuorum(group)
+        ? "Start any voter that is stopped, and wait for those that are running. If this lasts, check their load and their logs"
+        : "Start the others on their disks. If those are lost, force a new cluster: troupe force-new-cluster";
   }
 
   private Replica replica(GroupSurvey group, NodeId node) {
@@ -447,7 +453,9 @@ public final class StatusReport {
           Optional.of(
               isStarting
                   ? "%s is starting, and still unreachable as a voter of %s. Stop no other node yet"
-                  : "%s is unreachable, and a voter of %s. Start it, or replace it: troupe journal replace");
+                  : survey.isRunning(node)
+                      ? "%s is running, but unreachable as a voter of %s. Stop no other node yet. If this lasts, check its load, and its network to the other voters"
+                      : "%s is unreachable, and a voter of %s. Start it, or replace it: troupe journal replace");
     };
   }
 }

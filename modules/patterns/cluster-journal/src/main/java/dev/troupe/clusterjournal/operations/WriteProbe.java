@@ -8,6 +8,7 @@ import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.core.actor.Actors;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,7 +18,8 @@ import org.apiguardian.api.API;
 
 /**
  * Finds out whether this node can write, by committing a command without effect in every group that
- * serves persistence ids. Concurrent callers share one probe. Thread-safe.
+ * serves persistence ids. After a restore, the groups of the extensions must also have loaded their
+ * state. Concurrent callers share one probe. Thread-safe.
  */
 @API(status = API.Status.INTERNAL)
 public final class WriteProbe {
@@ -56,14 +58,21 @@ public final class WriteProbe {
           groups
               .initialGroups()
               .thenCompose(count -> Stages.all(Stages.range(count), this::write))
+              .thenCompose(done -> groups.restore().unrestoredGroups())
               .handle(
-                  (done, failure) ->
+                  (unrestored, failure) ->
                       failure == null
-                          ? new Health(true, "every group commits writes")
+                          ? afterWrites(unrestored)
                           : new Health(false, String.valueOf(Failures.cause(failure).getMessage())))
               .toCompletableFuture();
     }
     return probe;
+  }
+
+  private static Health afterWrites(List<String> unrestored) {
+    return unrestored.isEmpty()
+        ? new Health(true, "every group commits writes")
+        : new Health(false, "the groups %s are still being restored".formatted(unrestored));
   }
 
   /** A group that only the settings have is left out, or raising {@code groups} could not roll. */

@@ -102,13 +102,19 @@ public record NodeInfo(
    *     it has read them
    * @param doubts whether its files are damaged, incomplete or changing, which stops all nodes
    * @param target its setting {@code restore-to} or {@code restore-until}, in words
+   * @param loading the groups of the extensions into which it is loading their restored state
    */
   public record Restore(
       Optional<String> obstacle,
       Optional<Task> task,
       long reaches,
       boolean doubts,
-      Optional<String> target) {}
+      Optional<String> target,
+      List<String> loading) {
+    public Restore {
+      loading = loading == null ? List.of() : loading; // absent from version 0.6
+    }
+  }
 
   /** Returns the groups of the extensions of which it runs a member, dormant or not. */
   public List<String> members() {

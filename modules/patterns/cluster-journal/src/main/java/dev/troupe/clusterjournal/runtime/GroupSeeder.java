@@ -8,8 +8,10 @@ import dev.troupe.clusterjournal.protocol.Journal.DeleteSnapshots;
 import dev.troupe.clusterjournal.protocol.Journal.FindSnapshot;
 import dev.troupe.clusterjournal.protocol.Journal.Found;
 import dev.troupe.clusterjournal.protocol.Journal.ReadPart;
+import dev.troupe.clusterjournal.protocol.Stages;
 import dev.troupe.consensus.extension.MovableGroups;
 import dev.troupe.consensus.replicatedlog.raft.LogAccess;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +39,9 @@ final class GroupSeeder implements Runnable {
   /** The groups that this node leads, and that lack their state. */
   private final Set<String> loading = new ConcurrentSkipListSet<>();
 
+  /** The groups for which the journal is known to hold no state. */
+  private final Set<String> settled = new ConcurrentSkipListSet<>();
+
   GroupSeeder(ActorSystem<?> system, JournalRuntime groups) {
     this.system = system;
     this.groups = groups;
@@ -62,6 +67,34 @@ final class GroupSeeder implements Runnable {
     return loading.stream()
         .findFirst()
         .map("the group %s is loading its restored state from the journal: wait for it"::formatted);
+  }
+
+  /** Returns the groups that this node leads, and that lack their state. Any thread. */
+  List<String> loading() {
+    return List.copyOf(loading);
+  }
+
+  /**
+   * Returns the groups that this node uses, and whose state still waits in the journal. Any thread.
+   * Call it only once the journal accepts writes, because until then the restore may add a state.
+   */
+  CompletionStage<List<String>> unrestored() {
+    if (groups.placement().layout().restored().isEmpty()) {
+      return completedStage(List.of());
+    }
+    var movable = MovableGroups.get(system);
+    var used =
+        Stream.concat(movable.hosted().stream(), movable.clients().stream())
+            .distinct()
+            .filter(it -> !settled.contains(it) && movable.includes(groups.node(), it))
+            .toList();
+    return Stages.all(used, this::settleIfLoaded)
+        .thenApply(all -> used.stream().filter(it -> !settled.contains(it)).toList());
+  }
+
+  private CompletionStage<Boolean> settleIfLoaded(String group) {
+    return find(ReplayedBackup.seedId(group))
+        .thenApply(it -> it.parts() == 0 && settled.add(group));
   }
 
   private CompletionStage<Boolean> attempt(String group, long token) {

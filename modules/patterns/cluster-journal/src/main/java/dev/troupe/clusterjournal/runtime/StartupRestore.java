@@ -103,14 +103,18 @@ public final class StartupRestore implements LocalNode.Restores {
                     ::formatted);
     var problem = obstacle().or(() -> ignored).or(seeder::problem).or(this::ignoredTime);
     return file.isEmpty()
-        ? problem.map(any -> new Restore(problem, Optional.empty(), 0, false, Optional.empty()))
+        ? problem.map(
+            any ->
+                new Restore(
+                    problem, Optional.empty(), 0, false, Optional.empty(), seeder.loading()))
         : Optional.of(
             new Restore(
                 problem,
                 Optional.of(runner.state()).filter(task -> unusable.isEmpty()),
                 reaches,
                 doubts,
-                Optional.of(target())));
+                Optional.of(target()),
+                seeder.loading()));
   }
 
   private Optional<String> ignoredTime() {
@@ -229,6 +233,11 @@ public final class StartupRestore implements LocalNode.Restores {
     return Optional.of(
         "requests are held back until the journal has data: troupe.cluster-journal.restore-from = %s%s"
             .formatted(file.orElseThrow(), detail));
+  }
+
+  /** Returns the extensions' groups that this node uses, and that lack their restored state. */
+  public CompletionStage<List<String>> unrestoredGroups() {
+    return seeder.unrestored();
   }
 
   /** Sends a request once the journal has data. Fails if that takes longer than its timeout. */

@@ -7,6 +7,7 @@ import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.replica.NodeInfo;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -30,5 +31,22 @@ class SurveyTest {
   void nodeOfAReleaseWithoutPartsDiffersFromOneThatRunsNone() {
     assertThat(MAPPER.convertValue(Map.of(), NodeInfo.class).parts()).isEmpty();
     assertThat(MAPPER.convertValue(Map.of("parts", List.of()), NodeInfo.class).parts()).isPresent();
+  }
+
+  @Test
+  void groupMayRegainItsQuorumWhileItIsRestoredOrASilentVoterRuns() {
+    var group =
+        new GroupSurvey(0, "group", new TreeMap<>(), Optional.of(List.of("n1", "n2", "n3")));
+    var loading = Map.of("restore", Map.of("loading", List.of("group")));
+
+    assertThat(surveyOf("n1", Map.of()).mayRegainQuorum(group)).isTrue();
+    assertThat(surveyOf("n4", loading).mayRegainQuorum(group)).isTrue();
+    assertThat(surveyOf("n4", Map.of("restore", Map.of())).mayRegainQuorum(group)).isFalse();
+    assertThat(surveyOf("n1", Map.of("failure", "disk")).mayRegainQuorum(group)).isFalse();
+  }
+
+  private static Survey surveyOf(String node, Map<String, ?> info) {
+    var nodes = new TreeMap<>(Map.of(node, MAPPER.convertValue(info, NodeInfo.class)));
+    return new Survey(Layout.NONE, nodes, List.of(), List.of());
   }
 }
