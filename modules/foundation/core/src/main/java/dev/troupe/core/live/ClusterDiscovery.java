@@ -6,7 +6,9 @@ import dev.troupe.core.node.Discovery;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.node.ProtocolKey;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -113,7 +115,21 @@ public final class ClusterDiscovery implements Discovery {
   @Override
   public <M> Peers<M> peers(ProtocolKey<M> protocol) {
     Map<NodeId, Watcher<M>> known = new ConcurrentHashMap<>(); // read for every message sent
-    return node -> known.computeIfAbsent(node, peer -> watchers.of(protocol, peer)).newest;
+    return new Peers<>() {
+      @Override
+      public Optional<ActorRef<M>> find(NodeId node) {
+        return watcher(node).newest;
+      }
+
+      @Override
+      public void tell(NodeId node, M message) {
+        watcher(node).tell(message);
+      }
+
+      private Watcher<M> watcher(NodeId node) {
+        return known.computeIfAbsent(node, peer -> watchers.of(protocol, peer));
+      }
+    };
   }
 
   private static <M> ServiceKey<M> serviceKey(ProtocolKey<M> protocol, NodeId node) {
@@ -150,6 +166,12 @@ public final class ClusterDiscovery implements Discovery {
 
   /** Tracks the most recently announced actor of a key. */
   private static final class Watcher<M> {
+
+    /** The first listing comes from this node's own receptionist, so few messages wait for it. */
+    private static final int MAX_WAITING = 1_000;
+
+    private final List<M> waiting = new ArrayList<>();
+    private volatile boolean isListed;
     private volatile Optional<ActorRef<M>> newest = Optional.empty();
     private Set<ActorRef<M>> known = Set.of();
 
@@ -165,8 +187,30 @@ public final class ClusterDiscovery implements Discovery {
           listing -> {
             update(candidates(listing.getAllServiceInstances(key)));
             preferReachable(candidates(listing.getServiceInstances(key)));
+            sendWaiting();
             return Behaviors.same();
           });
+    }
+
+    void tell(M message) {
+      if (isListed || !holdUntilListed(message)) {
+        newest.ifPresent(actor -> actor.tell(message));
+      }
+    }
+
+    /** Returns false if the first listing has arrived meanwhile. */
+    private synchronized boolean holdUntilListed(M message) {
+      if (!isListed && waiting.size() < MAX_WAITING) {
+        waiting.add(message);
+      }
+      return !isListed;
+    }
+
+    /** Sets the flag last, so that no later message overtakes these. */
+    private synchronized void sendWaiting() {
+      newest.ifPresent(actor -> waiting.forEach(actor::tell));
+      waiting.clear();
+      isListed = true;
     }
 
     private Set<ActorRef<M>> candidates(Set<ActorRef<M>> listed) {

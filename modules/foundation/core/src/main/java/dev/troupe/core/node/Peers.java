@@ -12,7 +12,10 @@ import org.apiguardian.api.API;
 /** The actors of one protocol, by node id. */
 public interface Peers<M> {
 
-  /** Returns the node's actor if it has been discovered. The node may be unreachable now. */
+  /**
+   * Returns the node's actor if it has been discovered. The node may be unreachable now. The first
+   * call for a node may only start the lookup, so prefer {@link #tell} for sending.
+   */
   Optional<ActorRef<M>> find(NodeId node);
 
   /**
@@ -48,7 +51,8 @@ public interface Peers<M> {
   }
 
   /**
-   * Sends a message at most once. It is dropped if the node's actor has not been discovered yet.
+   * Sends a message at most once. The first messages to a node, up to 1,000, wait for its lookup. A
+   * message is dropped if this node has not learned of that node's actor.
    */
   default void tell(NodeId node, M message) {
     find(node).ifPresent(actor -> actor.tell(message));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.ProtocolKey;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
@@ -70,5 +71,41 @@ class ClusterDiscoveryTest {
       talker.stop();
       assertThat(list.receiveMessage().getAllServiceInstances(key)).isEmpty();
     }
+  }
+
+  private static TestProbe<Integer> registered(String key) {
+    TestProbe<Integer> peer = KIT.createTestProbe();
+    TestProbe<Receptionist.Registered> done = KIT.createTestProbe();
+    KIT.system()
+        .receptionist()
+        .tell(Receptionist.register(ServiceKey.create(Integer.class, key), peer.ref(), done.ref()));
+    done.receiveMessage();
+    return peer;
+  }
+
+  @Test
+  void firstMessagesWaitForTheLookupAndKeepTheirOrder() {
+    var peer = registered("count@node-3");
+    var peers =
+        new ClusterDiscovery(KIT.system(), NODE).peers(new ProtocolKey<>("count", Integer.class));
+    var sent = IntStream.range(0, 500).boxed().toList();
+
+    sent.forEach(it -> peers.tell(new NodeId("node-3"), it));
+
+    assertThat(peer.receiveSeveralMessages(sent.size())).isEqualTo(sent);
+  }
+
+  @Test
+  void messageIsDroppedIfTheLookupFindsNoActor() {
+    var peers =
+        new ClusterDiscovery(KIT.system(), NODE).peers(new ProtocolKey<>("count", Integer.class));
+    var late = new NodeId("node-4");
+    peers.tell(late, 1);
+
+    var peer = registered("count@node-4");
+    peer.awaitAssert(() -> peers.find(late).orElseThrow());
+    peers.tell(late, 2);
+
+    peer.expectMessage(2);
   }
 }

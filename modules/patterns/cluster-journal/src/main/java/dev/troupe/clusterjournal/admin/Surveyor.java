@@ -45,7 +45,7 @@ public final class Surveyor {
   /** A node that has not replied within this time counts as unreachable. */
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  /** The first request to a member only starts its discovery. */
+  /** A member may be discovered only during the survey, and a request can be lost. */
   private static final Duration RESEND_INTERVAL = Duration.ofMillis(250);
 
   private enum Timer {

@@ -18,6 +18,7 @@ import dev.troupe.transactions.saga.StepCalls;
 import dev.troupe.transactions.saga.Timers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -98,7 +99,21 @@ record SagaOwner(
   @Override
   public <M> Peers<M> peers(ProtocolKey<M> protocol) {
     Peers<M> others = node.discovery().peers(protocol);
-    return owner -> owner.equals(id) ? placement.find(protocol.name()) : others.find(owner);
+    return new Peers<>() {
+      @Override
+      public Optional<ActorRef<M>> find(NodeId owner) {
+        return owner.equals(id) ? placement.find(protocol.name()) : others.find(owner);
+      }
+
+      @Override
+      public void tell(NodeId owner, M message) {
+        if (owner.equals(id)) {
+          Peers.super.tell(owner, message);
+        } else {
+          others.tell(owner, message);
+        }
+      }
+    };
   }
 
   @Override
