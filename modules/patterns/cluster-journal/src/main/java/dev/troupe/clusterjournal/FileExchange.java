@@ -138,10 +138,7 @@ public final class FileExchange {
 
   private void handle(Message message) throws IOException {
     switch (message) {
-      case Sources(var nodes) -> {
-        sources = nodes;
-        nodes.forEach(peers::find); // starts discovery, so that the first request is not lost
-      }
+      case Sources(var nodes) -> sources = nodes;
       case Fetch(var files) -> fetch(files);
       case Read(var file, long offset, var replyTo) -> replyTo.tell(piece(file, offset));
       case Verify(var file) -> verify(file);

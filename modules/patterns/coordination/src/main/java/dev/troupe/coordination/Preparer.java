@@ -160,7 +160,7 @@ final class Preparer {
     var self = context.getSelf();
     this.loader =
         new JobLoader(context.getSystem(), node, latest, rows, () -> self.tell(Signal.CHANGED));
-    members.find(node.id()); // starts the lookup
+    members.find(node.id()); // starts the lookup, because the loader needs the actor itself
   }
 
   private Behavior<Message> receive(Message message) {

@@ -70,7 +70,6 @@ final class BatchSender {
     this.timers = timers;
     this.ledger = node.discovery().peers(StateGroup.key(Ledger.GROUP));
     this.replies = StateGroup.answers(context, Replied::new);
-    ledger.find(node.id()); // start discovery now, for the first message
   }
 
   private Behavior<Command> receive(Command command) {

@@ -75,7 +75,6 @@ final class Talk {
         (context, timers) -> {
           node.discovery().announce(KEY, context.getSelf());
           var peers = node.discovery().peers(KEY);
-          others.forEach(peers::find); // starts the discovery of these peers
           timers.startTimerWithFixedDelay(new Next(), PACE);
           long incarnation = node.wall().now().toEpochMilli();
           var asked = new int[1];

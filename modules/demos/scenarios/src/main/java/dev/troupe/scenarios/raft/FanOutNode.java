@@ -40,7 +40,6 @@ record FanOutNode(
     return Behaviors.<Object>setup(
             context -> {
               Peers<Write> peers = node.discovery().peers(KEY);
-              nodes.forEach(peers::find);
               node.discovery().announce(KEY, context.getSelf().narrow());
               node.discovery().announce(Forwarder.key(Registers.GROUP), context.getSelf().narrow());
               var others = nodes.stream().filter(other -> !other.equals(node.id())).toList();

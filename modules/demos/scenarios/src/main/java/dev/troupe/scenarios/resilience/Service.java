@@ -122,7 +122,6 @@ final class Service extends AbstractBehavior<Service.Message> {
     this.answers = Actors.spawnWatched(context, asked.receiver(), "answers");
     this.random = node.random("service");
     node.discovery().announce(KEY, context.getSelf());
-    next.forEach(services::find); // starts the discovery of these peers
   }
 
   @Override

@@ -88,9 +88,6 @@ public final class PaxosKeeper extends PersistentActor<Command, Event, Acceptors
 
   private void start(Acceptors remembered) {
     node.discovery().announce(Paxos.KEY, context.getSelf());
-    settings
-        .voters()
-        .forEach(peers::find); // start discovery, so that the first message can be delivered
   }
 
   @Override

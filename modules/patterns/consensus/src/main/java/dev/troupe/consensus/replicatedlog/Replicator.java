@@ -275,7 +275,7 @@ public final class Replicator {
   }
 
   private Behavior<Command> begin(StashBuffer<Command> early) {
-    // Start discovery now, so that the first message can be delivered.
+    // Backups, downing and leadership transfer need these actors, and a first lookup returns none.
     protocol.server().members().all().forEach(peers::find);
     if (!protocol.server().isBlank()) {
       RecordedPeers.add(context.getSystem(), protocol.server().members().all());

@@ -105,7 +105,6 @@ public final class GossipKeeper {
     this.timers = timers;
     this.random = node.random("gossip");
     this.peers = node.discovery().peers(Gossip.KEY);
-    settings.contacts().forEach(peers::find); // or else the first message to each is dropped
     // The wall clock lets the member start without its disk. If the clock went back, it raises the
     // incarnation when it recovers the stored one, or finds its old entry in another view.
     long incarnation = node.wall().now().toEpochMilli();
@@ -151,7 +150,6 @@ public final class GossipKeeper {
       case PeerMessage message -> enact(state.receive(message, now));
       case Recovered(var stored, var replyTo) -> {
         journal = Optional.of(replyTo);
-        stored.members().forEach(peers::find);
         enact(state.recover(stored, now));
         store(replyTo);
       }

@@ -2,7 +2,6 @@ package dev.troupe.membership.heartbeat;
 
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import dev.troupe.membership.health.Health;
 import dev.troupe.membership.health.HealthState;
@@ -70,12 +69,12 @@ public final class HeartbeatKeeper {
           "incarnation %d of %s: use 1 or more, and increase it at each start"
               .formatted(incarnation, node.id()));
     }
-    var neighbors = settings.neighbours(node.id()); // fails here for an unknown node
+    settings.neighbours(node.id()); // fails here for an unknown node
     return Actors.withTimers(
         (context, timers) -> {
           long now = node.monotonic().nanos();
           var state = new HeartbeatState(node.id(), settings, incarnation, metadata, health, now);
-          return new HeartbeatKeeper(node, state, context, timers).start(neighbors);
+          return new HeartbeatKeeper(node, state, context, timers).start();
         });
   }
 
@@ -92,10 +91,8 @@ public final class HeartbeatKeeper {
     this.peers = node.discovery().peers(Heartbeat.KEY);
   }
 
-  private Behavior<Command> start(List<NodeId> neighbors) {
+  private Behavior<Command> start() {
     node.discovery().announce(Heartbeat.KEY, context.getSelf());
-    // Start discovery now, so that the first heartbeat is not dropped.
-    neighbors.forEach(peers::find);
     sleep();
     var started = StartedActors.of(context.getSystem());
     started.add(Heartbeat.KEY, context.getSelf());

@@ -42,13 +42,11 @@ final class Delivery {
             Replica.Reply.class, reply -> new Target.Acknowledged(reply.request()));
     this.kept =
         context.messageAdapter(Kept.class, reply -> new Target.Transferred(reply.request()));
-    replicas.find(target); // Start the lookup now, so that the first hint is not lost.
   }
 
   /** Starts handing the hints over. */
   void leave(Target.HandOver order) {
     candidates = new ArrayDeque<>(order.candidates());
-    candidates.forEach(hints::find); // Start the lookups now, so that the first hint is not lost.
     done = Optional.of(order.done());
   }
 

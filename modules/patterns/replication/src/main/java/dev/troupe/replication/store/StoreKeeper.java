@@ -171,7 +171,8 @@ public final class StoreKeeper {
       var itself = new TreeSet<>(List.of(node.id()));
       directory.partitionsOf(node.id()).forEach(it -> copying.put(it, itself));
     }
-    // Start the lookups before the first request.
+    // DepartureFeed and DotRecovery need the actors themselves, which a first lookup does not
+    // return.
     settings.ring().nodes().forEach(replicaNodes::find);
     if (context.getSystem().classicSystem().settings().HasCluster()) {
       Actors.spawnWatched(

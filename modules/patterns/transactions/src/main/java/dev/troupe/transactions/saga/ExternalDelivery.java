@@ -18,11 +18,6 @@ final class ExternalDelivery implements Delivery {
     this.system = system;
     this.spec = spec;
     this.replies = replies;
-    // Start discovery now, or the first request would be lost.
-    spec.definitions().participants().stream()
-        .filter(it -> !LocalStep.isLocal(it))
-        .filter(name -> spec.host().filter(it -> it.calls().serves(name)).isEmpty())
-        .forEach(this::participant);
   }
 
   @Override
@@ -50,11 +45,6 @@ final class ExternalDelivery implements Delivery {
   /** A stored request can name a participant that no definition has any more. */
   private ExternalParticipant participant(String name) {
     return participants.computeIfAbsent(
-        name,
-        unknown -> {
-          var participant = new ExternalParticipant(system, spec.node(), name);
-          participant.lookUp(spec.settings().home(name));
-          return participant;
-        });
+        name, unknown -> new ExternalParticipant(system, spec.node(), name));
   }
 }

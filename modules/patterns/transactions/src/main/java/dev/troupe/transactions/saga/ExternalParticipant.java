@@ -32,9 +32,4 @@ public final class ExternalParticipant {
       actors.tell(node, request);
     }
   }
-
-  /** Starts the lookup, which a first request would otherwise wait for. */
-  void lookUp(NodeId node) {
-    actors.find(node);
-  }
 }

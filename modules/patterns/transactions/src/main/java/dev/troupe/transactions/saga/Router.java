@@ -44,8 +44,6 @@ final class Router {
     int lists = owners.lists().size();
     for (int list = 0; list < lists; list++) {
       entrances.add(node.discovery().peers(key(list)));
-      // Start discovery before the first command.
-      owners.lists().get(list).forEach(entrances.getLast()::find);
     }
     // Includes the next list, which other owners may adopt first.
     for (int list = 0; list <= lists; list++) {

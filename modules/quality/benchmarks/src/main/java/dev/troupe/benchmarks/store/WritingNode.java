@@ -57,7 +57,6 @@ public final class WritingNode {
     this.node = node;
     this.self = self;
     this.stores = node.discovery().peers(Store.KEY);
-    stores.find(node.id()); // start discovery now
     Arrays.fill(seen, VersionVector.EMPTY);
   }
 
