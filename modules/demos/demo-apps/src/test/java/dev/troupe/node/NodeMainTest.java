@@ -58,8 +58,12 @@ class NodeMainTest {
 
   /** Asserts that the node exited with 2, and that its error message contains all these words. */
   private static void assertRefused(NodeProcess node, String... words) throws Exception {
+    assertExits(2, node, words);
+  }
+
+  private static void assertExits(int code, NodeProcess node, String... words) throws Exception {
     try (node) {
-      assertThat(node.exitCode()).as(node.errors()).isEqualTo(2);
+      assertThat(node.exitCode()).as(node.errors()).isEqualTo(code);
       assertThat(node.errors()).startsWith("troupe: ").contains(words);
       assertThat(node.errors().lines()).hasSize(1);
       assertThat(node.output()).doesNotContain("\tat ").doesNotContain("JOINING");
@@ -96,11 +100,11 @@ class NodeMainTest {
   void portInUseIsReported() throws Exception {
     try (var http = new ServerSocket(8080, 1, InetAddress.getByName(host))) {
       assertThat(http.isBound()).isTrue();
-      assertRefused(start("n.conf", ""), "troupe.node.http", host + ":8080", "choose another");
+      assertExits(1, start("n.conf", ""), "troupe.node.http", host + ":8080", "choose another");
     }
     try (var artery = new ServerSocket(25520, 1, InetAddress.getByName(host))) {
       assertThat(artery.isBound()).isTrue();
-      assertRefused(start("n.conf", ""), "artery.canonical", host + ":25520", "choose another");
+      assertExits(1, start("n.conf", ""), "artery.canonical", host + ":25520", "choose another");
     }
   }
 
@@ -135,7 +139,8 @@ class NodeMainTest {
 
       // A second node on the same data, with its own addresses.
       String other = "127.0.0.1".equals(host) ? "127.0.0.2" : host.replaceAll("9$", "10");
-      assertRefused(
+      assertExits(
+          1,
           start(
               "other.conf",
               """

@@ -18,7 +18,8 @@ final class Addresses {
    * Binds both addresses briefly before startup. Otherwise the node would join its cluster before
    * it finds that its API cannot be served.
    *
-   * @throws SettingsException if an address is in use or does not belong to this machine
+   * @throws SettingsException if an address is in use, does not resolve, or does not belong to this
+   *     machine
    */
   static void check(NodeSettings settings, Config config) {
     try {
@@ -78,8 +79,9 @@ final class Addresses {
       root = root.getCause();
     }
     String reason = root.getMessage() == null ? root.toString() : root.getMessage();
-    return new SettingsException(
+    return StartFailures.of(
         "%s, %s:%d, cannot be listened on (%s): free it or choose another"
-            .formatted(key, host, port, reason));
+            .formatted(key, host, port, reason),
+        cause);
   }
 }

@@ -139,9 +139,10 @@ public final class Node {
       return TraceFile.open(
           settings.id(), file.get(), config.getStringList("troupe.node.trace-measurements"));
     } catch (IOException e) {
-      throw new SettingsException(
+      throw StartFailures.of(
           "%s = %s cannot be written (%s): name a writable file, or leave it empty"
-              .formatted(key, file.get(), e));
+              .formatted(key, file.get(), e),
+          e);
     }
   }
 

@@ -18,7 +18,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -166,8 +168,8 @@ record NodeData(Path folder) {
   }
 
   private SettingsException unusable(IOException e) {
-    return new SettingsException(
-        "troupe.data-directory = %s cannot be used: %s".formatted(folder, e.getMessage()));
+    return StartFailures.of(
+        "troupe.data-directory = %s cannot be used: %s".formatted(folder, e.getMessage()), e);
   }
 
   /** Tests by writing, because permissions do not reveal a full or read-only disk. */
@@ -176,9 +178,14 @@ record NodeData(Path folder) {
       Files.createDirectories(folder);
       Files.delete(Files.createTempFile(folder, "writable", ".probe"));
     } catch (IOException e) {
-      throw new SettingsException(
+      String message =
           "troupe.data-directory = %s cannot be written (%s): name a writable folder"
-              .formatted(folder, e));
+              .formatted(folder, e);
+      throw leadsThroughAFile() ? new SettingsException(message) : StartFailures.of(message, e);
     }
+  }
+
+  private boolean leadsThroughAFile() {
+    return Stream.iterate(folder, Objects::nonNull, Path::getParent).anyMatch(Files::isRegularFile);
   }
 }

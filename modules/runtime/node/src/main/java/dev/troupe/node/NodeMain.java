@@ -23,10 +23,10 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>0: it was stopped on request and has left its cluster.
- *   <li>1: a protocol or the disk failed, startup timed out, or the launcher is gone. Check the
- *       cause and restart it.
- *   <li>2: the settings, an address or the data are unusable. Standard error says which, and what
- *       to do. Restarting does not help.
+ *   <li>1: an address could not be resolved or bound, the data folder is locked, a protocol or the
+ *       disk failed, startup timed out, or the launcher is gone. Check the cause and restart it.
+ *   <li>2: a setting is wrong, or the data is corrupt or belongs to another node. Standard error
+ *       says which, and what to do. Restarting does not help.
  *   <li>3: it ran out of memory. Raise the heap or lower the limits, and restart it.
  *   <li>255: the cluster downed it. Restart it.
  * </ul>
@@ -72,7 +72,7 @@ public final class NodeMain {
       endOnRequestWithZero(node.system());
       LOG.info("The API is at {}", node.url());
     } catch (SettingsException e) {
-      refuse(e.getMessage());
+      halt(StartFailures.exitCode(e), e.getMessage());
     } catch (Exception e) { // includes Pekko's undeclared checked exceptions, such as a timeout
       LOG.error("The node could not start", e);
       halt(1, "the node could not start: " + e);
@@ -115,7 +115,7 @@ public final class NodeMain {
 
   /** Halts immediately: a protocol that could not persist must not send another message. */
   private static void end(String protocol, Throwable cause) {
-    remedy(cause).ifPresent(NodeMain::refuse);
+    remedy(cause).ifPresent(it -> halt(StartFailures.exitCode(cause), it));
     LOG.error("The {} has stopped, so this node exits", protocol, cause);
     halt(
         1,
@@ -124,8 +124,8 @@ public final class NodeMain {
   }
 
   /**
-   * Returns the remedy if a restart would hit the same error. Corruption in sealed segments, and
-   * settings that conflict with the data, are detected only when the data is read.
+   * Returns the remedy if the error has one. Corruption in sealed segments, and settings that
+   * conflict with the data, are detected only when the data is read.
    */
   static Optional<String> remedy(Throwable cause) {
     for (Throwable found = cause; found != null; found = found.getCause()) {

@@ -3,6 +3,7 @@ package dev.troupe.journal.store;
 import dev.troupe.log.storage.ChecksummedFile;
 import dev.troupe.log.storage.CorruptFileException;
 import dev.troupe.log.storage.Storage;
+import dev.troupe.log.storage.UnusableDataException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -49,7 +50,7 @@ final class Consumers {
           consumers.positions.put(ByteSink.text(body), body.getLong());
         }
       } catch (CorruptFileException damaged) {
-        throw new IOException(
+        throw new UnusableDataException(
             damaged.getMessage()
                 + "; delete it to continue. The consumers' offsets are then lost, so events that they have not read yet may be deleted",
             damaged);

@@ -1,5 +1,6 @@
 package dev.troupe.journal.store;
 
+import dev.troupe.log.storage.UnusableDataException;
 import dev.troupe.log.wal.BatchBuffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -156,7 +157,7 @@ public sealed interface JournalRecord {
     int version = source.get();
     int kind = source.get();
     if (version != VERSION || kind < WRITE || kind > EPOCH) {
-      throw new IOException(
+      throw new UnusableDataException(
           "the journal has a record of version %d, kind %d; this build reads version %d: use the build that wrote it"
               .formatted(version, kind, VERSION));
     }

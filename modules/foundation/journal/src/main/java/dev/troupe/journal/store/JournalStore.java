@@ -6,6 +6,7 @@ import dev.troupe.log.segment.LogReader;
 import dev.troupe.log.segment.Segment;
 import dev.troupe.log.segment.SegmentedLog;
 import dev.troupe.log.storage.Storage;
+import dev.troupe.log.storage.UnusableDataException;
 import dev.troupe.log.wal.CorruptLogException;
 import dev.troupe.log.wal.PoisonedLogException;
 import java.io.Closeable;
@@ -436,7 +437,7 @@ public final class JournalStore implements Closeable {
           }
         });
     if (!missing.isEmpty()) {
-      throw new IOException(
+      throw new UnusableDataException(
           "the log in %s lacks the segment file that holds offset %d and %d more live records. To list the lost events, stop the node and run: troupe log verify %s. Restore the file from a backup, or rebuild this node from its peers"
               .formatted(
                   storage.describe(), missing.get(0), missing.size() - 1, storage.describe()));

@@ -1,5 +1,6 @@
 package dev.troupe.journal.store;
 
+import dev.troupe.log.storage.UnusableDataException;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -71,13 +72,13 @@ public record StoredEvent(
     try {
       int version = source.get();
       if (version != VERSION) {
-        throw new IOException(
+        throw new UnusableDataException(
             "an event has format version %d, this build reads version %d: use the build that wrote it"
                 .formatted(version, VERSION));
       }
       return read(source);
     } catch (BufferUnderflowException noEvent) {
-      throw new IOException(
+      throw new UnusableDataException(
           "a record of the log cannot be decoded as a journal event: check that the folder belongs to an event journal",
           noEvent);
     }

@@ -2,6 +2,7 @@ package dev.troupe.log.segment;
 
 import dev.troupe.log.storage.ReadFile;
 import dev.troupe.log.storage.Storage;
+import dev.troupe.log.storage.UnusableDataException;
 import dev.troupe.log.wal.CorruptLogException;
 import dev.troupe.log.wal.FileWindow;
 import java.io.IOException;
@@ -75,7 +76,7 @@ final class SegmentFormat {
       throw corrupt(storage, base, 0, "it is not a segment of a log");
     }
     if (header.getInt(8) != VERSION) {
-      throw new IOException(
+      throw new UnusableDataException(
           "log file %s in %s has format version %d, this build reads version %d: use the build that wrote it"
               .formatted(fileName(base), storage.describe(), header.getInt(8), VERSION));
     }
