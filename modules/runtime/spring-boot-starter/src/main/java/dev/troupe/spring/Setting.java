@@ -85,7 +85,9 @@ record Setting(String path, Kind kind) {
 
   /** Converts the units that only Spring knows. A value that HOCON accepts keeps its meaning. */
   String toHocon(String value) {
-    if (value.equals("false")) {
+    // A plugin may pass its text on, for example to a JDBC driver.
+    boolean isForeignText = kind == Kind.TEXT && !path.matches("(troupe|pekko)\\..*");
+    if (value.equals("false") && !isForeignText) {
       return "off"; // YAML turns off into false, which Pekko accepts only for a boolean.
     } else if (kind == Kind.SWITCH && value.equals("true")) {
       return "on";

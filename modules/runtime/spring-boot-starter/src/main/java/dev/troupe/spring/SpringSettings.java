@@ -1,6 +1,7 @@
 package dev.troupe.spring;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigResolveOptions;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -34,6 +36,10 @@ record SpringSettings(ConfigurableEnvironment environment, ClassLoader loader) {
               false));
 
   private static final String PHASES = "pekko.coordinated-shutdown.phases";
+
+  /** Spring's properties of these names are not meant for the actor system. */
+  private static final Set<String> SECTIONS_OF_SPRING =
+      Set.of("spring", "server", "management", "logging", "info");
 
   Config load() {
     boolean isProduction =
@@ -62,13 +68,16 @@ record SpringSettings(ConfigurableEnvironment environment, ClassLoader loader) {
         partial.isResolved()
             ? partial
             : fallback.withFallback(ConfigFactory.systemProperties()).resolve();
-    // A name that no file has may be an entry of a map, or a typo that Troupe then rejects.
-    for (String written : spelledOutNames()) {
+    Set<String> libraries = sections(ConfigFactory.defaultReferenceUnresolved(loader));
+    for (String written : spelledOutNames(sections(files))) {
       String name = written.replaceFirst("\\[\\d+]$", "");
       Setting setting = Setting.named(name, known);
-      settings.put(
-          ConfigurationPropertyName.adapt(name, '.'),
-          name.equals(written) ? setting : new Setting(setting.path(), Setting.Kind.LIST));
+      // A name that no file has may be an entry of a map, or a typo that Troupe then rejects.
+      if (isIn(libraries, name) || hasValue(partial, setting.path())) {
+        settings.put(
+            ConfigurationPropertyName.adapt(name, '.'),
+            name.equals(written) ? setting : new Setting(setting.path(), Setting.Kind.LIST));
+      }
     }
     // Most phases have no timeout in any file, so its environment variable would be missed.
     for (String phase : known.getObject(PHASES).keySet()) {
@@ -76,8 +85,9 @@ record SpringSettings(ConfigurableEnvironment environment, ClassLoader loader) {
       settings.put(
           ConfigurationPropertyName.adapt(path, '.'), new Setting(path, Setting.Kind.QUANTITY));
     }
+    // Not the application's own settings: Kubernetes, for one, sets REDIS_PORT to a URL.
     for (var it : known.entrySet()) {
-      if (isOurs(it.getKey()) && !it.getKey().contains("\"")) {
+      if (isIn(libraries, it.getKey()) && !it.getKey().contains("\"")) {
         settings.put(
             ConfigurationPropertyName.adapt(it.getKey(), '.'),
             Setting.of(it.getKey(), it.getValue()));
@@ -120,18 +130,36 @@ record SpringSettings(ConfigurableEnvironment environment, ClassLoader loader) {
     return setting.toHocon(environment.resolveRequiredPlaceholders(bound));
   }
 
-  private TreeSet<String> spelledOutNames() {
+  private TreeSet<String> spelledOutNames(Set<String> sections) {
     var names = new TreeSet<String>();
     for (var source : environment.getPropertySources()) {
       if (source instanceof EnumerablePropertySource<?> it
           && !(source instanceof SystemEnvironmentPropertySource)) {
-        List.of(it.getPropertyNames()).stream().filter(SpringSettings::isOurs).forEach(names::add);
+        List.of(it.getPropertyNames()).stream()
+            .filter(name -> isIn(sections, name))
+            .forEach(names::add);
       }
     }
     return names;
   }
 
-  private static boolean isOurs(String name) {
-    return name.startsWith("troupe.") || name.startsWith("pekko.");
+  private static Set<String> sections(Config config) {
+    var names = new TreeSet<>(config.root().keySet());
+    names.removeAll(SECTIONS_OF_SPRING);
+    return names;
+  }
+
+  /** A name without a dot is in no section, so a variable such as PATH changes no setting. */
+  private static boolean isIn(Set<String> sections, String name) {
+    int dot = name.indexOf('.');
+    return dot > 0 && sections.contains(name.substring(0, dot));
+  }
+
+  private static boolean hasValue(Config partial, String path) {
+    try {
+      return partial.hasPathOrNull(path) && !isSection(partial, path);
+    } catch (ConfigException.NotResolved refersToAProperty) {
+      return true;
+    }
   }
 }

@@ -31,13 +31,26 @@ import org.yaml.snakeyaml.Yaml;
 class SpringSettingsTest {
 
   private Config load(Map<String, Object> variables, Map<String, Object> properties) {
+    return load(getClass().getClassLoader(), variables, properties);
+  }
+
+  private Config load(Path classPath, Map<String, Object> variables, Map<String, Object> properties)
+      throws IOException {
+    try (var loader =
+        new URLClassLoader(new URL[] {classPath.toUri().toURL()}, getClass().getClassLoader())) {
+      return load(loader, variables, properties);
+    }
+  }
+
+  private static Config load(
+      ClassLoader loader, Map<String, Object> variables, Map<String, Object> properties) {
     var environment = new StandardEnvironment();
     String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
     environment
         .getPropertySources()
         .replace(name, new SystemEnvironmentPropertySource(name, variables));
     environment.getPropertySources().addLast(new MapPropertySource("file", properties));
-    return new SpringSettings(environment, getClass().getClassLoader()).load();
+    return new SpringSettings(environment, loader).load();
   }
 
   @Test
@@ -258,5 +271,60 @@ class SpringSettingsTest {
             "admin-token-file",
             "tls.directory")
         .hasMessageNotContaining("dependency");
+  }
+
+  @Test
+  void propertiesAndVariablesSetTheSettingsOfAPlugin(@TempDir Path classPath) throws IOException {
+    Files.writeString(
+        classPath.resolve("reference.conf"), "jdbc-journal { url = development, hosts = [a] }");
+
+    Config config =
+        load(
+            classPath,
+            Map.of("JDBC_JOURNAL_URL", "production"),
+            Map.of("jdbc-journal.hosts", "b,c", "jdbc-journal.driver.ssl", false));
+
+    assertThat(config.getString("jdbc-journal.url")).isEqualTo("production");
+    assertThat(config.getStringList("jdbc-journal.hosts")).containsExactly("b", "c");
+    assertThat(config.getString("jdbc-journal.driver.ssl")).isEqualTo("false");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "orders.label = ${troupe.saga.label}"})
+  void propertiesOverrideTheApplicationsOwnSettings(String more, @TempDir Path classPath)
+      throws IOException {
+    Files.writeString(
+        classPath.resolve("application.conf"),
+        "orders { url = development, hosts = [a] }\n" + more);
+
+    Config config =
+        load(
+            classPath,
+            Map.of(),
+            Map.of(
+                "orders.url", "production",
+                "orders.hosts[0]", "b",
+                "orders.other", "${unresolved}",
+                "troupe.saga.label", "shop"));
+
+    assertThat(config.getString("orders.url")).isEqualTo("production");
+    assertThat(config.getStringList("orders.hosts")).containsExactly("b");
+    assertThat(config.hasPath("orders.other")).isFalse();
+  }
+
+  @Test
+  void unrelatedVariablesAndSpringsPropertiesChangeNoSetting(@TempDir Path classPath)
+      throws IOException {
+    var paths = List.of("shell", "home", "redis.port", "server.port", "logging.level.root");
+    Files.write(
+        classPath.resolve("application.conf"), paths.stream().map(it -> it + " = own").toList());
+
+    Config config =
+        load(
+            classPath,
+            Map.of("SHELL", "/bin/sh", "HOME", "/home/ada", "REDIS_PORT", "tcp://redis:6379"),
+            Map.of("shell", "other", "server.port", 8080, "logging.level.root", "warn"));
+
+    assertThat(paths).map(config::getString).containsOnly("own");
   }
 }
