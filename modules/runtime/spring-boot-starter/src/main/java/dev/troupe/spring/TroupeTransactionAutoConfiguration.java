@@ -35,6 +35,7 @@ public class TroupeTransactionAutoConfiguration {
       TroupeLifecycle lifecycle, ObjectProvider<TransactionAspectSupport> interceptors) {
     return () -> {
       InboxListener.set(key -> WritingTransaction.current().ifPresent(it -> it.added(key)));
+      InboxListener.checkWith(new MissingTransaction()::check);
       interceptors.forEach(InboxRollback::addTo);
       TransactionCheck.of(lifecycle.system())
           .detectWith(() -> WritingTransaction.current().map(WritingTransaction::describe));

@@ -8,14 +8,17 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.spring.example.Books;
 import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.jdbc.SqlInbox;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
 import org.apache.pekko.japi.function.Effect;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,6 +26,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
 
 @Tag("slow")
 class InboxRollbackTest {
@@ -152,5 +159,41 @@ class InboxRollbackTest {
   void noRollbackForIsRespected() {
     assertDisconnects(() -> books.transferWithoutRollback("exempt", InboxRollbackTest::disconnect));
     assertThat(books.entries("exempt")).containsExactly("debit");
+  }
+
+  /** Without Spring's proxy, as when a bean calls its own method. */
+  @Test
+  void transactionalMethodWithoutItsTransactionFailsAlsoWithoutAutoCommit() throws Exception {
+    var database =
+        new EmbeddedDatabaseBuilder()
+            .setType(EmbeddedDatabaseType.H2)
+            .generateUniqueName(true)
+            .build();
+    try (var connection = database.getConnection()) {
+      connection.setAutoCommit(false);
+      var unproxied = new Books(new JdbcTemplate(new SingleConnectionDataSource(connection, true)));
+
+      assertThatThrownBy(() -> unproxied.transfer("lost", () -> {}))
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessageContainingAll("Books.transfer", "another bean");
+    } finally {
+      database.shutdown();
+    }
+  }
+
+  @Test
+  void callbackMayCommitByItself() {
+    var jdbc = new JdbcTemplate(context.getBean(DataSource.class));
+
+    Boolean isNew =
+        jdbc.execute(
+            (Connection it) -> {
+              it.setAutoCommit(false);
+              boolean isAdded = new SqlInbox("manual").add(it, "key");
+              it.commit();
+              return isAdded;
+            });
+
+    assertThat(isNew).isTrue();
   }
 }

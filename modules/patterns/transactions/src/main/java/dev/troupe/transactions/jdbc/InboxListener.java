@@ -1,5 +1,6 @@
 package dev.troupe.transactions.jdbc;
 
+import java.sql.Connection;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
@@ -14,11 +15,22 @@ public final class InboxListener {
 
   private static volatile Consumer<Key> listener = key -> {};
 
+  private static volatile Consumer<Connection> check = connection -> {};
+
   private InboxListener() {}
 
   /** Sets the listener, which runs on the thread of the transaction. */
   public static void set(Consumer<Key> replacement) {
     listener = replacement;
+  }
+
+  /** Sets the check that precedes each insert. It throws if nothing will commit the connection. */
+  public static void checkWith(Consumer<Connection> replacement) {
+    check = replacement;
+  }
+
+  static void adding(Connection connection) {
+    check.accept(connection);
   }
 
   static void added(String consumer, String id) {

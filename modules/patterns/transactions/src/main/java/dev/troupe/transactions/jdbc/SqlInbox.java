@@ -35,13 +35,15 @@ public record SqlInbox(String consumer) {
    *
    * @param id such as {@code Message.uniqueId()} or an {@code Idempotency-Key} header
    * @return false for a duplicate: skip its effects, and acknowledge it
-   * @throws IllegalStateException if the connection auto-commits
+   * @throws IllegalStateException if the connection auto-commits, or if the Spring Boot starter
+   *     finds that a {@code @Transactional} method runs without its transaction
    */
   public boolean add(Connection connection, String id) throws SQLException {
     if (connection.getAutoCommit()) {
       throw new IllegalStateException(
           "The connection auto-commits, so a crash would lose the message. Call setAutoCommit(false) first");
     }
+    InboxListener.adding(connection);
     boolean isNew = insert(connection, id);
     if (isNew) {
       InboxListener.added(consumer, id);
