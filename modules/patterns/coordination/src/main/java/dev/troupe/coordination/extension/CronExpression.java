@@ -38,8 +38,7 @@ record CronExpression(BitSet times, BitSet dates) {
    * @throws IllegalArgumentException if it is invalid, or matches no date
    */
   static CronExpression parse(String expression) {
-    String text = expression.strip().toUpperCase(Locale.ROOT);
-    var fields = new ArrayList<>(List.of(withoutNickname(text).split("\\s+", -1)));
+    var fields = new ArrayList<>(fields(expression));
     boolean hasSeconds = fields.size() == 6;
     if (fields.size() == 5) {
       fields.addFirst("0");
@@ -59,6 +58,11 @@ record CronExpression(BitSet times, BitSet dates) {
       throw new IllegalArgumentException("no date matches it");
     }
     return new CronExpression(times(fields), dates);
+  }
+
+  /** Returns the fields in upper case, without checking them. */
+  static List<String> fields(String expression) {
+    return List.of(withoutNickname(expression.strip().toUpperCase(Locale.ROOT)).split("\\s+", -1));
   }
 
   private static String withoutNickname(String text) {

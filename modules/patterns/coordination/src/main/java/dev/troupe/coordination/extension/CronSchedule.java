@@ -7,6 +7,10 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The ticks of a cron expression in a time zone, with the rules for daylight saving.
@@ -15,6 +19,8 @@ import java.time.ZoneOffset;
  */
 record CronSchedule(String text, CronExpression times, ZoneId zone) {
   private static final int MAX_LENGTH = 1_000;
+  private static final DateTimeFormatter TICK =
+      DateTimeFormatter.ofPattern("EEE uuuu-MM-dd HH:mm:ss", Locale.ENGLISH);
 
   static CronSchedule parse(String expression, ZoneId zone) {
     try {
@@ -61,10 +67,29 @@ record CronSchedule(String text, CronExpression times, ZoneId zone) {
     return tick.isBefore(change.getInstant()) ? change.getInstant() : tick;
   }
 
-  /** Returns the time until the next tick, unless the zone's offset changes first. */
+  /** Returns the first tick after this time. */
+  Instant next(Instant time) {
+    Instant candidate = time;
+    do {
+      ZoneOffset offset = zone.getRules().getOffset(candidate);
+      var change = zone.getRules().nextTransition(candidate);
+      candidate = times.next(LocalDateTime.ofInstant(candidate, offset)).toInstant(offset);
+      if (change != null && change.getInstant().isBefore(candidate)) {
+        candidate = change.getInstant();
+      }
+    } while (!latest(candidate).equals(candidate));
+    return candidate;
+  }
+
   Duration untilNext(Instant now) {
-    ZoneOffset offset = zone.getRules().getOffset(now);
-    return Duration.between(
-        now, times.next(LocalDateTime.ofInstant(now, offset)).toInstant(offset));
+    return Duration.between(now, next(now));
+  }
+
+  /** Returns the next three ticks, as local times with their days of the week. */
+  String describeNext(Instant now) {
+    return Stream.iterate(next(now), this::next)
+        .limit(3)
+        .map(it -> TICK.format(it.atZone(zone)))
+        .collect(Collectors.joining(", "));
   }
 }

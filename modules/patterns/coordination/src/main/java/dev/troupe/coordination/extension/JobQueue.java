@@ -192,7 +192,8 @@ public final class JobQueue<T> {
    *
    * @param id a stable name within the queue, of letters, digits, '-' and '_'
    * @param cron five fields as in crontab, six that begin with the second, or a nickname such as
-   *     {@code @daily}. The job queue's page has the grammar
+   *     {@code @daily}. The job queue's page has the grammar. A warning is logged if Quartz, Spring
+   *     or Vixie cron would run it on other days
    * @param payload gets the time of the tick; several nodes may call it, and it is retried if it
    *     throws
    * @return stops the schedule on this node
@@ -224,9 +225,29 @@ public final class JobQueue<T> {
               .formatted(id));
     }
     var schedule = CronSchedule.parse(cron, Objects.requireNonNull(zone));
+    warnIfAmbiguous(id, cron, schedule);
     return service.workers.start(
         new Ticker(service, name, id, schedule, payload.andThen(this::request), overlaps)
             .behavior());
+  }
+
+  private void warnIfAmbiguous(String id, String cron, CronSchedule schedule) {
+    var node = service.protocol().node();
+    for (CronDialect dialect : CronDialect.values()) {
+      if (dialect.disagreesAbout(cron)) {
+        node.trace()
+            .emit(
+                "schedule-ambiguous",
+                "schedule",
+                name + "/" + id,
+                "expression",
+                schedule.text(),
+                "next",
+                schedule.describeNext(node.wall().now()),
+                "advice",
+                dialect.advice);
+      }
+    }
   }
 
   private void checkTransaction() {

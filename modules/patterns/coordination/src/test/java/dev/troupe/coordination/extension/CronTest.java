@@ -205,4 +205,51 @@ class CronTest {
     }
     assertThat(accepted).isGreaterThan(100);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0 7 * * MON, 2027-03-27T12:00:00Z, 2027-03-29T05:00:00Z",
+    "30 2 * * *, 2027-03-27T12:00:00Z, 2027-03-28T01:00:00Z",
+    "30 2 * * *, 2027-10-31T01:10:00Z, 2027-11-01T01:30:00Z",
+    "30 * * * *, 2027-10-31T00:40:00Z, 2027-10-31T01:30:00Z",
+    "0 0 1 1 *, 2027-07-01T00:00:00Z, 2027-12-31T23:00:00Z"
+  })
+  void nextTickFollowsDaylightSaving(String expression, Instant now, Instant next) {
+    var schedule = CronSchedule.parse(expression, ZoneId.of("Europe/Berlin"));
+    assertThat(now.plus(schedule.untilNext(now))).isEqualTo(next);
+  }
+
+  /** The expectations come from runs of Quartz 2.5.0 and Spring 7.0, and from Vixie's source. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "0 45 5 ? * 2-6 | [QUARTZ]",
+        "0 0 0 ? * 1,7 | [QUARTZ]",
+        "0 0 0 ? * 6L | [QUARTZ]",
+        "0 0 0 ? * 6#3 | [QUARTZ]",
+        "0 0 0 ? * L | [QUARTZ]",
+        "0 0 0 ? * mon-fri/2 | [QUARTZ]",
+        "0 0 0 1 FEB/3 ? | [QUARTZ]",
+        "0 0 0 ? * 7/2 | [QUARTZ, SPRING]",
+        "0 0 0 ? * */2 | [SPRING]",
+        "0 0 0 * * SUN/2 | [SPRING]",
+        "0 7 */2 * MON | [VIXIE]",
+        "0 7 1 * */2 | [VIXIE]",
+        "0 0 0 ? * 1-7 | []",
+        "0 0 0 ? * 1/1 | []",
+        "0 0 0 ? * 0-4 | []",
+        "0 0 0 * * 1-5 | []",
+        "0 0 0 ? * FRI#2 | []",
+        "0 0 0 ? * MON-FRI | []",
+        "0 0 0 */10 * ? | []",
+        "0 7 1-31/2 * MON | []",
+        "0 7 */2 * * | []",
+        "0 7 * * 1-5 | []",
+        "@weekly | []"
+      })
+  void dialectsThatRunAnExpressionOnOtherDaysAreFound(String expression, String dialects) {
+    assertThat(Stream.of(CronDialect.values()).filter(it -> it.disagreesAbout(expression)).toList())
+        .hasToString(dialects);
+  }
 }

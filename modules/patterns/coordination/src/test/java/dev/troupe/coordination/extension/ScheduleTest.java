@@ -201,4 +201,16 @@ class ScheduleTest {
     assertThat(history.ranges()).hasSize(16);
     assertThat(ticks).allMatch(history::contains);
   }
+
+  @ParameterizedTest
+  @CsvSource({"0 45 5 ? * 2-6, 3", "0 45 5 ? * TUE-SAT, 0"})
+  void eachNodeWarnsOfALineThatQuartzReadsDifferently(String expression, int warnings) {
+    cron = expression;
+    try (var sim = cluster(1).runFor(ofSeconds(1))) {
+      assertThat(sim.log())
+          .filteredOn(it -> it.contains("Quartz"))
+          .hasSize(warnings)
+          .allMatch(it -> it.matches(".*reports/sales.*next runs are \\w{3} \\S+ 05:45:00.*"));
+    }
+  }
 }
