@@ -2,6 +2,8 @@ package dev.troupe.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.typedsaga.SagaFlow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -102,6 +104,25 @@ class JournalRoutesTest {
       assertThat(node.get(JOURNAL + "/operations", reader)).isEqualTo("200 []");
       assertThat(node.send("PUT", OPERATION, COMPACT, admin)).startsWith("202");
       node.await(OPERATION, "done", reader);
+    }
+  }
+
+  @Test
+  void sagaQueryWithoutAQuorumSaysThatNothingWasDone() throws Exception {
+    String settings =
+        """
+        troupe { node-name = n1, management.application-data = on }
+        troupe.cluster-journal { nodes = [n1, n2, n3], node = n1 }
+        pekko.persistence.journal.plugin = troupe.cluster-journal
+        pekko.persistence.snapshot-store.plugin = troupe.cluster-snapshot-store
+        """;
+    try (var node = start(settings)) {
+      var flow = new SagaFlow<>("order", 1, String.class);
+      flow.step("charge", it -> {}).asPivot();
+      Transactions.get(node.system()).sagas(flow);
+
+      assertThat(List.of(node.get("/troupe/sagas"), node.get("/troupe/sagas/order:a/1")))
+          .allSatisfy(it -> assertThat(it).startsWith("503").contains("nothing was done"));
     }
   }
 }

@@ -41,6 +41,10 @@ public final class Orchestrators {
   private static final RequestFailed NO_REPLY =
       new RequestFailed(
           504, "the orchestrator did not reply in time: show the saga before you repeat a change");
+  private static final RequestFailed NO_RESULT =
+      new RequestFailed(
+          503,
+          "the orchestrator did not reply in time: nothing was done. Check the journal's status, and try again");
   private static final Comparator<Summary> BY_ID =
       Comparator.comparing((Summary saga) -> saga.id().client())
           .thenComparing(saga -> saga.id().sequence());
@@ -64,15 +68,24 @@ public final class Orchestrators {
     return Optional.ofNullable(parts.length == 2 ? started.get(parts[0]) : null);
   }
 
+  /** Sends a request that changes nothing. */
+  <R> CompletionStage<R> query(RequestKey id, Function<ActorRef<R>, Saga.Command> request) {
+    return handle(id)
+        .map(it -> actors.ask(it.orchestrator(), WHO, request, NO_RESULT))
+        .or(() -> owners.map(it -> actors.query(Saga.KEY, it.ofSaga().apply(id), WHO, request)))
+        .orElseGet(() -> noSaga(id));
+  }
+
   <R> CompletionStage<R> ask(RequestKey id, Function<ActorRef<R>, Saga.Command> request) {
     return handle(id)
         .map(it -> actors.ask(it.orchestrator(), WHO, request, NO_REPLY))
         .or(() -> owners.map(it -> actors.ask(Saga.KEY, it.ofSaga().apply(id), WHO, request)))
-        .orElseGet(
-            () ->
-                notFound(
-                    "there is no saga %s: this node has the definitions %s"
-                        .formatted(id, started.keySet())));
+        .orElseGet(() -> noSaga(id));
+  }
+
+  private <R> CompletionStage<R> noSaga(RequestKey id) {
+    return notFound(
+        "there is no saga %s: this node has the definitions %s".formatted(id, started.keySet()));
   }
 
   private static <R> CompletionStage<R> notFound(String message) {
@@ -87,9 +100,9 @@ public final class Orchestrators {
     Function<ActorRef<Page>, Saga.Command> list =
         to -> new Saga.ListSagas(status, after, limit, to);
     var pages = new ArrayList<CompletionStage<Page>>();
-    started.values().forEach(it -> pages.add(actors.ask(it.orchestrator(), WHO, list, NO_REPLY)));
+    started.values().forEach(it -> pages.add(actors.ask(it.orchestrator(), WHO, list, NO_RESULT)));
     owners.ifPresent(
-        it -> it.nodes().forEach(owner -> pages.add(actors.ask(Saga.KEY, owner, WHO, list))));
+        it -> it.nodes().forEach(owner -> pages.add(actors.query(Saga.KEY, owner, WHO, list))));
     return ActorClient.all(pages).thenApply(all -> merged(all, limit));
   }
 

@@ -195,7 +195,7 @@ public final class SagaEndpoints {
   }
 
   private CompletionStage<GetReply> get(RequestKey id) {
-    return sagas.ask(id, to -> new Saga.Get(id, to));
+    return sagas.query(id, to -> new Saga.Get(id, to));
   }
 
   /**
