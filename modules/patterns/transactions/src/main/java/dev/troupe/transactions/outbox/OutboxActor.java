@@ -114,6 +114,9 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   private boolean isDraining;
   private boolean awaitsPermit;
 
+  /** Read by the tasks of a shutdown. */
+  private volatile boolean hasRecovered;
+
   /**
    * While the disk is full the journal rejects events. The actor then restarts with backoff, which
    * loses nothing.
@@ -168,7 +171,8 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     Supplier<CompletionStage<Done>> drain =
         () -> {
           self.tell(Tick.DRAIN);
-          return drained;
+          // It has sent nothing yet, and without a quorum its recovery would outlast every phase.
+          return hasRecovered ? drained : CompletableFuture.completedStage(Done.getInstance());
         };
     String task = "troupe-outbox-" + name;
     this.shutdownTasks =
@@ -219,6 +223,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   }
 
   private void recovered(OutboxState state) {
+    hasRecovered = true;
     events.describe(state);
     overflow.clear();
     mappings.withdrawAll();
