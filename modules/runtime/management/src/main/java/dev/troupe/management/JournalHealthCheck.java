@@ -6,11 +6,14 @@ import dev.troupe.core.extension.UnavailableException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apiguardian.api.API;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The checks that {@code reference.conf} registers. They pass if the application does not use the
@@ -34,6 +37,11 @@ public abstract sealed class JournalHealthCheck implements Supplier<CompletionSt
       super(system, admin -> CompletableFuture.completedStage(admin.liveness()));
     }
   }
+
+  private static final Logger LOG = LoggerFactory.getLogger(JournalHealthCheck.class);
+
+  /** Empty while the check passes. */
+  private final AtomicReference<String> lastFailure = new AtomicReference<>("");
 
   private final ActorSystem system;
   private final Function<JournalAdmin, CompletionStage<Health>> check;
@@ -65,15 +73,28 @@ public abstract sealed class JournalHealthCheck implements Supplier<CompletionSt
             (health, failure) -> {
               if (failure != null) {
                 result.completeExceptionally(failure);
-              } else if (health.healthy()) {
+                return;
+              }
+              String line =
+                  "%s check troupe-journal: %s"
+                      .formatted(getClass().getSimpleName(), health.reason());
+              logChange(health.healthy(), line);
+              if (health.healthy()) {
                 result.complete(true);
               } else {
-                result.completeExceptionally(
-                    new UnavailableException(
-                        "%s check troupe-journal: %s"
-                            .formatted(getClass().getSimpleName(), health.reason())));
+                result.completeExceptionally(new UnavailableException(line));
               }
             });
     return result;
+  }
+
+  /** Pekko Management would log each failed probe, but {@code ArteryLogger} lowers its lines. */
+  private void logChange(boolean passes, String line) {
+    String previous = lastFailure.getAndSet(passes ? "" : line);
+    if (passes && !previous.isEmpty()) {
+      LOG.info("{} check troupe-journal passes now", getClass().getSimpleName());
+    } else if (!passes && !previous.equals(line)) {
+      LOG.warn("{}", line);
+    }
   }
 }

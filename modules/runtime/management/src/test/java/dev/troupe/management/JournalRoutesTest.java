@@ -2,6 +2,10 @@ package dev.troupe.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.typedsaga.SagaFlow;
 import java.nio.file.Files;
@@ -11,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Calls the routes and checks of a real journal of one node. */
 @Tag("slow")
@@ -124,5 +129,34 @@ class JournalRoutesTest {
       assertThat(List.of(node.get("/troupe/sagas"), node.get("/troupe/sagas/order:a/1")))
           .allSatisfy(it -> assertThat(it).startsWith("503").contains("nothing was done"));
     }
+  }
+
+  @Test
+  void failingProbesLogTheirReasonOnce() throws Exception {
+    var log = new ListAppender<ILoggingEvent>();
+    var root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+    log.start();
+    root.addAppender(log);
+    String settings =
+        """
+        troupe.cluster-journal { nodes = [n1, n2, n3], node = n1 }
+        pekko.loggers = ["dev.troupe.core.live.transport.ArteryLogger"]
+        pekko.use-slf4j = off
+        """;
+    try (var node = start(settings)) {
+      for (int i = 0; i < 3; i++) {
+        node.await("/ready", "did not commit a write");
+      }
+    } finally {
+      root.detachAppender(log);
+    }
+
+    assertThat(log.list)
+        .filteredOn(it -> it.getLevel().isGreaterOrEqual(Level.INFO))
+        .map(ILoggingEvent::getFormattedMessage)
+        .filteredOn(it -> it.contains("did not commit a write"))
+        .singleElement()
+        .asString()
+        .startsWith("Readiness check");
   }
 }

@@ -11,6 +11,9 @@ import scala.runtime.BoxedUnit;
  * Pekko's logger for SLF4J, except that Artery's lines about a peer that is not running go to
  * DEBUG. Every start and deploy has them, and Troupe says when an absence matters. Other causes,
  * such as a rejected certificate, stay warnings. Pekko offers only the text to tell them apart.
+ *
+ * <p>So do Pekko Management's lines for each failed probe of the journal, whose check logs its own
+ * changes.
  */
 @API(status = API.Status.INTERNAL)
 public final class ArteryLogger extends Slf4jLogger {
@@ -18,7 +21,8 @@ public final class ArteryLogger extends Slf4jLogger {
       Pattern.compile(
           "(\\[outbound connection to|Outbound [a-z ]+ stream to) \\[.*"
               + "(Connection refused|Connection reset|The connection has been aborted).*"
-              + "|Association to \\[.*] has been stopped\\..*");
+              + "|Association to \\[.*] has been stopped\\..*"
+              + "|Check \\[.*] failed: .*(Readiness|Liveness) check troupe-journal: .*");
 
   @Override
   public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
