@@ -22,17 +22,24 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.Host;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.apache.pekko.japi.function.Function;
 
 /** Serves a node's endpoints over HTTP. */
 public final class Api {
 
+  private static final Host ANY_HOST = Host.create("localhost");
+
   private Api() {}
 
   /** Returns the server settings that the API needs. */
   public static ServerSettings settings(ActorSystem<?> system) {
-    return ServerSettings.create(system.settings().config())
+    var settings = ServerSettings.create(system.settings().config());
+    // Some load balancers probe without a host, which Pekko would answer with 400.
+    Host host = settings.getDefaultHostHeader();
+    return settings
+        .withDefaultHostHeader(host.host().isEmpty() ? ANY_HOST : host)
         .withRawRequestUriHeader(true)
         .withParsingErrorHandler(UnreadableRequest.class.getName());
   }

@@ -13,11 +13,13 @@ import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.Endpoints;
 import dev.troupe.management.api.Endpoints.BodyLimit;
 import dev.troupe.management.api.Response;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests that the HTTP server rejects also get a JSON error, which names the limit. */
 class ApiTest {
@@ -233,5 +236,20 @@ class ApiTest {
     var answer = send("GET", "/broken", "");
     assertThat(answer.statusCode()).isEqualTo(500);
     assertThat(answer.body()).doesNotContain("seen");
+  }
+
+  /** As the health checks of some load balancers are. */
+  @ParameterizedTest
+  @ValueSource(strings = {"HTTP/1.0", "HTTP/1.1\r\nHost:\r\nConnection: close"})
+  void requestWithoutAHostIsServed(String head) throws Exception {
+    var address = server.localAddress();
+    try (var socket = new Socket(address.getAddress(), address.getPort())) {
+      socket.setSoTimeout(30_000);
+      String request = "PUT /keys/a %s\r\nContent-Length: 13\r\n\r\n%s".formatted(head, value(1));
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+
+      assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+          .contains("200 OK");
+    }
   }
 }
