@@ -170,7 +170,7 @@ spec:
       labels: {app: app, component: entities}
     spec:
       # Longer than a coordinated shutdown, which hands over shards and leadership.
-      terminationGracePeriodSeconds: 90
+      terminationGracePeriodSeconds: 95
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
@@ -216,6 +216,9 @@ spec:
             httpGet: {path: /ready, port: management, scheme: HTTPS}
             periodSeconds: 5
             timeoutSeconds: 2
+          # Kubernetes removes a pod from its Service while it stops it, so keep serving until every proxy knows.
+          lifecycle:
+            preStop: {sleep: {seconds: 5}}
           volumeMounts:
             - {name: settings, mountPath: /etc/app, readOnly: true}
             - {name: tls, mountPath: /etc/app-tls, readOnly: true}

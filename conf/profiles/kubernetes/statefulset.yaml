@@ -56,8 +56,8 @@ spec:
     metadata:
       labels: {app: app, component: voter}
     spec:
-      # Longer than a coordinated shutdown, which hands over shards and leadership.
-      terminationGracePeriodSeconds: 90
+      # Longer than preStop and a coordinated shutdown, which hands over shards and leadership.
+      terminationGracePeriodSeconds: 95
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
@@ -100,6 +100,9 @@ spec:
           resources:
             requests: {cpu: "1", memory: 2Gi}
             limits: {memory: 2Gi}
+          # Kubernetes removes a pod from its Service while it stops it, so keep serving until every proxy knows.
+          lifecycle:
+            preStop: {sleep: {seconds: 5}}
           # /alive depends on no other pod. /ready passes while this pod can write to the journal.
           startupProbe:
             httpGet: {path: /alive, port: management, scheme: HTTPS}
