@@ -51,13 +51,26 @@ abstract class BothWorlds {
   }
 
   /** Pekko wraps it in the exception of a journal failure, which this actor's parent may handle. */
-  @Test
-  void exceptionOfTheUsersCodeDuringARecoveryBreaksTheRun() {
-    String script =
-        "faults = [ { at = 3s, kill = node-3, for = 1s } ], duration = 40s, settings.diary.mistake = recovery";
+  @ParameterizedTest
+  @CsvSource({"recovery", "replay"})
+  void exceptionOfTheUsersCodeDuringARecoveryBreaksTheRun(String mistake) {
+    String script = "faults = [ { at = 3s, kill = node-3, for = 1s } ], duration = 25s\n";
 
-    assertThat(run(Diary.class, script))
+    assertThat(run(Diary.class, script + "settings.diary.mistake = " + mistake))
         .containsPattern("✗ no-exceptions .*cannot continue this book");
+  }
+
+  /** A shard no longer watches its entities while it moves to another node. */
+  @Test
+  void journalFailureMayStopAnEntityWhoseShardIsMoving() {
+    String script =
+        """
+        faults = [ { at = 2s, disk-slow = all, latency = 12s, for = 20s }, { at = 4s, leave = node-2 } ]
+        duration = 25s
+        settings.diary.mistake = sharded
+        """;
+
+    assertThat(run(Diary.class, script)).contains(HOLDS);
   }
 
   @Test

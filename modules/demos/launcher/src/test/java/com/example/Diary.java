@@ -10,6 +10,9 @@ import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -34,6 +37,7 @@ final class Diary implements Workload<ActorRef<Integer>> {
 
   private static final class Book extends EventSourcedBehavior<Integer, Entry, Pages> {
     private final String mistake;
+    private boolean isRecovered;
 
     Book(String node, String mistake) {
       super(PersistenceId.ofUniqueId(node));
@@ -54,7 +58,12 @@ final class Diary implements Workload<ActorRef<Integer>> {
 
     @Override
     public EventHandler<Pages, Entry> eventHandler() {
-      return (pages, entry) -> new Pages(pages.count + 1);
+      return (pages, entry) -> {
+        if (mistake.equals("replay") && !isRecovered) {
+          throw new IllegalStateException("cannot continue this book");
+        }
+        return new Pages(pages.count + 1);
+      };
     }
 
     @Override
@@ -63,6 +72,7 @@ final class Diary implements Workload<ActorRef<Integer>> {
           .onSignal(
               RecoveryCompleted.instance(),
               pages -> {
+                isRecovered = true;
                 if (mistake.equals("recovery") && pages.count > 0) {
                   throw new IllegalStateException("cannot continue this book");
                 }
@@ -113,7 +123,10 @@ final class Diary implements Workload<ActorRef<Integer>> {
           Behaviors.supervise(watching(watching(book))).onFailure(SupervisorStrategy.stop());
       return guardian.spawn(restarting(shelves), "room");
     }
-    if (mistake.equals("recovery")) {
+    if (mistake.equals("sharded")) {
+      return sharded(guardian);
+    }
+    if (mistake.equals("recovery") || mistake.equals("replay")) {
       return guardian.spawn(restarting(book), "shelf");
     }
     if (mistake.equals("none")) {
@@ -121,6 +134,19 @@ final class Diary implements Workload<ActorRef<Integer>> {
       return guardian.spawn(restarting(book), "shelf");
     }
     return guardian.spawn(book, "book");
+  }
+
+  private static ActorRef<Integer> sharded(ActorContext<?> guardian) {
+    var key = EntityTypeKey.create(Integer.class, "book");
+    var sharding = ClusterSharding.get(guardian.getSystem());
+    sharding.init(Entity.of(key, it -> new Book(it.getEntityId(), "")));
+    return guardian.spawn(
+        Behaviors.receiveMessage(
+            turn -> {
+              sharding.entityRefFor(key, "book-" + turn % 6).tell(turn);
+              return Behaviors.same();
+            }),
+        "library");
   }
 
   /** Stops with the book, because it does not handle its termination. */

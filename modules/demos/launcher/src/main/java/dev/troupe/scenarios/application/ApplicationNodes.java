@@ -83,6 +83,7 @@ final class ApplicationNodes implements HostedApplication {
     flags.removeIf(it -> it.matches("-Djavax.net.ssl.*|-Xmx.*|-Xss.*"));
     flags.add("-Xmx256m");
     flags.add("-javaagent:" + FailureHooks.agentJar());
+    flags.add("-Xlog:cds=off"); // The archive was made without that agent, which is harmless.
     flags.add("-D%s=%s".formatted(ApplicationMain.WORKLOAD, workload.getName()));
     String options = script.text(JVM_OPTIONS, "").strip();
     if (options.matches(".*-XX:\\+Use\\w+GC.*")) {

@@ -1,7 +1,9 @@
 package dev.troupe.simulation.pekko;
 
 import dev.troupe.simulation.kernel.CallerFrame;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.persistence.typed.internal.JournalFailureException;
 import org.apache.pekko.persistence.typed.state.internal.DurableStateStoreException;
@@ -31,7 +33,8 @@ public final class StorageFailures {
 
   public static boolean isOfStorage(Throwable thrown) {
     if (thrown instanceof JournalFailureException || thrown instanceof DurableStateStoreException) {
-      return thrown.getCause() == null || !isOfUsersHandler(thrown.getCause());
+      return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+          .noneMatch(StorageFailures::isOfUsersHandler);
     }
     return thrown != null && isOfStorage(thrown.getCause());
   }

@@ -18,13 +18,18 @@ public final class StorageStops {
   private final Map<ActorRef, Throwable> leftToParents =
       new ConcurrentHashMap<>(); // never iterated
 
-  /** Returns whether its parent watches it. A singleton's manager does, but starts nothing. */
+  /**
+   * Returns whether it is a sharded entity, or its parent watches it. A shard that is moving no
+   * longer watches its entities. A singleton's manager watches, but starts nothing.
+   */
   public boolean canBeStartedAgain(ActorRef actor, Throwable failure) {
     boolean isWatched =
         actor instanceof ActorRefWithCell child
             && child.getParent() instanceof ActorRefWithCell ref
             && ref.underlying() instanceof ActorCell parent
-            && (parent.isWatching(actor) || parent.isTerminating())
+            && (parent.isWatching(actor)
+                || parent.isTerminating()
+                || ActorLocations.isShard(parent))
             && !ActorLocations.isSingleton(actor.path());
     if (isWatched) {
       leftToParents.put(actor, failure);
