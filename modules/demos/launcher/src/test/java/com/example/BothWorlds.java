@@ -52,12 +52,16 @@ abstract class BothWorlds {
 
   /** Pekko wraps it in the exception of a journal failure, which this actor's parent may handle. */
   @ParameterizedTest
-  @CsvSource({"recovery", "replay"})
-  void exceptionOfTheUsersCodeDuringARecoveryBreaksTheRun(String mistake) {
+  @CsvSource({
+    "recovery, cannot continue this book",
+    "replay, cannot continue this book",
+    "no-case, No match found"
+  })
+  void exceptionOfTheUsersCodeDuringARecoveryBreaksTheRun(String mistake, String cause) {
     String script = "faults = [ { at = 3s, kill = node-3, for = 1s } ], duration = 25s\n";
 
     assertThat(run(Diary.class, script + "settings.diary.mistake = " + mistake))
-        .containsPattern("✗ no-exceptions .*cannot continue this book");
+        .containsPattern("✗ no-exceptions .*" + cause);
   }
 
   /** A shard no longer watches its entities while it moves to another node. */

@@ -3,6 +3,7 @@ package com.example;
 import dev.troupe.core.Wire;
 import dev.troupe.workload.Plan;
 import dev.troupe.workload.Workload;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -58,6 +59,11 @@ final class Diary implements Workload<ActorRef<Integer>> {
 
     @Override
     public EventHandler<Pages, Entry> eventHandler() {
+      if (mistake.equals("no-case")) {
+        return newEventHandlerBuilder()
+            .forState(pages -> isRecovered)
+            .onAnyEvent((pages, entry) -> new Pages(pages.count + 1));
+      }
       return (pages, entry) -> {
         if (mistake.equals("replay") && !isRecovered) {
           throw new IllegalStateException("cannot continue this book");
@@ -126,7 +132,7 @@ final class Diary implements Workload<ActorRef<Integer>> {
     if (mistake.equals("sharded")) {
       return sharded(guardian);
     }
-    if (mistake.equals("recovery") || mistake.equals("replay")) {
+    if (List.of("recovery", "replay", "no-case").contains(mistake)) {
       return guardian.spawn(restarting(book), "shelf");
     }
     if (mistake.equals("none")) {

@@ -18,10 +18,10 @@ public final class StorageFailures {
   /** Troupe's own actors with this prefix start their children again. */
   private static final String PARTITION_HOST = "troupe-partitions-";
 
-  private static final Pattern RECOVERING =
-      Pattern.compile("org\\.apache\\.pekko\\.persistence\\.typed\\..*\\.(Replaying|Recovering)");
-  private static final Pattern LIBRARY =
-      Pattern.compile("(java|jdk|sun|scala|org\\.apache\\.pekko|com\\.fasterxml|dev\\.troupe)\\.");
+  /** An exception that arises in these classes comes from an actor or a serializer. */
+  private static final Pattern OUTSIDE_STORAGE =
+      Pattern.compile(
+          "org\\.apache\\.pekko\\.(serialization|persistence\\.typed\\..*\\.(Replaying|Recovering))");
 
   private final StorageStops stops = new StorageStops();
   private boolean isTolerated;
@@ -31,26 +31,26 @@ public final class StorageFailures {
     this.handled = handled;
   }
 
+  /**
+   * Returns whether a journal or a state store has failed. During a recovery, Pekko wraps the
+   * exceptions of an actor's own handlers, adapters and serializers in the same way.
+   */
   public static boolean isOfStorage(Throwable thrown) {
-    if (thrown instanceof JournalFailureException || thrown instanceof DurableStateStoreException) {
-      return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-          .noneMatch(StorageFailures::isOfUsersHandler);
-    }
-    return thrown != null && isOfStorage(thrown.getCause());
+    return causes(thrown).anyMatch(StorageFailures::isWrapper)
+        && causes(thrown)
+            .dropWhile(it -> !isWrapper(it))
+            .filter(it -> !isWrapper(it))
+            .flatMap(it -> CallerFrame.ofStep(it.getStackTrace()))
+            .noneMatch(it -> OUTSIDE_STORAGE.matcher(it.getClassName()).lookingAt());
   }
 
-  /**
-   * During a recovery, Pekko wraps the exceptions of an actor's handlers like those of its journal.
-   */
-  private static boolean isOfUsersHandler(Throwable cause) {
-    boolean hasUsersFrame = false;
-    for (StackTraceElement frame : CallerFrame.ofStep(cause.getStackTrace()).toList()) {
-      if (RECOVERING.matcher(frame.getClassName()).lookingAt()) {
-        return hasUsersFrame;
-      }
-      hasUsersFrame |= !LIBRARY.matcher(frame.getClassName()).lookingAt();
-    }
-    return false;
+  private static boolean isWrapper(Throwable thrown) {
+    return thrown instanceof JournalFailureException
+        || thrown instanceof DurableStateStoreException;
+  }
+
+  private static Stream<Throwable> causes(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause);
   }
 
   public void tolerate() {
@@ -65,8 +65,9 @@ public final class StorageFailures {
   /** Returns whether the run goes on. */
   boolean accepts(ActorRef actor, Throwable thrown) {
     boolean accepts =
-        (isTolerated || actor.path().parent().name().startsWith(PARTITION_HOST))
-            && isOfStorage(thrown)
+        (actor.path().parent().name().startsWith(PARTITION_HOST)
+                ? causes(thrown).anyMatch(StorageFailures::isWrapper)
+                : isTolerated && isOfStorage(thrown))
             && stops.canBeStartedAgain(actor, thrown);
     if (accepts) {
       handled.add("an actor stopped", thrown);
