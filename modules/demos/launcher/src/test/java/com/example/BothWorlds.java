@@ -64,6 +64,22 @@ abstract class BothWorlds {
         .containsPattern("✗ no-exceptions .*" + cause);
   }
 
+  @Test
+  void exceptionOfAJournalsEventAdapterBreaksTheRun() {
+    String script =
+        """
+        faults = [ { at = 3s, kill = node-3, for = 1s } ]
+        duration = 25s
+        settings.diary.mistake = adapter
+        settings.troupe.cluster-journal {
+          event-adapters.old = "com.example.Diary$Upcaster"
+          event-adapter-bindings { "com.example.Diary$Stored" = old }
+        }
+        """;
+
+    assertThat(run(Diary.class, script)).containsPattern("✗ no-exceptions .*cannot upcast");
+  }
+
   /** A shard no longer watches its entities while it moves to another node. */
   @Test
   void journalFailureMayStopAnEntityWhoseShardIsMoving() {

@@ -16,6 +16,8 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
+import org.apache.pekko.persistence.journal.EventSeq;
+import org.apache.pekko.persistence.journal.ReadEventAdapter;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -35,6 +37,14 @@ final class Diary implements Workload<ActorRef<Integer>> {
   record WithoutSerializer(int turn) implements Entry {}
 
   record Pages(int count) {}
+
+  /** The journal runs this adapter, and not the actor. */
+  public static final class Upcaster implements ReadEventAdapter {
+    @Override
+    public EventSeq fromJournal(Object event, String manifest) {
+      throw new IllegalStateException("cannot upcast this entry");
+    }
+  }
 
   private static final class Book extends EventSourcedBehavior<Integer, Entry, Pages> {
     private final String mistake;
@@ -132,7 +142,7 @@ final class Diary implements Workload<ActorRef<Integer>> {
     if (mistake.equals("sharded")) {
       return sharded(guardian);
     }
-    if (List.of("recovery", "replay", "no-case").contains(mistake)) {
+    if (List.of("recovery", "replay", "no-case", "adapter").contains(mistake)) {
       return guardian.spawn(restarting(book), "shelf");
     }
     if (mistake.equals("none")) {

@@ -18,10 +18,14 @@ public final class StorageFailures {
   /** Troupe's own actors with this prefix start their children again. */
   private static final String PARTITION_HOST = "troupe-partitions-";
 
-  /** An exception that arises in these classes comes from an actor or a serializer. */
-  private static final Pattern OUTSIDE_STORAGE =
+  /** These classes of Pekko call the application's serializers, adapters and replay handlers. */
+  private static final Pattern CALLS_APPLICATION =
       Pattern.compile(
-          "org\\.apache\\.pekko\\.(serialization|persistence\\.typed\\..*\\.(Replaying|Recovering))");
+          "org\\.apache\\.pekko\\.(serialization\\.|persistence\\..*\\.(WriteJournalBase|Replaying|Recovering))");
+
+  /** These call a journal or a state store, also in the call that ends a recovery. */
+  private static final Pattern CALLS_STORAGE =
+      Pattern.compile("org\\.apache\\.pekko\\.persistence\\.typed\\..*Interactions");
 
   private final StorageStops stops = new StorageStops();
   private boolean isTolerated;
@@ -40,8 +44,14 @@ public final class StorageFailures {
         && causes(thrown)
             .dropWhile(it -> !isWrapper(it))
             .filter(it -> !isWrapper(it))
-            .flatMap(it -> CallerFrame.ofStep(it.getStackTrace()))
-            .noneMatch(it -> OUTSIDE_STORAGE.matcher(it.getClassName()).lookingAt());
+            .noneMatch(StorageFailures::aroseInTheApplication);
+  }
+
+  private static boolean aroseInTheApplication(Throwable cause) {
+    return CallerFrame.ofStep(cause.getStackTrace())
+        .map(StackTraceElement::getClassName)
+        .takeWhile(it -> !CALLS_STORAGE.matcher(it).lookingAt())
+        .anyMatch(it -> CALLS_APPLICATION.matcher(it).lookingAt());
   }
 
   private static boolean isWrapper(Throwable thrown) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.typed.internal.JournalFailureException;
 import org.apache.pekko.serialization.SerializationExtension;
@@ -16,6 +17,20 @@ class StorageFailuresTest {
     var failure = new JournalFailureException("recovery failed", new IOException("disk"));
 
     assertThat(StorageFailures.isOfStorage(failure)).isTrue();
+  }
+
+  /** An actor handles its stashed commands in the call that ends its recovery. */
+  @Test
+  void rejectedWriteJustAfterARecoveryIsOfStorage() {
+    var rejected = new IllegalStateException("the disks are nearly full");
+    rejected.setStackTrace(
+        Stream.of("DurableStateStoreInteractions", "Running$HandlingCommands", "Recovering")
+            .map(it -> "org.apache.pekko.persistence.typed.state.internal." + it)
+            .map(it -> new StackTraceElement(it, "method", null, 0))
+            .toArray(StackTraceElement[]::new));
+
+    assertThat(StorageFailures.isOfStorage(new JournalFailureException("failed", rejected)))
+        .isTrue();
   }
 
   @Test
