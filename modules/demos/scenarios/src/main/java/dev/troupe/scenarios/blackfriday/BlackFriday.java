@@ -23,9 +23,15 @@ public final class BlackFriday {
     return job("shopping");
   }
 
-  /** Scripts with this name were written for nodes whose sagas move within about 12 s. */
+  /**
+   * Scripts with this name were written for nodes whose sagas move even if the crashed node is back
+   * after 7 s. These timeouts let them move before that node has joined again.
+   */
   public static Job withShortTimeouts() {
-    return job("black-friday").including("troupe-loopback.conf");
+    return job("black-friday")
+        .including("troupe-loopback.conf")
+        .nodeSetting("pekko.cluster.split-brain-resolver.stable-after", "3s")
+        .nodeSetting("pekko.cluster.down-removal-margin", "1s");
   }
 
   private static Job job(String name) {

@@ -102,7 +102,7 @@ public class BlackFridayTest {
 
   /** This is the script that 0.6.0 shipped, except that it has the default time to settle. */
   @ParameterizedTest
-  @ValueSource(ints = {20, 45})
+  @ValueSource(ints = {7, 8, 10, 20, 45})
   void sagasOfAnEarlierScriptMoveDuringItsOutage(int seconds, @TempDir Path folder)
       throws IOException {
     String script = shortened(seconds).replace("kind = shopping", "kind = black-friday");
