@@ -55,6 +55,9 @@ abstract class BothWorlds {
   @CsvSource({
     "recovery, cannot continue this book",
     "replay, cannot continue this book",
+    "stackless, cannot continue this book",
+    "backoff-replay, cannot continue this book",
+    "classic-replay, cannot continue this book",
     "no-case, No match found"
   })
   void exceptionOfTheUsersCodeDuringARecoveryBreaksTheRun(String mistake, String cause) {
@@ -102,6 +105,7 @@ abstract class BothWorlds {
   @ParameterizedTest
   @CsvSource({
     "event, No configured serialization-bindings for class .com.example.Diary.WithoutSerializer",
+    "classic-event, Diary.WithoutSerializer",
     "snapshot, Diary.Pages",
     "watch, DeathPactException"
   })
@@ -115,6 +119,8 @@ abstract class BothWorlds {
     "singleton, ✗ no-exceptions .*JournalFailureException.*restartWithBackoff",
     "singleton-parent, ✗ no-exceptions .*shelf.*JournalFailureException.*restartWithBackoff",
     "parent, ✗ no-exceptions .*shelf.*JournalFailureException.*restartWithBackoff",
+    "classic, ✗ no-exceptions .*book.*JournalFailureException.*BackoffSupervisor",
+    "backoff, " + HOLDS,
     "watched-parent, " + HOLDS,
     "none, " + HOLDS
   })

@@ -3,13 +3,17 @@ package com.example;
 import dev.troupe.core.Wire;
 import dev.troupe.workload.Plan;
 import dev.troupe.workload.Workload;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -38,6 +42,13 @@ final class Diary implements Workload<ActorRef<Integer>> {
 
   record Pages(int count) {}
 
+  /** The JVM also omits the stack trace of an exception that it has thrown often. */
+  private static final class WithoutStackTrace extends RuntimeException {
+    WithoutStackTrace() {
+      super("cannot continue this book", null, false, false);
+    }
+  }
+
   /** The journal runs this adapter, and not the actor. */
   public static final class Upcaster implements ReadEventAdapter {
     @Override
@@ -52,6 +63,11 @@ final class Diary implements Workload<ActorRef<Integer>> {
 
     Book(String node, String mistake) {
       super(PersistenceId.ofUniqueId(node));
+      this.mistake = mistake;
+    }
+
+    Book(String node, String mistake, BackoffSupervisorStrategy onFailure) {
+      super(PersistenceId.ofUniqueId(node), onFailure);
       this.mistake = mistake;
     }
 
@@ -77,6 +93,9 @@ final class Diary implements Workload<ActorRef<Integer>> {
       return (pages, entry) -> {
         if (mistake.equals("replay") && !isRecovered) {
           throw new IllegalStateException("cannot continue this book");
+        }
+        if (mistake.equals("stackless") && !isRecovered) {
+          throw new WithoutStackTrace();
         }
         return new Pages(pages.count + 1);
       };
@@ -122,7 +141,17 @@ final class Diary implements Workload<ActorRef<Integer>> {
       guardian.stop(pen);
       return guardian.spawn(watcher, "watcher");
     }
-    var book = new Book(config.getString("troupe.node-name"), mistake);
+    String node = config.getString("troupe.node-name");
+    if (mistake.startsWith("classic")) {
+      var classic = Props.create(ClassicBook.class, () -> new ClassicBook(node, mistake));
+      return Adapter.toTyped(Adapter.actorOf(guardian, classic, "book"));
+    }
+    if (mistake.startsWith("backoff")) {
+      var backoff =
+          SupervisorStrategy.restartWithBackoff(Duration.ofSeconds(1), Duration.ofSeconds(2), 0);
+      return guardian.spawn(new Book(node, mistake.replace("backoff-", ""), backoff), "book");
+    }
+    var book = new Book(node, mistake);
     if (mistake.equals("singleton")) {
       var singleton = SingletonActor.of(new Book("all", mistake), "book");
       return ClusterSingleton.get(guardian.getSystem()).init(singleton);
@@ -142,7 +171,7 @@ final class Diary implements Workload<ActorRef<Integer>> {
     if (mistake.equals("sharded")) {
       return sharded(guardian);
     }
-    if (List.of("recovery", "replay", "no-case", "adapter").contains(mistake)) {
+    if (List.of("recovery", "replay", "stackless", "no-case", "adapter").contains(mistake)) {
       return guardian.spawn(restarting(book), "shelf");
     }
     if (mistake.equals("none")) {

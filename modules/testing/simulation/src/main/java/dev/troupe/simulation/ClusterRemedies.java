@@ -26,7 +26,7 @@ record ClusterRemedies(Simulation sim, ClusterInvariants invariants) {
       return Optional.empty();
     }
     Config config = running.getFirst().incarnation().system().settings().config();
-    if (StorageFailures.isOfStorage(failure.getCause())) {
+    if (StorageFailures.isOutage(failure.getCause())) {
       return Optional.of(
           "Pekko stops a persistent actor when its journal fails. Restart it with onPersistFailure(SupervisorStrategy.restartWithBackoff(...)).");
     }

@@ -52,6 +52,9 @@ record RunContext(
       sharedState.streams().follow();
       database.database().activity().projections().follow();
     }
+    if (settings.application.isPresent()) { // A workload runs.
+      sharedState.storageFailures().beStrict();
+    }
     if (recorder != null) {
       sharedState.recordWith(new ActorRecorder(loop, recorder));
     }

@@ -366,7 +366,7 @@ public final class SimulatedWorld implements World {
       hasStopped = true;
       String reason = FailureText.withRootCause(ApplicationRun.reason(failure), failure);
       throw new ApplicationException(
-          StorageFailures.isOfStorage(failure) ? reason + ". " + FailureText.BACKOFF : reason,
+          StorageFailures.isOutage(failure) ? reason + ". " + FailureText.BACKOFF : reason,
           failure);
     }
   }

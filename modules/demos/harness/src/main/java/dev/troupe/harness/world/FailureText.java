@@ -10,7 +10,7 @@ public final class FailureText {
 
   /** The remedy for an actor that a failure of its journal has stopped. */
   public static final String BACKOFF =
-      "To survive a journal failure, pass SupervisorStrategy.restartWithBackoff to the constructor of the EventSourcedBehavior";
+      "To survive a journal failure, pass SupervisorStrategy.restartWithBackoff to the constructor of the EventSourcedBehavior, or start a classic actor under a BackoffSupervisor";
 
   /** A chain of causes may be circular. */
   private static final int MAX_CAUSES = 20;

@@ -30,8 +30,8 @@ import org.slf4j.helpers.MessageFormatter;
  * no actor, and is only logged, so this is also a Logback filter.
  *
  * <p>It reports a value that cannot be serialized, and an exception that stops one of the user's
- * actors. A journal failure does not count if the actor's parent watches it, because that parent
- * can start it again. If the parent stops too, the same rule applies to it.
+ * actors or its recovery. An outage of the journal does not count if the actor's parent watches it,
+ * because that parent can start it again. If the parent stops too, the same rule applies to it.
  */
 final class ActorFailures extends TurboFilter {
   static final String EVENT = "application-failed";
@@ -105,7 +105,7 @@ final class ActorFailures extends TurboFilter {
         && pact.getRef().path().parent().equals(actor.path())) {
       return ofStorage(actor, stops.causeOf(actor, pact));
     }
-    if (StorageFailures.isOfStorage(thrown)) {
+    if (StorageFailures.isOutage(thrown)) {
       return isUsers(actor) ? ofStorage(actor, thrown) : Optional.empty();
     }
     return FailureText.causes(thrown)
@@ -116,7 +116,7 @@ final class ActorFailures extends TurboFilter {
   }
 
   private Optional<String> ofStorage(ActorRef actor, Throwable cause) {
-    return StorageFailures.isOfStorage(cause) && !stops.canBeStartedAgain(actor, cause)
+    return StorageFailures.isOutage(cause) && !stops.canBeStartedAgain(actor, cause)
         ? Optional.of(
             "%s has stopped, and nothing starts it again: %s. %s"
                 .formatted(actor.path(), Defects.describe(cause), FailureText.BACKOFF))

@@ -159,6 +159,7 @@ public final class Guard implements ClassFileTransformer {
       sites = new JdbcSites(new ProcessSites(sites, usersOwn), usersOwn);
       sites = new StreamSites(new RetrySites(sites, usersOwn), usersOwn);
       sites = name.equals(DaemonSites.CLASS) ? new DaemonSites(sites) : sites;
+      sites = PersistenceSites.changes(name) ? new PersistenceSites(sites) : sites;
     }
     reader.accept(sites, 0);
     return sites.changed() ? writer.toByteArray() : null;

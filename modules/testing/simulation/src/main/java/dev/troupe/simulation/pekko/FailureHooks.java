@@ -1,5 +1,6 @@
 package dev.troupe.simulation.pekko;
 
+import dev.troupe.simulation.guard.PersistenceSites;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
@@ -14,9 +15,11 @@ import net.bytebuddy.agent.ByteBuddyAgent;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.typed.internal.AbstractSupervisor;
 import org.apache.pekko.actor.typed.internal.BehaviorImpl.FailedBehavior;
 import org.apache.pekko.actor.typed.internal.UnstashException;
 import org.apache.pekko.actor.typed.internal.adapter.ActorAdapter.TypedActorFailedException;
+import org.apache.pekko.persistence.Eventsourced;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
@@ -29,7 +32,8 @@ import org.objectweb.asm.Type;
 /**
  * Reports the failures of a real actor system at the two points at which {@link Failures} sees
  * those of a simulated one: a typed supervisor gives an actor up, or an exception leaves an actor.
- * Pekko's log shows neither reliably, so an agent adds a call to the start of four methods.
+ * Pekko's log shows neither reliably, so an agent adds a call to the start of four methods. It also
+ * adds those of {@link PersistenceHooks}.
  */
 @API(status = API.Status.INTERNAL)
 public final class FailureHooks implements ClassFileTransformer {
@@ -67,7 +71,8 @@ public final class FailureHooks implements ClassFileTransformer {
       Instrumentation agent = ByteBuddyAgent.install();
       agent.addTransformer(new FailureHooks(), true);
       try {
-        agent.retransformClasses(ActorCell.class, FailedBehavior.class);
+        agent.retransformClasses(
+            ActorCell.class, FailedBehavior.class, AbstractSupervisor.class, Eventsourced.class);
       } catch (UnmodifiableClassException e) {
         throw new IllegalStateException("cannot watch the failures of actors", e);
       }
@@ -111,13 +116,13 @@ public final class FailureHooks implements ClassFileTransformer {
   public byte @Nullable [] transform(
       ClassLoader loader, String name, Class<?> loaded, ProtectionDomain domain, byte[] file) {
     List<Hook> hooks = HOOKS.stream().filter(it -> it.owner() == loaded).toList();
-    if (hooks.isEmpty()) {
+    if (hooks.isEmpty() && (loaded == null || !PersistenceSites.changes(name))) {
       return null;
     }
     var reader = new ClassReader(file);
     var writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
     reader.accept(
-        new ClassVisitor(Opcodes.ASM9, writer) {
+        new ClassVisitor(Opcodes.ASM9, new PersistenceSites(writer)) {
           @Override
           public MethodVisitor visitMethod(
               int access, String method, String descriptor, String signature, String[] thrown) {

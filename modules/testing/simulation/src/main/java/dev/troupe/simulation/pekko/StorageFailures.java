@@ -1,10 +1,15 @@
 package dev.troupe.simulation.pekko;
 
-import dev.troupe.simulation.kernel.CallerFrame;
+import dev.troupe.core.extension.UnavailableException;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.pattern.CircuitBreakerOpenException;
+import org.apache.pekko.persistence.RecoveryTimedOut;
 import org.apache.pekko.persistence.typed.internal.JournalFailureException;
 import org.apache.pekko.persistence.typed.state.internal.DurableStateStoreException;
 import org.apiguardian.api.API;
@@ -18,40 +23,53 @@ public final class StorageFailures {
   /** Troupe's own actors with this prefix start their children again. */
   private static final String PARTITION_HOST = "troupe-partitions-";
 
-  /** These classes of Pekko call the application's serializers, adapters and replay handlers. */
-  private static final Pattern CALLS_APPLICATION =
-      Pattern.compile(
-          "org\\.apache\\.pekko\\.(serialization\\.|persistence\\..*\\.(WriteJournalBase|Replaying|Recovering))");
+  /** Pekko and the drivers of databases report an outage with these. */
+  private static final List<Class<? extends Throwable>> OUTAGES =
+      List.of(
+          TimeoutException.class,
+          CircuitBreakerOpenException.class,
+          RecoveryTimedOut.class,
+          UnavailableException.class,
+          SQLException.class);
 
-  /** These call a journal or a state store, also in the call that ends a recovery. */
-  private static final Pattern CALLS_STORAGE =
-      Pattern.compile("org\\.apache\\.pekko\\.persistence\\.typed\\..*Interactions");
+  /** Troupe's journals, and the disks below them, report an outage with the JDK's types. */
+  private static final Pattern STORAGE =
+      Pattern.compile(
+          "dev\\.troupe\\.(log|journal|clusterjournal|consensus|simulation\\.disk|harness\\.injection)\\.");
+
+  private static final Pattern PLATFORM = Pattern.compile("(java|jdk|sun|scala)\\.");
+  private static final int MAX_CAUSES = 20;
 
   private final StorageStops stops = new StorageStops();
   private boolean isTolerated;
+  private boolean isStrict;
   private final HandledFailures handled;
 
   StorageFailures(HandledFailures handled) {
     this.handled = handled;
   }
 
-  /**
-   * Returns whether a journal or a state store has failed. During a recovery, Pekko wraps the
-   * exceptions of an actor's own handlers, adapters and serializers in the same way.
-   */
+  /** Returns whether Pekko has reported it as a failure of a journal or a state store. */
   public static boolean isOfStorage(Throwable thrown) {
-    return causes(thrown).anyMatch(StorageFailures::isWrapper)
-        && causes(thrown)
-            .dropWhile(it -> !isWrapper(it))
-            .filter(it -> !isWrapper(it))
-            .noneMatch(StorageFailures::aroseInTheApplication);
+    return causes(thrown).anyMatch(StorageFailures::isWrapper);
   }
 
-  private static boolean aroseInTheApplication(Throwable cause) {
-    return CallerFrame.ofStep(cause.getStackTrace())
-        .map(StackTraceElement::getClassName)
-        .takeWhile(it -> !CALLS_STORAGE.matcher(it).lookingAt())
-        .anyMatch(it -> CALLS_APPLICATION.matcher(it).lookingAt());
+  /**
+   * Returns whether the storage was out of service. Pekko reports the exceptions of an actor's own
+   * handlers, adapters and serializers as failures of storage too, so an unknown cause is no
+   * outage.
+   */
+  public static boolean isOutage(Throwable thrown) {
+    if (!isOfStorage(thrown)) {
+      return false;
+    }
+    Throwable root = causes(thrown).toList().getLast();
+    return OUTAGES.stream().anyMatch(it -> it.isInstance(root))
+        || Stream.of(root.getStackTrace())
+            .map(StackTraceElement::getClassName)
+            .dropWhile(it -> PLATFORM.matcher(it).lookingAt())
+            .limit(1)
+            .anyMatch(it -> STORAGE.matcher(it).lookingAt());
   }
 
   private static boolean isWrapper(Throwable thrown) {
@@ -60,11 +78,20 @@ public final class StorageFailures {
   }
 
   private static Stream<Throwable> causes(Throwable thrown) {
-    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause);
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
   }
 
   public void tolerate() {
     isTolerated = true;
+  }
+
+  /** Tolerates only outages, and also watches supervised and classic persistent actors. */
+  public void beStrict() {
+    isStrict = true;
+  }
+
+  boolean isStrict() {
+    return isStrict;
   }
 
   /** See {@link StorageStops#causeOf}. */
@@ -76,8 +103,8 @@ public final class StorageFailures {
   boolean accepts(ActorRef actor, Throwable thrown) {
     boolean accepts =
         (actor.path().parent().name().startsWith(PARTITION_HOST)
-                ? causes(thrown).anyMatch(StorageFailures::isWrapper)
-                : isTolerated && isOfStorage(thrown))
+                ? isOfStorage(thrown)
+                : isTolerated && (isStrict ? isOutage(thrown) : isOfStorage(thrown)))
             && stops.canBeStartedAgain(actor, thrown);
     if (accepts) {
       handled.add("an actor stopped", thrown);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.typed.internal.JournalFailureException;
@@ -13,28 +14,56 @@ import org.junit.jupiter.api.Test;
 class StorageFailuresTest {
 
   @Test
-  void errorOfTheJournalIsOfStorage() {
-    var failure = new JournalFailureException("recovery failed", new IOException("disk"));
+  void errorThatTheDiskThrowsIsAnOutage() {
+    var disk = thrownBy("sun.nio.ch.FileChannelImpl", "dev.troupe.log.storage.FileStorage");
 
-    assertThat(StorageFailures.isOfStorage(failure)).isTrue();
+    assertThat(StorageFailures.isOutage(new JournalFailureException("failed", disk))).isTrue();
+  }
+
+  @Test
+  void timeoutIsAnOutage() {
+    var failure = new JournalFailureException("recovery failed", new TimeoutException());
+
+    assertThat(StorageFailures.isOutage(failure)).isTrue();
   }
 
   /** An actor handles its stashed commands in the call that ends its recovery. */
   @Test
-  void rejectedWriteJustAfterARecoveryIsOfStorage() {
-    var rejected = new IllegalStateException("the disks are nearly full");
-    rejected.setStackTrace(
-        Stream.of("DurableStateStoreInteractions", "Running$HandlingCommands", "Recovering")
-            .map(it -> "org.apache.pekko.persistence.typed.state.internal." + it)
-            .map(it -> new StackTraceElement(it, "method", null, 0))
-            .toArray(StackTraceElement[]::new));
+  void rejectedWriteJustAfterARecoveryIsAnOutage() {
+    var rejected =
+        thrownBy(
+            "dev.troupe.journal.StateLog",
+            "org.apache.pekko.persistence.typed.state.internal.DurableStateStoreInteractions",
+            "org.apache.pekko.persistence.typed.state.internal.Recovering");
 
-    assertThat(StorageFailures.isOfStorage(new JournalFailureException("failed", rejected)))
-        .isTrue();
+    assertThat(StorageFailures.isOutage(new JournalFailureException("failed", rejected))).isTrue();
   }
 
   @Test
-  void eventThatCannotBeReadIsNotOfStorage() {
+  void errorOfCodeThatTheJournalCallsIsNoOutage() {
+    var adapter = thrownBy("com.example.Upcaster", "dev.troupe.journal.Replay");
+
+    assertThat(StorageFailures.isOutage(new JournalFailureException("failed", adapter))).isFalse();
+  }
+
+  @Test
+  void errorWithoutAStackTraceIsNoOutage() {
+    var failure = new JournalFailureException("failed", thrownBy());
+
+    assertThat(StorageFailures.isOutage(failure)).isFalse();
+  }
+
+  private static Throwable thrownBy(String... classes) {
+    var error = new IOException("failed");
+    error.setStackTrace(
+        Stream.of(classes)
+            .map(it -> new StackTraceElement(it, "method", null, 0))
+            .toArray(StackTraceElement[]::new));
+    return error;
+  }
+
+  @Test
+  void eventThatCannotBeReadIsNoOutage() {
     var system =
         ActorSystem.create(
             "test",
@@ -45,7 +74,7 @@ class StorageFailuresTest {
           SerializationExtension.get(system).deserialize(new byte[0], -1, "Removed").failed().get();
       var failure = new JournalFailureException("recovery failed", unreadable);
 
-      assertThat(StorageFailures.isOfStorage(failure)).isFalse();
+      assertThat(StorageFailures.isOutage(failure)).isFalse();
     } finally {
       system.terminate();
     }
