@@ -32,10 +32,13 @@ public final class StorageFailures {
           UnavailableException.class,
           SQLException.class);
 
-  /** Troupe's journals, and the disks below them, report an outage with the JDK's types. */
+  /**
+   * Troupe's journals, and the disks and the database below them, report an outage with the JDK's
+   * types.
+   */
   private static final Pattern STORAGE =
       Pattern.compile(
-          "dev\\.troupe\\.(log|journal|clusterjournal|consensus|simulation\\.disk|harness\\.injection)\\.");
+          "dev\\.troupe\\.(log|journal|clusterjournal|consensus|simulation\\.(disk|database)|harness\\.injection)\\.");
 
   private static final Pattern PLATFORM = Pattern.compile("(java|jdk|sun|scala)\\.");
   private static final int MAX_CAUSES = 20;
@@ -64,7 +67,7 @@ public final class StorageFailures {
       return false;
     }
     Throwable root = causes(thrown).toList().getLast();
-    return OUTAGES.stream().anyMatch(it -> it.isInstance(root))
+    return causes(thrown).anyMatch(cause -> OUTAGES.stream().anyMatch(it -> it.isInstance(cause)))
         || Stream.of(root.getStackTrace())
             .map(StackTraceElement::getClassName)
             .dropWhile(it -> PLATFORM.matcher(it).lookingAt())

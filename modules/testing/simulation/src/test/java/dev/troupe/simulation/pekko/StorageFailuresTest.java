@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
@@ -25,6 +26,13 @@ class StorageFailuresTest {
     var failure = new JournalFailureException("recovery failed", new TimeoutException());
 
     assertThat(StorageFailures.isOutage(failure)).isTrue();
+  }
+
+  @Test
+  void lostConnectionToADatabaseIsAnOutage() {
+    var lost = new SQLException("connection lost", thrownBy("org.postgresql.core.PGStream"));
+
+    assertThat(StorageFailures.isOutage(new JournalFailureException("failed", lost))).isTrue();
   }
 
   /** An actor handles its stashed commands in the call that ends its recovery. */
