@@ -13,9 +13,7 @@ import dev.troupe.simulation.Simulation;
 import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -41,7 +39,6 @@ class BrokenRowTest {
   private final Set<String> reported = new TreeSet<>();
 
   private final IdentityHashMap<ActorSystem<?>, Row.Service> services = new IdentityHashMap<>();
-  private final Map<String, Double> attempts = new TreeMap<>();
   private final Set<String> effects = new TreeSet<>();
 
   @ParameterizedTest
@@ -103,7 +100,7 @@ class BrokenRowTest {
 
   private void observe(Simulation sim) {
     for (SimulatedNode node : sim.nodes()) {
-      node.call("metrics", system -> readMetrics(node, Monitoring.get(system).meters()));
+      node.call("metrics", system -> readMetrics(Monitoring.get(system).meters()));
     }
     sim.node("n1")
         .call(
@@ -111,14 +108,9 @@ class BrokenRowTest {
     sim.after(Duration.ofSeconds(10), () -> observe(sim));
   }
 
-  /** As for an alert, failed attempts count while they rise. A first one may await discovery. */
-  private void readMetrics(SimulatedNode node, Meters meters) {
-    meters.positive("troupe.dead.letters").forEach(it -> reported.add(it.tagValues.get(1)));
-    for (Meters.Series it : meters.positive("troupe.failed.attempts")) {
-      Double earlier = attempts.put(node + " " + it.tagValues, it.value());
-      if (earlier != null && it.value() > earlier) {
-        reported.add(it.tagValues.get(1));
-      }
+  private void readMetrics(Meters meters) {
+    for (String name : List.of("troupe.dead.letters", "troupe.failed.attempts")) {
+      meters.positive(name).forEach(it -> reported.add(it.tagValues.get(1)));
     }
   }
 }

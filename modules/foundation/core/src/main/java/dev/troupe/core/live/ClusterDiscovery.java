@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -122,6 +125,12 @@ public final class ClusterDiscovery implements Discovery {
       }
 
       @Override
+      public CompletionStage<Optional<ActorRef<M>>> lookUp(NodeId node) {
+        Watcher<M> watcher = watcher(node);
+        return watcher.firstListing.thenApply(listed -> watcher.newest);
+      }
+
+      @Override
       public void tell(NodeId node, M message) {
         watcher(node).tell(message);
       }
@@ -171,6 +180,7 @@ public final class ClusterDiscovery implements Discovery {
     private static final int MAX_WAITING = 1_000;
 
     private final List<M> waiting = new ArrayList<>();
+    private final CompletableFuture<Done> firstListing = new CompletableFuture<>();
     private volatile boolean isListed;
     private volatile Optional<ActorRef<M>> newest = Optional.empty();
     private Set<ActorRef<M>> known = Set.of();
@@ -188,6 +198,7 @@ public final class ClusterDiscovery implements Discovery {
             update(candidates(listing.getAllServiceInstances(key)));
             preferReachable(candidates(listing.getServiceInstances(key)));
             sendWaiting();
+            firstListing.complete(Done.done());
             return Behaviors.same();
           });
     }

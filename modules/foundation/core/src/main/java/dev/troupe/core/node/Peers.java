@@ -4,6 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -17,6 +19,12 @@ public interface Peers<M> {
    * call for a node may only start the lookup, so prefer {@link #tell} for sending.
    */
   Optional<ActorRef<M>> find(NodeId node);
+
+  /** Like {@link #find}, but waits for the first lookup of that node. It does not fail. */
+  @API(status = API.Status.INTERNAL)
+  default CompletionStage<Optional<ActorRef<M>>> lookUp(NodeId node) {
+    return CompletableFuture.completedStage(find(node));
+  }
 
   /**
    * Returns a thread-safe supplier that cycles through these nodes' actors, skipping undiscovered

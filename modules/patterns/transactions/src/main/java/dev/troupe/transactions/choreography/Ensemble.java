@@ -266,8 +266,9 @@ public final class Ensemble {
             }
             NodeId at = other.equals(OWNER) ? owners.apply(event.saga()) : settings.home(other);
             receipts.add(
-                Sink.actors(system, it -> peers.find(at))
-                    .send(message, deadline)
+                peers
+                    .lookUp(at)
+                    .thenCompose(found -> Sink.actors(system, it -> found).send(message, deadline))
                     .thenApply(
                         receipt -> {
                           if (receipt instanceof Taken) {
