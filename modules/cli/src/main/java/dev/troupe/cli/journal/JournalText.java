@@ -27,9 +27,7 @@ final class JournalText {
     for (JsonNode problem : status.path("problems")) {
       text.append("  - ").append(TextFormat.wrapped(problem.asText(), "    ").stripLeading());
     }
-    for (JsonNode notice : status.path("notices")) {
-      text.append(TextFormat.wrapped("Notice: " + notice.asText(), "    ").stripLeading());
-    }
+    text.append(notices(status));
     if (status.has("resizing")) {
       text.append("Resizing: ").append(status.path("resizing").asText()).append('\n');
     }
@@ -140,6 +138,14 @@ final class JournalText {
     return text.isEmpty() ? "This node has run no operation since it started.\n" : text.toString();
   }
 
+  private static String notices(JsonNode reply) {
+    var text = new StringBuilder();
+    for (JsonNode notice : reply.path("notices")) {
+      text.append(TextFormat.wrapped("Notice: " + notice.asText(), "    ").stripLeading());
+    }
+    return text.toString();
+  }
+
   static String backup(String verb, JsonNode backup) {
     var periods = new StringBuilder();
     String previous = "";
@@ -157,14 +163,15 @@ final class JournalText {
               ? "It has the state of %s.\n".formatted(text(it, "from"))
               : "It covers %s to %s.\n".formatted(text(it, "from"), text(it, "until")));
     }
-    return "%s %s (%s; events: %s, persistence ids: %s).\n%s"
+    return "%s %s (%s; events: %s, persistence ids: %s).\n%s%s"
         .formatted(
             verb,
             text(backup, "file"),
             size(backup.path("bytes")),
             text(backup, "events"),
             text(backup, "ids"),
-            periods);
+            periods,
+            notices(backup));
   }
 
   static String recovery(JsonNode recovery) {

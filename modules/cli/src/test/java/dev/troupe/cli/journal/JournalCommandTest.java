@@ -2,6 +2,7 @@ package dev.troupe.cli.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.cli.remote.FakeNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,14 @@ class JournalCommandTest {
               Journal id: 42
               """);
     }
+  }
+
+  @Test
+  void backupNamesWhatItOmits() throws Exception {
+    String reply = "{\"file\":\"/b/1.gz\",\"notices\":[\"a backup omits the store\"]}";
+
+    assertThat(JournalText.backup("Wrote", new ObjectMapper().readTree(reply)))
+        .endsWith("\nNotice: a backup omits the store\n");
   }
 
   @Tag("slow")

@@ -48,6 +48,9 @@ sealed interface Request {
 
   record RestoreUntil(String file, String until) implements Request {}
 
+  /** The result of a {@link Backup}. The notices name what it omits. */
+  record Written(@JsonUnwrapped JournalAdmin.Backup backup, List<String> notices) {}
+
   /** The result of a {@link Verify}. */
   record Verified(@JsonUnwrapped JournalAdmin.Backup backup, List<JournalAdmin.Period> periods) {}
 
@@ -70,7 +73,10 @@ sealed interface Request {
           StatusBody.after(admin.resize(nodes, factor, MOVE_TIMEOUT), admin);
       case Replace(var oldNode, var newNode) ->
           StatusBody.after(admin.replace(oldNode, newNode, MOVE_TIMEOUT), admin);
-      case Backup(var file) -> admin.backup(path(file));
+      case Backup(var file) ->
+          admin
+              .backup(path(file))
+              .thenCompose(backup -> admin.notices().thenApply(it -> new Written(backup, it)));
       case Verify(var file) ->
           admin.backupCoverage(path(file)).thenApply(it -> new Verified(it.backup(), it.periods()));
       case Restore(var file) -> admin.restore(path(file));

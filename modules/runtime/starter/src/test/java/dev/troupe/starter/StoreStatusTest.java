@@ -171,7 +171,10 @@ class StoreStatusTest {
         sim.node(name).restart();
         Calls.awaitCleanStatus(sim);
       }
-      assertThat(notices(sim)).singleElement().asString().startsWith("n3 runs without the store");
+      assertThat(notices(sim))
+          .satisfiesExactly(
+              it -> assertThat(it).startsWith("n3 runs without the store"),
+              it -> assertThat(it).startsWith("a backup omits the store"));
 
       assertThat(status(sim.runFor(ofMinutes(10))).problems())
           .anyMatch(it -> it.startsWith("n3 runs without the store"));
@@ -194,6 +197,17 @@ class StoreStatusTest {
     }
   }
 
+  /** No setting shows that an operator takes backups by hand, or from a cron job. */
+  @Test
+  void omissionsAreListedWithoutScheduledBackups() {
+    try (var sim = start(4, OWN_VOTERS, StoreStatusTest::storeAndJob)) {
+      assertThat(notices(sim))
+          .singleElement()
+          .asString()
+          .contains("backup omits the Raft group job, the store");
+    }
+  }
+
   @Test
   void backupAndRestoreListWhatTheyOmit() {
     String omitted = "the Raft group job, the store";
@@ -203,7 +217,7 @@ class StoreStatusTest {
       assertThat(notices(sim.runFor(ofSeconds(5))))
           .singleElement()
           .asString()
-          .startsWith("the backup omits " + omitted);
+          .startsWith("a backup omits " + omitted);
 
       sim.nodes().forEach(SimulatedNode::crash);
       for (var node : sim.nodes()) {

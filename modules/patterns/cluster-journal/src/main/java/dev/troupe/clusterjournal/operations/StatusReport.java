@@ -248,10 +248,9 @@ public final class StatusReport {
             .map(PartSurvey::name)
             .collect(Collectors.joining(", "));
     var notices = Stream.<String>builder();
-    if (!names.isEmpty()
-        && survey.nodes().values().stream().anyMatch(it -> it.backups().isPresent())) {
+    if (!names.isEmpty()) {
       notices.add(
-          "the backup omits %s. That data is only in the nodes' data directories, and a restore does not bring it back"
+          "a backup omits %s. That data is only in the nodes' data directories, and a restore does not bring it back"
               .formatted(names));
     }
     if (!names.isEmpty() && survey.layout().restored().isPresent()) {
