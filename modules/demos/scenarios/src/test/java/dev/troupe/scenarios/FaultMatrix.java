@@ -39,6 +39,9 @@ abstract class FaultMatrix {
   private static final int SHARES = 5;
   private static final Pattern SELECTED = Pattern.compile(System.getProperty("troupe.pairs", ""));
 
+  /** Only scripts of earlier releases have its workload. */
+  private static final String EARLIER_SCRIPT = "src/test/resources/earlier/black-friday.conf";
+
   /** These workloads have no replicas. The values are the checks that must report the loss. */
   private static final Map<String, List<String>> DATA_LOSS =
       Map.of(
@@ -65,7 +68,7 @@ abstract class FaultMatrix {
   Stream<DynamicTest> onlyDataLossBreaksAWorkload() {
     var kinds = List.copyOf(JobRegistry.vocabulary().kinds().keySet());
     var shipped =
-        Scripts.names(ScriptsTest.FOLDER).stream()
+        Stream.concat(Scripts.names(ScriptsTest.FOLDER).stream(), Stream.of(EARLIER_SCRIPT))
             .map(name -> Scripts.named(name, ScriptsTest.FOLDER))
             .toList();
     return IntStream.range(0, kinds.size())

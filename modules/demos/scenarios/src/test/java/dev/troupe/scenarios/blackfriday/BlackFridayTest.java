@@ -102,7 +102,7 @@ public class BlackFridayTest {
 
   /** This is the script that 0.6.0 shipped, except that it has the default time to settle. */
   @ParameterizedTest
-  @ValueSource(ints = {7, 8, 10, 20, 45})
+  @ValueSource(ints = {20, 45})
   void sagasOfAnEarlierScriptMoveDuringItsOutage(int seconds, @TempDir Path folder)
       throws IOException {
     String script = shortened(seconds).replace("kind = shopping", "kind = black-friday");
@@ -112,6 +112,13 @@ public class BlackFridayTest {
     assertThat(result.verdict()).as("%s", result).isEqualTo(RunVerdict.HOLDS);
     assertThat(check(result, "sagas-fail-over").detail()).doesNotContain("restarted node");
     assertThat(result.story()).noneMatch(it -> it.contains("recover from their events, on node-1"));
+  }
+
+  /** The node is back so soon that it gets some of its sagas again. */
+  @ParameterizedTest
+  @ValueSource(ints = {7, 8, 10})
+  void earlierScriptWithAShortOutageHolds(int seconds, @TempDir Path folder) throws IOException {
+    assertHolds(folder, shortened(seconds).replace("kind = shopping", "kind = black-friday"));
   }
 
   @Test
