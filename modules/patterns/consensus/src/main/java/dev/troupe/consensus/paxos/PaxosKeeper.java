@@ -13,6 +13,7 @@ import dev.troupe.consensus.paxos.Paxos.Unknown;
 import dev.troupe.consensus.paxos.Paxos.VoterMessage;
 import dev.troupe.consensus.paxos.Paxos.Wakeup;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.JournalOutages;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.retention.PersistentActor;
@@ -50,10 +51,11 @@ public final class PaxosKeeper extends PersistentActor<Command, Event, Acceptors
    * Creates this node's Paxos actor, which announces itself under {@link Paxos#KEY}. A node that is
    * not a voter proposes and learns, but its acceptances do not count. If a write fails, the actor
    * stops, because it cannot vote safely without durable promises. Watch it, and stop the node when
-   * it terminates.
+   * it terminates. On the cluster journal, it recovers again after an outage instead.
    */
   public static Behavior<Command> create(NodeContext node, PaxosSettings settings) {
-    return Actors.withTimers((context, timers) -> new PaxosKeeper(node, settings, context, timers));
+    return JournalOutages.outlasting(
+        Actors.withTimers((context, timers) -> new PaxosKeeper(node, settings, context, timers)));
   }
 
   private PaxosKeeper(

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.choreography;
 
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.JournalOutages;
 import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.idempotent.IdempotentReceiver;
 import dev.troupe.core.idempotent.RequestKey;
@@ -131,7 +132,8 @@ public final class Ensemble {
   /**
    * Creates the actor that makes a participant react to events; run it on the participant's node.
    * The participant registers under {@link dev.troupe.transactions.saga.Participant#key}, as it
-   * does for an orchestrator. The actor stops if its journal fails, so watch it.
+   * does for an orchestrator. The actor stops if its journal fails, so watch it. It outlasts an
+   * outage of the cluster journal.
    */
   public Behavior<Void> participant(NodeContext node, String name) {
     var sessions =
@@ -155,7 +157,7 @@ public final class Ensemble {
   /**
    * Creates the actor of an owner node, where sagas are started and queried. It registers under
    * {@link Saga#KEY} and accepts the same commands as an orchestrator. It stops if its journal
-   * fails, so watch it.
+   * fails, so watch it. It outlasts an outage of the cluster journal.
    */
   public Behavior<Void> home(NodeContext node) {
     return withOutbox(
@@ -181,7 +183,8 @@ public final class Ensemble {
       NodeContext node, String name, Function<ActorRef<String>, Behavior<Object>> actor) {
     return Behaviors.<Object>setup(
             context -> {
-              context.watch(context.spawn(actor.apply(context.getSelf().narrow()), "keeper"));
+              Behavior<Object> keeper = actor.apply(context.getSelf().narrow());
+              Actors.spawnWatched(context, JournalOutages.outlasting(keeper), "keeper");
               // After a restart, the report of the previous child can still be in the mailbox.
               var started = new TreeSet<String>();
               return Behaviors.receive(Object.class)

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.JournalOutages;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.calendar.DueWork;
 import dev.troupe.core.calendar.LateRetries;
@@ -38,6 +39,7 @@ import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.serialization.SerializationExtension;
@@ -147,12 +149,22 @@ public final class Outbox {
     var mapper =
         new MessageMapper(
             lane, payload, /* mayBlock= */ true, SerializationExtension.get(context.getSystem()));
-    return spawn(context, node, name, tag, mapper, sink, UnaryOperator.identity(), false);
+    return spawn(
+        context,
+        node,
+        name,
+        tag,
+        mapper,
+        sink,
+        UnaryOperator.identity(),
+        false,
+        UnaryOperator.identity());
   }
 
   /**
    * Starts an outbox with a change to the retry policy of {@code troupe.outbox}. Its lane and
-   * payload functions must not block.
+   * payload functions must not block. Its name belongs to this node, so it can outlast an outage of
+   * the cluster journal.
    */
   @API(status = API.Status.INTERNAL)
   public static Outbox start(
@@ -167,7 +179,7 @@ public final class Outbox {
     var mapper =
         new MessageMapper(
             lane, payload, /* mayBlock= */ false, SerializationExtension.get(context.getSystem()));
-    return spawn(context, node, name, tag, mapper, sink, retries, true);
+    return spawn(context, node, name, tag, mapper, sink, retries, true, JournalOutages::outlasting);
   }
 
   private static Outbox spawn(
@@ -178,7 +190,8 @@ public final class Outbox {
       MessageMapper mapper,
       Sink sink,
       UnaryOperator<RetryPolicy> retries,
-      boolean stopsAtCorruption) {
+      boolean stopsAtCorruption,
+      UnaryOperator<Behavior<Command>> supervision) {
     ActorSystem<?> system = context.getSystem();
     var given = OutboxSettings.from(system.settings().config());
     var settings = given.with(retries.apply(given.retries()), given.retention(), given.workers());
@@ -188,7 +201,11 @@ public final class Outbox {
     var actor =
         OutboxActor.create(
             shared, events, new Sender(shared, sink, OutboxSettings.TURN, Optional.empty()));
-    var outbox = new Outbox(shared, Actors.spawnWatched(context, actor, "outbox-" + name), false);
+    var outbox =
+        new Outbox(
+            shared,
+            Actors.spawnWatched(context, supervision.apply(actor), "outbox-" + name),
+            false);
     return Handles.register(system, name, outbox);
   }
 

@@ -6,6 +6,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.StateClient;
 import dev.troupe.core.actor.Actors;
+import dev.troupe.core.actor.JournalOutages;
 import dev.troupe.core.actor.OwnThreads;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
@@ -148,7 +149,9 @@ public final class TwoPhase {
     var enlisted = resource.map(it -> new EnlistedResource(it, context.getSystem(), shared));
     participant =
         Actors.spawnWatched(
-            context, ParticipantActor.create(shared, work, enlisted), "participant");
+            context,
+            JournalOutages.outlasting(ParticipantActor.create(shared, work, enlisted)),
+            "participant");
     coordinator = Actors.spawnWatched(context, Coordinator.spawner(shared), "coordinator");
   }
 
@@ -156,7 +159,7 @@ public final class TwoPhase {
    * Starts two-phase commit on this node, with Troupe's string map as its data. Call it once per
    * node, from an actor that lives as long as the node. The nodes in {@code troupe.voters} also
    * record the decisions. If a journal fails, the calling actor receives {@code Terminated}, and
-   * the node must stop.
+   * the node must stop. The participant outlasts an outage of the cluster journal.
    *
    * @param work computes the new values of this node's keys
    * @throws dev.troupe.core.settings.SettingsException if a setting is invalid
