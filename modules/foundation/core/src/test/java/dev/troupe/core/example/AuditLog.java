@@ -1,5 +1,7 @@
 package dev.troupe.core.example;
 
+import static java.time.Duration.ofSeconds;
+
 import dev.troupe.core.clock.BoundedClock;
 import dev.troupe.core.clock.ClockSettings;
 import dev.troupe.core.clock.HybridClock;
@@ -12,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Records events with their timestamps. */
@@ -21,7 +24,10 @@ final class AuditLog {
 
   static Behavior<String> create(ActorSystem<?> system, Map<HybridTime, String> log) {
     var settings = ClockSettings.from(system.settings().config());
-    return HybridClock.keeping(Troupe.get(system).node(), settings, clock -> recording(clock, log));
+    var node = Troupe.get(system).node();
+    var backoff = SupervisorStrategy.restartWithBackoff(ofSeconds(1), ofSeconds(10), 0.2);
+    return Behaviors.supervise(HybridClock.keeping(node, settings, clock -> recording(clock, log)))
+        .onFailure(backoff);
   }
 
   static Behavior<String> recording(HybridClock clock, Map<HybridTime, String> log) {
