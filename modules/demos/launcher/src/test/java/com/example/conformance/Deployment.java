@@ -8,9 +8,11 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.history.HistoryRecorder;
 import dev.troupe.core.trace.TraceEvent;
+import dev.troupe.harness.simulated.SimulatedWorld;
 import dev.troupe.harness.world.World;
 import dev.troupe.scenarios.ScenarioNode;
 import dev.troupe.scenarios.application.ApplicationJob;
+import dev.troupe.scenarios.application.HttpCalls;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.NodeApi;
 import dev.troupe.scenarios.stage.Scene;
@@ -115,6 +117,13 @@ final class Deployment implements Transport, AutoCloseable {
     world.inject(node, new FaultAction.Reconfigure(ConfigFactory.parseString(settings)));
   }
 
+  /** Gives a node another address from its next start on. A real JVM keeps its address. */
+  void move(String node) {
+    if (world instanceof SimulatedWorld simulated) {
+      simulated.node(node).changeAddress();
+    }
+  }
+
   void kill(String node) {
     serving.remove(node);
     world.inject(node, ProcessFault.KILL);
@@ -191,20 +200,10 @@ final class Deployment implements Transport, AutoCloseable {
 
   private void send(
       String node, String operation, String argument, Duration timeout, Consumer<Reply> then) {
-    var body = JSON.createObjectNode().put("argument", argument);
     api.ask(
         node,
-        NodeApi.Question.post(operation, "/workload/calls/" + operation, body).within(timeout),
-        response -> then.accept(reply(response)));
-  }
-
-  private static Reply reply(NodeApi.Reply response) {
-    var otherwise =
-        response instanceof NodeApi.Reply.NotSent ? Reply.Kind.NOT_SENT : Reply.Kind.UNKNOWN;
-    return response
-        .found()
-        .map(it -> new Reply(Reply.Kind.valueOf(it.get("kind").asText()), it.get("value").asText()))
-        .orElseGet(() -> new Reply(otherwise, response.reason()));
+        HttpCalls.question(operation, argument, timeout),
+        response -> then.accept(HttpCalls.reply(response)));
   }
 
   @Override

@@ -32,6 +32,12 @@ final class Life {
   /** Long enough for each row to get a request, with any seed that the tests use. */
   private static final Duration FIRST_WORK = Duration.ofSeconds(30);
 
+  /** Longer than the journal's timeout, but too short for the survivor to down itself. */
+  private static final Duration WITHOUT_MAJORITY = Duration.ofSeconds(15);
+
+  /** A partition of the sagas stores nothing before its first one. These reach all partitions. */
+  private static final int FIRST_SAGAS = 100;
+
   private final Deployment cluster;
   private final SplittableRandom random;
   private final Path folder;
@@ -81,7 +87,7 @@ final class Life {
     audit();
   }
 
-  /** One node is back before the others have removed it, and then all nodes crash at once. */
+  /** One node crashes. Later two crash, then the last one, and they come back one by one. */
   private void crashes() {
     List<String> nodes = cluster.nodes();
     String victim = nodes.get(random.nextInt(nodes.size()));
@@ -90,28 +96,40 @@ final class Life {
     cluster.start(victim, "");
     awaitHealth();
     work(WORK);
-    nodes.forEach(cluster::kill);
-    nodes.forEach(it -> cluster.start(it, ""));
+    nodes.stream().skip(1).forEach(cluster::kill);
+    work(WITHOUT_MAJORITY);
+    cluster.kill(nodes.getFirst());
+    for (String node : nodes) {
+      cluster.start(node, "");
+      work(Duration.ofSeconds(random.nextInt(15)));
+    }
     awaitHealth();
   }
 
-  /** The first deploy may add state, because each replica then writes for the first time. */
+  /**
+   * The first deploy may add state, because each replica then writes for the first time. In the
+   * last one, each node keeps its name and gets a new address, as a rescheduled pod does.
+   */
   private void deploys() {
-    deploy("");
+    for (int i = 0; i < FIRST_SAGAS; i++) {
+      cluster.operate("node-1", "saga", "first-" + i, Void.class);
+    }
+    deploy();
     Operator.Footprint before = query("footprint", Operator.Footprint.class);
-    deploy("");
-    deploy("");
+    deploy();
+    cluster.nodes().forEach(cluster::move);
+    deploy();
     findings
         .assertThat(query("footprint", Operator.Footprint.class))
         .as("%s: what is stored after two more deploys", stage)
         .isEqualTo(before);
   }
 
-  private void deploy(String settings) {
+  private void deploy() {
     for (String node : cluster.nodes()) {
       cluster.stop(node);
       cluster.nodes().forEach(it -> cluster.operate(it, "write-rare-key", node, Void.class));
-      cluster.start(node, settings);
+      cluster.start(node, "");
       awaitHealth();
     }
   }
@@ -140,7 +158,7 @@ final class Life {
     work(Duration.ofSeconds(60));
     Operator.Status status = status();
     findings
-        .assertThat(status.mentions(StoreRows.PART) && status.toleratedFailures() == 0)
+        .assertThat(status.hasProblemWith(StoreRows.PART) && status.toleratedFailures() == 0)
         .as("%s: the store lacks a replica, and the status is %s", stage, status)
         .isTrue();
 
@@ -174,13 +192,13 @@ final class Life {
         "troupe.cluster-journal { journal-id = 0, restore-from = \"%s\", restore-to = \"%s\" }"
             .formatted(backup, time);
     nodes.forEach(it -> cluster.start(it, restore));
-    awaitStatus(it -> it.mentions("promote"));
+    awaitStatus(it -> it.hasProblemWith("promote"));
     cluster.runFor(Duration.ofSeconds(70));
     findings
         .assertThat(cluster.ledger.calls().stream().skip(calls))
         .as("%s: the calls of the paused copy", stage)
         .isEmpty();
-    if (status().mentions(StoreRows.PART)) {
+    if (status().namesLossOf(StoreRows.PART)) {
       cluster.acceptLossOf(StoreRows.PART);
     }
     cluster.operate("node-1", "promote", "", Void.class);

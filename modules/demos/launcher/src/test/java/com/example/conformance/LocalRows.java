@@ -15,6 +15,7 @@ import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.resilience.waitinglist.Reply;
 import dev.troupe.resilience.waitinglist.RequestId;
 import dev.troupe.resilience.waitinglist.RequestWaitingList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The rows whose patterns keep their state in the memory of one node. */
@@ -124,7 +126,10 @@ final class LocalRows {
                       }
                       return Behaviors.same();
                     }));
-    ActorRef<Entry> actor = host.guardian().spawn(log, "audit-log");
+    var backoff =
+        SupervisorStrategy.restartWithBackoff(Duration.ofSeconds(1), Duration.ofSeconds(10), 0.2);
+    ActorRef<Entry> actor =
+        host.guardian().spawn(Behaviors.supervise(log).onFailure(backoff), "audit-log");
     return host.calling(
         "hybrid-clock", id -> host.<Entry, Boolean>ask(actor, to -> new Entry(id, to)));
   }

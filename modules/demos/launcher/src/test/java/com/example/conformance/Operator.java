@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
@@ -16,9 +15,17 @@ import org.apache.pekko.stream.javadsl.Sink;
 final class Operator {
 
   record Status(int toleratedFailures, List<String> problems, List<String> notices) {
-    boolean mentions(String word) {
-      return Stream.concat(problems.stream(), notices.stream())
-          .anyMatch(it -> it.matches("(?s).*\\b%s\\b.*".formatted(word)));
+    boolean hasProblemWith(String word) {
+      return problems.stream().anyMatch(it -> mentions(it, word));
+    }
+
+    boolean namesLossOf(String part) {
+      return notices.stream()
+          .anyMatch(it -> it.startsWith("the restore omitted") && mentions(it, part));
+    }
+
+    private static boolean mentions(String text, String word) {
+      return text.matches("(?s).*\\b%s\\b.*".formatted(word));
     }
   }
 
@@ -29,7 +36,7 @@ final class Operator {
    *
    * @param contextNames of a key that is written once between two restarts
    */
-  record Footprint(int contextNames, int persistenceIds) {}
+  record Footprint(int contextNames, List<String> persistenceIds) {}
 
   private Operator() {}
 
@@ -76,6 +83,7 @@ final class Operator {
         .runWith(Sink.seq(), system)
         .thenCombine(
             StoreRows.carts(system).get("rare"),
-            (ids, rare) -> new Footprint(rare.context().counters().size(), ids.size()));
+            (ids, rare) ->
+                new Footprint(rare.context().counters().size(), ids.stream().sorted().toList()));
   }
 }

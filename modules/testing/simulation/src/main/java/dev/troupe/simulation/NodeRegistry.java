@@ -82,7 +82,15 @@ final class NodeRegistry {
       var settings = simulation.settings();
       seedHosts =
           SystemConfig.seedHosts(SystemConfig.of(settings.config, settings.application, hosts));
+      if (settings.application.isPresent()) { // It names its seed nodes by their first hosts.
+        seedHosts = seedHosts.stream().map(this::currentHost).toList();
+      }
     }
+  }
+
+  private String currentHost(String host) {
+    SimulatedNode node = byHost.get(host);
+    return node == null ? host : node.systemName();
   }
 
   /** Returns the settings with which a node starts, given its own. */
