@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a user's workload can rely on in the simulation and on real JVMs alike. */
 abstract class BothWorlds {
@@ -54,9 +55,10 @@ abstract class BothWorlds {
   @ParameterizedTest
   @CsvSource({
     "recovery, cannot continue this book",
-    "replay, cannot continue this book",
+    "replay, cannot continue this book.*Diary.java:",
+    "sql, cannot continue this book",
     "stackless, cannot continue this book",
-    "backoff-replay, cannot continue this book",
+    "backoff-replay, cannot continue this book.*Diary.java:",
     "classic-replay, cannot continue this book",
     "no-case, No match found"
   })
@@ -83,6 +85,14 @@ abstract class BothWorlds {
     assertThat(run(Diary.class, script)).containsPattern("✗ no-exceptions .*cannot upcast");
   }
 
+  /** Each node writes under the same persistence id. */
+  @ParameterizedTest
+  @ValueSource(strings = {"duration = 8s", "faults = [ { at = 8s, pause = node-3, for = 1s } ]"})
+  void journalFailureBeforeAnyFaultBreaksTheRun(String script) {
+    assertThat(run(Diary.class, script + ", settings.diary.mistake = same-id"))
+        .containsPattern("✗ no-exceptions .*without any fault.*another actor");
+  }
+
   /** A shard no longer watches its entities while it moves to another node. */
   @Test
   void journalFailureMayStopAnEntityWhoseShardIsMoving() {
@@ -93,7 +103,9 @@ abstract class BothWorlds {
         settings.diary.mistake = sharded
         """;
 
-    assertThat(run(Diary.class, script)).contains(HOLDS);
+    assertThat(run(Diary.class, script))
+        .contains(HOLDS)
+        .containsPattern("Failures of the journal.*: \\d+");
   }
 
   @Test

@@ -3,6 +3,7 @@ package com.example;
 import dev.troupe.core.Wire;
 import dev.troupe.workload.Plan;
 import dev.troupe.workload.Workload;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -108,6 +109,10 @@ final class Diary implements Workload<ActorRef<Integer>> {
               RecoveryCompleted.instance(),
               pages -> {
                 isRecovered = true;
+                if (mistake.equals("sql") && pages.count > 0) {
+                  throw new IllegalStateException(
+                      new SQLException("cannot continue this book", "23505"));
+                }
                 if (mistake.equals("recovery") && pages.count > 0) {
                   throw new IllegalStateException("cannot continue this book");
                 }
@@ -168,10 +173,13 @@ final class Diary implements Workload<ActorRef<Integer>> {
           Behaviors.supervise(watching(watching(book))).onFailure(SupervisorStrategy.stop());
       return guardian.spawn(restarting(shelves), "room");
     }
+    if (mistake.equals("same-id")) {
+      return guardian.spawn(restarting(new Book("all", mistake)), "shelf");
+    }
     if (mistake.equals("sharded")) {
       return sharded(guardian);
     }
-    if (List.of("recovery", "replay", "stackless", "no-case", "adapter").contains(mistake)) {
+    if (List.of("recovery", "sql", "replay", "stackless", "no-case", "adapter").contains(mistake)) {
       return guardian.spawn(restarting(book), "shelf");
     }
     if (mistake.equals("none")) {

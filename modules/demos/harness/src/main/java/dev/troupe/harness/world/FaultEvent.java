@@ -9,9 +9,24 @@ import dev.troupe.simulation.fault.FaultAction.ClockJump;
 import dev.troupe.simulation.fault.FaultAction.Reconfigure;
 import dev.troupe.simulation.fault.ProcessFault;
 import dev.troupe.simulation.fault.UserCodeFault;
+import java.util.Set;
 
 /** The trace event with which every world reports a fault of a node. */
 public final class FaultEvent {
+
+  private static final Set<String> NAMES =
+      Set.of(
+          "asked-to-leave",
+          "paused",
+          "crashed",
+          "clock-jumped",
+          "clocks-drift",
+          "disk",
+          "disk-changed",
+          "reconfigured",
+          "user-code",
+          "fault",
+          "link");
 
   private final String name;
   private final Object[] details;
@@ -19,6 +34,11 @@ public final class FaultEvent {
   private FaultEvent(String name, Object... details) {
     this.name = name;
     this.details = details;
+  }
+
+  /** Returns whether the event reports a fault of a node or of a link. */
+  public static boolean isFault(TraceEvent event) {
+    return NAMES.contains(event.what());
   }
 
   /** Returns the event for a call of {@link World#apply}. */

@@ -58,7 +58,7 @@ final class ActorFailures extends TurboFilter {
 
   static void report(Definition<?> workload, ActorSystem system, Trace trace) {
     var filter = new ActorFailures(workload, trace);
-    FailureHooks.listen(system, filter::failed);
+    FailureHooks.listen(system, trace, filter::failed);
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logback) {
       filter.start();
       logback.addTurboFilter(filter);

@@ -1,14 +1,10 @@
 package dev.troupe.scenarios.application;
 
-import static dev.troupe.harness.support.Tooling.object;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.harness.world.World;
 import dev.troupe.scenarios.stage.ClientContext;
-import dev.troupe.scenarios.stage.NodeApi;
 import dev.troupe.scenarios.stage.RequestSchedule;
 import dev.troupe.workload.Call;
 import dev.troupe.workload.Definition;
@@ -22,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Runs a workload's clients at the script's rate, and connects them to the nodes of a world. */
 final class ApplicationClients implements Clients, Transport {
@@ -35,6 +32,7 @@ final class ApplicationClients implements Clients, Transport {
   private final Duration timeout;
   private final Driver driver;
   private final RequestSchedule turns;
+  private final JournalFailures journalFailures = new JournalFailures();
   private List<String> expected = List.of();
   private boolean isWarmingUp;
 
@@ -72,6 +70,7 @@ final class ApplicationClients implements Clients, Transport {
       driver.addDefect("on %s, %s".formatted(event.node(), event.text("error")));
     } else if (!expected.isEmpty()) {
       driver.observe(event);
+      journalFailures.observe(event);
     }
   }
 
@@ -122,6 +121,7 @@ final class ApplicationClients implements Clients, Transport {
 
   @Override
   public List<CheckResult> verdicts() {
+    journalFailures.unexcused().ifPresent(driver::addDefect);
     return driver.verdicts(expected);
   }
 
@@ -134,7 +134,7 @@ final class ApplicationClients implements Clients, Transport {
 
   @Override
   public List<String> summary() {
-    return driver.summary();
+    return Stream.concat(driver.summary().stream(), journalFailures.summary().stream()).toList();
   }
 
   /** Converts a time of the trace's clock, which is exact to a microsecond. */
@@ -149,21 +149,10 @@ final class ApplicationClients implements Clients, Transport {
 
   @Override
   public void send(String node, String operation, String argument, Consumer<Reply> then) {
-    JsonNode body = object().put("argument", argument);
     context.ask(
         node,
-        NodeApi.Question.post(operation, ApplicationHost.CALLS + operation, body).within(timeout),
-        response -> then.accept(reply(response)));
-  }
-
-  /** Any error of the HTTP server may follow the call, such as its own timeout. */
-  private static Reply reply(NodeApi.Reply response) {
-    var otherwise =
-        response instanceof NodeApi.Reply.NotSent ? Reply.Kind.NOT_SENT : Reply.Kind.UNKNOWN;
-    return response
-        .found()
-        .map(it -> new Reply(Reply.Kind.valueOf(it.get("kind").asText()), it.get("value").asText()))
-        .orElseGet(() -> new Reply(otherwise, response.reason()));
+        HttpCalls.question(operation, argument, timeout),
+        response -> then.accept(HttpCalls.reply(response)));
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.troupe.harness.script.Workload.Setting;
 import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.simulation.fault.UserCodeFault;
+import dev.troupe.simulation.pekko.PersistenceHooks;
 import dev.troupe.workload.Definition;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +20,8 @@ public final class ApplicationJob {
   /** How reports draw the events that every application has. */
   public static final Marks MARKS =
       Marks.GENERAL
-          .unlisted(ApplicationClients.CALL_ENDED, "entity-stopped", "singleton-stopped")
+          .unlisted(ApplicationClients.CALL_ENDED, PersistenceHooks.OUTAGE)
+          .unlisted("entity-stopped", "singleton-stopped")
           .line("an entity starts", RunningActors.ENTITY_STARTED);
 
   private ApplicationJob() {}

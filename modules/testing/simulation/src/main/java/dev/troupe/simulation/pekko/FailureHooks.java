@@ -1,5 +1,6 @@
 package dev.troupe.simulation.pekko;
 
+import dev.troupe.core.trace.Trace;
 import dev.troupe.simulation.guard.PersistenceSites;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
@@ -8,6 +9,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BiConsumer;
@@ -44,7 +46,8 @@ public final class FailureHooks implements ClassFileTransformer {
    */
   private record Hook(Class<?> owner, String method, String call, int argument) {}
 
-  private record Listener(ActorSystem system, BiConsumer<ActorRef, Throwable> onFailure) {}
+  private record Listener(
+      ActorSystem system, Trace trace, BiConsumer<ActorRef, Throwable> onFailure) {}
 
   private static final List<Hook> HOOKS =
       List.of(
@@ -63,10 +66,11 @@ public final class FailureHooks implements ClassFileTransformer {
    * Passes each failure of a system's actors to the listener, on the thread of the failed actor and
    * before that actor stops. It replaces the JVM's previous listener.
    *
+   * @param trace receives the outages of the journal
    * @throws IllegalStateException if no agent can be loaded, or Pekko lacks one of the methods
    */
   public static synchronized void listen(
-      ActorSystem system, BiConsumer<ActorRef, Throwable> onFailure) {
+      ActorSystem system, Trace trace, BiConsumer<ActorRef, Throwable> onFailure) {
     if (INSTALLED.isEmpty()) {
       Instrumentation agent = ByteBuddyAgent.install();
       agent.addTransformer(new FailureHooks(), true);
@@ -82,7 +86,7 @@ public final class FailureHooks implements ClassFileTransformer {
           "cannot watch the failures of actors with this version of Pekko: it has only "
               + INSTALLED);
     }
-    listener = new Listener(system, onFailure);
+    listener = new Listener(system, trace, onFailure);
   }
 
   /** Returns the jar for {@code -javaagent}, without which a JVM must attach the agent later. */
@@ -93,6 +97,10 @@ public final class FailureHooks implements ClassFileTransformer {
     } catch (URISyntaxException e) {
       throw new IllegalStateException("cannot find the jar of Byte Buddy's agent", e);
     }
+  }
+
+  static Optional<Trace> trace() {
+    return Optional.ofNullable(listener).map(Listener::trace);
   }
 
   /** Called by Pekko before an actor handles a message. */

@@ -123,14 +123,19 @@ public final class Failures extends Logging.StandardOutLogger {
     if (hasExited || isOfChild(thrown, actor) || isAllowed(thrown)) {
       return;
     }
+    boolean isWrapped = run.storageFailures().isOfApplication(thrown);
+    Throwable own = isWrapped ? StorageFailures.rootOf(thrown) : thrown;
     loop.fail(
-        "%s of %s failed, and no supervisor restarts or resumes it: %s%s. %s"
+        "%s of %s %s: %s%s. %s"
             .formatted(
                 actor,
                 node,
-                thrown,
-                CallerFrame.find(thrown.getStackTrace()).map(", at "::concat).orElse(""),
-                remedy(thrown)),
+                isWrapped
+                    ? "cannot recover or persist"
+                    : "failed, and no supervisor restarts or resumes it",
+                own,
+                CallerFrame.find(own.getStackTrace()).map(", at "::concat).orElse(""),
+                remedy(own)),
         thrown);
   }
 

@@ -2,6 +2,7 @@ package dev.troupe.simulation.pekko;
 
 import dev.troupe.core.extension.UnavailableException;
 import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
@@ -30,7 +31,7 @@ public final class StorageFailures {
           CircuitBreakerOpenException.class,
           RecoveryTimedOut.class,
           UnavailableException.class,
-          SQLException.class);
+          SQLTransientException.class);
 
   /**
    * Troupe's journals, and the disks and the database below them, report an outage with the JDK's
@@ -41,6 +42,7 @@ public final class StorageFailures {
           "dev\\.troupe\\.(log|journal|clusterjournal|consensus|simulation\\.(disk|database)|harness\\.injection)\\.");
 
   private static final Pattern PLATFORM = Pattern.compile("(java|jdk|sun|scala)\\.");
+  private static final String SQL_CONNECTION_ERRORS = "08";
   private static final int MAX_CAUSES = 20;
 
   private final StorageStops stops = new StorageStops();
@@ -66,13 +68,27 @@ public final class StorageFailures {
     if (!isOfStorage(thrown)) {
       return false;
     }
-    Throwable root = causes(thrown).toList().getLast();
-    return causes(thrown).anyMatch(cause -> OUTAGES.stream().anyMatch(it -> it.isInstance(cause)))
-        || Stream.of(root.getStackTrace())
-            .map(StackTraceElement::getClassName)
-            .dropWhile(it -> PLATFORM.matcher(it).lookingAt())
-            .limit(1)
-            .anyMatch(it -> STORAGE.matcher(it).lookingAt());
+    Throwable root = rootOf(thrown);
+    return causes(thrown).anyMatch(StorageFailures::reportsAnOutage)
+        || (isThrownByStorage(root) && !(root instanceof IllegalArgumentException));
+  }
+
+  private static boolean reportsAnOutage(Throwable cause) {
+    return OUTAGES.stream().anyMatch(it -> it.isInstance(cause))
+        || (cause instanceof SQLException sql
+            && String.valueOf(sql.getSQLState()).startsWith(SQL_CONNECTION_ERRORS));
+  }
+
+  private static boolean isThrownByStorage(Throwable root) {
+    return Stream.of(root.getStackTrace())
+        .map(StackTraceElement::getClassName)
+        .dropWhile(it -> PLATFORM.matcher(it).lookingAt())
+        .limit(1)
+        .anyMatch(it -> STORAGE.matcher(it).lookingAt());
+  }
+
+  static Throwable rootOf(Throwable thrown) {
+    return causes(thrown).toList().getLast();
   }
 
   private static boolean isWrapper(Throwable thrown) {
@@ -91,6 +107,11 @@ public final class StorageFailures {
   /** Tolerates only outages, and also watches supervised and classic persistent actors. */
   public void beStrict() {
     isStrict = true;
+  }
+
+  /** Returns whether it is the application's exception, which Pekko reports as one of storage. */
+  boolean isOfApplication(Throwable thrown) {
+    return isStrict && isOfStorage(thrown) && !isOutage(thrown);
   }
 
   boolean isStrict() {

@@ -30,7 +30,7 @@ class StorageFailuresTest {
 
   @Test
   void lostConnectionToADatabaseIsAnOutage() {
-    var lost = new SQLException("connection lost", thrownBy("org.postgresql.core.PGStream"));
+    var lost = new SQLException("connection lost", "08006", thrownBy("org.postgresql.PGStream"));
 
     assertThat(StorageFailures.isOutage(new JournalFailureException("failed", lost))).isTrue();
   }
@@ -45,6 +45,15 @@ class StorageFailuresTest {
             "org.apache.pekko.persistence.typed.state.internal.Recovering");
 
     assertThat(StorageFailures.isOutage(new JournalFailureException("failed", rejected))).isTrue();
+  }
+
+  @Test
+  void writeThatIsTooLargeIsNoOutage() {
+    var tooLarge = new IllegalArgumentException("too large");
+    tooLarge.setStackTrace(
+        thrownBy("dev.troupe.clusterjournal.ClusterJournalSettings").getStackTrace());
+
+    assertThat(StorageFailures.isOutage(new JournalFailureException("failed", tooLarge))).isFalse();
   }
 
   @Test
