@@ -53,6 +53,10 @@ class TestPartsTest {
       } else if (part.equals("example")) {
         inParts.addAll(testClasses(modules.get("examples")));
         inParts.addAll(testClasses(modules.get("spring-example")));
+      } else if (part.equals("life")) {
+        testClasses(modules.get("launcher")).stream()
+            .filter(it -> it.endsWith("JvmLifeTest.java"))
+            .forEach(inParts::add);
       } else if (part.equals("spring-cluster")) {
         inParts.addAll(testClasses(modules.get("spring-cluster")));
       } else if (part.equals("benchmarks")) {

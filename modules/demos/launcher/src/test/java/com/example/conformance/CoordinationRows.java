@@ -3,6 +3,7 @@ package com.example.conformance;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
+import dev.troupe.clusterjournal.JournalAdmin;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.coordination.fencing.SqlFence;
 import dev.troupe.coordination.registry.Services;
@@ -10,6 +11,7 @@ import dev.troupe.core.extension.RejectedException;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -101,7 +103,22 @@ final class CoordinationRows {
                           }
                           return Done.done();
                         }));
+    CoordinatedShutdown.get(host.system())
+        .addTask(CoordinatedShutdown.PhaseServiceUnbind(), "readiness", () -> recordIfReady(host));
     return Row.Service.showing(() -> completedStage(all.get()));
+  }
+
+  /** A load balancer learns from the readiness check that a node serves. */
+  private static CompletionStage<Done> recordIfReady(Host host) {
+    return JournalAdmin.get(host.system())
+        .readiness()
+        .thenApply(
+            health -> {
+              if (health.healthy()) {
+                host.ledger().tryCall(LATE_DEREGISTRATION, host.name(), host.name());
+              }
+              return Done.done();
+            });
   }
 
   private static Row.Service jobs(Host host) {

@@ -251,7 +251,7 @@ final class Life {
     }
     List<String> late = cluster.ledger.effects(CoordinationRows.LATE_DEREGISTRATION);
     if (!late.isEmpty() && brokenRows.add(CoordinationRows.LATE_DEREGISTRATION)) {
-      findings.fail("%s: %s stopped serving while still in the registry", stage, late);
+      findings.fail("%s: %s stopped serving while still ready or in the registry", stage, late);
     }
     System.out.printf("%6d s  audited %s%n", cluster.world.now().toSeconds(), stage);
   }
