@@ -19,6 +19,9 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class JournalOutages {
+  /** The name of the child that is started again. */
+  public static final String CHILD = "troupe-until-outage";
+
   private static final String CLUSTER_JOURNAL = "dev.troupe.clusterjournal.ClusterJournal";
   private static final SupervisorStrategy RESTART =
       SupervisorStrategy.restartWithBackoff(Duration.ofSeconds(1), Duration.ofSeconds(4), 0)
@@ -38,7 +41,8 @@ public final class JournalOutages {
                 : actor);
   }
 
-  private static boolean usesClusterJournal(Config config) {
+  /** Returns whether the cluster journal is the default one. */
+  public static boolean usesClusterJournal(Config config) {
     String plugin = config.getString("pekko.persistence.journal.plugin");
     return !plugin.isEmpty()
         && config.hasPath(plugin + ".class")
@@ -48,7 +52,7 @@ public final class JournalOutages {
   private static <M> Behavior<M> parentOf(Behavior<M> actor) {
     return Behaviors.setup(
         context -> {
-          ActorRef<M> child = Actors.spawnWatched(context, actor, "current");
+          ActorRef<M> child = Actors.spawnWatched(context, actor, CHILD);
           return Behaviors.receive(
               (self, message) -> {
                 child.tell(message);

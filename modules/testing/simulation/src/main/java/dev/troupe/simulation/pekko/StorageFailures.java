@@ -1,5 +1,6 @@
 package dev.troupe.simulation.pekko;
 
+import dev.troupe.core.actor.JournalOutages;
 import dev.troupe.core.extension.UnavailableException;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
@@ -123,10 +124,15 @@ public final class StorageFailures {
     return stops.causeOf(actor, thrown);
   }
 
+  private static boolean isStartedAgainByTroupe(ActorRef actor) {
+    return actor.path().parent().name().startsWith(PARTITION_HOST)
+        || actor.path().name().equals(JournalOutages.CHILD);
+  }
+
   /** Returns whether the run goes on. */
   boolean accepts(ActorRef actor, Throwable thrown) {
     boolean accepts =
-        (actor.path().parent().name().startsWith(PARTITION_HOST)
+        (isStartedAgainByTroupe(actor)
                 ? isOfStorage(thrown)
                 : isTolerated && (isStrict ? isOutage(thrown) : isOfStorage(thrown)))
             && stops.canBeStartedAgain(actor, thrown);
