@@ -10,7 +10,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
 /**
- * Logs and measures the failures of one job queue, saga definition, outbox or view. Thread-safe.
+ * Logs and measures the failures of one job queue, saga definition, outbox, view or resource of
+ * two-phase commit. Thread-safe.
  *
  * <p>Run the application's code through {@link Callbacks}. Pass each failure to {@link
  * #attemptFailed}, and ask {@link RetryPolicy#retries} what follows. A {@link
@@ -26,7 +27,8 @@ public record FailureReporter(Monitoring monitoring, Kind kind, String name) {
     JOB,
     SAGA,
     OUTBOX,
-    VIEW;
+    VIEW,
+    RESOURCE;
 
     @Override
     public String toString() {

@@ -5,6 +5,7 @@ import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.resilience.Guard;
@@ -67,6 +68,7 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
   private final TwoPhaseContext shared;
   private final Work work;
   private final Optional<EnlistedResource> resource;
+  private final FailureReporter failures;
   private final ActorRef<Message> self;
   private final ActorRef<Outcome<Reply>> replies;
 
@@ -109,6 +111,8 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
     this.work = work;
     this.resource = resource;
     this.batch = new GroupCommit<>(context, Effect(), ParticipantState::apply);
+    this.failures =
+        FailureReporter.of(context.getSystem(), FailureReporter.Kind.RESOURCE, "two-phase");
     this.self = context.getSelf();
     this.replies = StateGroup.answers(context, GroupReplied::new);
   }
@@ -261,6 +265,7 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
           if (failure == null) {
             self.tell(new ResourceFinished(branch, committed));
           } else {
+            failures.attemptFailed(branch.transaction(), failure);
             String reason = Guard.cause(failure).toString();
             node.trace()
                 .emit("resource-failed", "transaction", branch.transaction(), "why", reason);
