@@ -170,7 +170,7 @@ public final class RaftGroup {
     }
     var heartbeats = Optional.of(SharedHeartbeats.get(system));
     if (!movable.includes(node, name)) {
-      UnoperatedGroup.register(system, node, name);
+      UnoperatedGroup.register(system, node, name, /* isInBackup= */ false);
       return new StateGroup.Hosting(
           PLUGINS, () -> true, movable.hostUnoperated(name), heartbeats, SPARE_LAG);
     }

@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apiguardian.api.API;
 
 /** Describes a Raft group that the journal does not operate, for its status. Thread-safe. */
-final class UnoperatedGroup {
+@API(status = API.Status.INTERNAL)
+public final class UnoperatedGroup {
   private static final Duration TIMEOUT = Duration.ofMillis(300);
   private static final String IF_LOST =
       "If it is gone, start a node with the same name and empty folders. 'troupe journal replace' does not move this group";
@@ -29,11 +31,14 @@ final class UnoperatedGroup {
   private final NodeId self;
   private final String name;
   private final Peers<Command> members;
+  private final boolean isInBackup;
 
   /** The voters that this node's member has last reported. */
   private volatile List<NodeId> voters;
 
-  private UnoperatedGroup(ActorSystem<?> system, NodeContext node, String group) {
+  private UnoperatedGroup(
+      ActorSystem<?> system, NodeContext node, String group, boolean isInBackup) {
+    this.isInBackup = isInBackup;
     this.system = system;
     this.self = node.id();
     this.name = "the Raft group " + group;
@@ -41,8 +46,14 @@ final class UnoperatedGroup {
     this.voters = RaftGroup.settings(system, group).founders().voters();
   }
 
-  static void register(ActorSystem<?> system, NodeContext node, String group) {
-    var source = new UnoperatedGroup(system, node, group);
+  /**
+   * Adds this node's member to the status.
+   *
+   * @param isInBackup whether its log is in the cluster journal
+   */
+  public static void register(
+      ActorSystem<?> system, NodeContext node, String group, boolean isInBackup) {
+    var source = new UnoperatedGroup(system, node, group, isInBackup);
     ReplicatedParts.of(system).register(source.name, source::describe);
   }
 
@@ -79,6 +90,6 @@ final class UnoperatedGroup {
         obstacle,
         List.of(),
         IF_LOST,
-        false);
+        isInBackup);
   }
 }

@@ -1,7 +1,6 @@
 package dev.troupe.transactions.twophase;
 
 import com.typesafe.config.Config;
-import dev.troupe.consensus.extension.RaftGroup;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.StateClient;
@@ -200,18 +199,9 @@ public final class TwoPhase {
     return this;
   }
 
-  /**
-   * The cluster journal backs up and moves a group on {@code troupe.voters}, like those of the
-   * extensions. A group with its own voters has always had its log in the default journal.
-   */
   private static ActorRef<StateClient.Message> startGroup(
       ActorContext<?> context, NodeContext node) {
-    Config config = context.getSystem().settings().config();
-    if (!RaftGroup.hasOwnVoters(config, GROUP)) {
-      return RaftGroup.start(context.getSystem(), Decisions.group(TwoPhaseSettings.from(config)));
-    }
-    boolean isVoter = ReplicatedLogSettings.from(config, GROUP).founders().isVoter(node.id());
-    return spawn(context, decisions(node, config, isVoter));
+    return spawn(context, DecisionLog.client(context.getSystem(), node));
   }
 
   private static ActorRef<StateClient.Message> spawn(
