@@ -76,6 +76,15 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @Test
+  void sweepFindsASecondWriterThatAnEarlyFaultWouldExcuse() {
+    String script =
+        "faults = [ { at = 0s, pause = node-3, for = 100ms } ], settings.diary.mistake = same-id";
+
+    assertThatThrownBy(() -> load(Diary.class, script).simulate(2))
+        .hasMessageContainingAll("seed 0", "without any fault", "another actor");
+  }
+
+  @Test
   void sweepIsInconclusiveIfNoSeedInjectsAFault() {
     String script =
         "faults = [ { when = %s, pause = there, for = 1s } ], expect = [nothing-invented]";

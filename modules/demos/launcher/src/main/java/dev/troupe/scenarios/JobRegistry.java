@@ -17,6 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The registry of jobs, and of the names that a script can use with each. */
 public final class JobRegistry {
+  /** With this seed, a user's application runs without any fault, even of its script. */
+  public static final long CALM_SEED = 0;
 
   private static final List<Job> JOBS =
       ServiceLoader.load(JobProvider.class, JobProvider.class.getClassLoader()).stream()
@@ -73,9 +75,11 @@ public final class JobRegistry {
     return job.others().stream().map(NodeSpec::id).toList();
   }
 
-  /** Returns the script with this seed's random faults added. */
+  /** Returns the script with this seed's random faults added; see also {@link #CALM_SEED}. */
   public static Script swarmed(Script script, long seed) {
-    return RandomFaults.over(script, others(job(script)), seed);
+    return seed == CALM_SEED && job(script).isUsers()
+        ? script.withoutFaults()
+        : RandomFaults.over(script, others(job(script)), seed);
   }
 
   /** Returns the job that the script's workload names. */

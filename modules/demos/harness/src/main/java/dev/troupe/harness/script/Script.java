@@ -3,6 +3,7 @@ package dev.troupe.harness.script;
 import com.typesafe.config.Config;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,6 +39,8 @@ public record Script(
     Optional<Twin> twin,
     Path source) {
 
+  private static final Duration SHORTEST_CALM_RUN = Duration.ofSeconds(10);
+
   public Script {
     patterns = List.copyOf(patterns);
     faults = List.copyOf(faults);
@@ -50,6 +53,17 @@ public record Script(
     return new Script(
         name, patterns, story, nodes, workload, settings, others, duration, settle, expect, reached,
         twin, source);
+  }
+
+  /** Returns a copy without faults, which lasts at least as long as the timed ones would. */
+  public Script withoutFaults() {
+    Duration length = Collections.max(List.of(duration, SHORTEST_CALM_RUN));
+    for (Fault fault : faults) {
+      if (fault.trigger() instanceof Fault.At(var begin)) {
+        length = Collections.max(List.of(length, begin.plus(fault.lasts().orElse(Duration.ZERO))));
+      }
+    }
+    return withFaults(List.of()).withDuration(length);
   }
 
   /** Returns a copy with another number of nodes. */

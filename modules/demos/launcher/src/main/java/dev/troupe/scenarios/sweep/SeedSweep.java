@@ -3,7 +3,9 @@ package dev.troupe.scenarios.sweep;
 import static dev.troupe.harness.support.Tooling.JSON;
 import static dev.troupe.harness.support.Tooling.object;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.harness.script.Script;
+import dev.troupe.harness.world.FailureText;
 import dev.troupe.harness.world.WorldException;
 import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.ScenarioRunner;
@@ -66,11 +68,29 @@ public final class SeedSweep {
         outcome.add(JSON.readTree(line));
         progress.accept(outcome);
       }
+      if (swarm && outcome.broken().isEmpty() && JobRegistry.job(script).isUsers()) {
+        addFailureOfCalmRun(outcome, file);
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(
           "the results %s cannot be written: %s".formatted(results, e.getMessage()), e);
     }
     return outcome;
+  }
+
+  /**
+   * A fault excuses all later failures of the journal, so only a run without faults shows that none
+   * is the application's mistake. Its expectations do not count, since they may need a fault.
+   */
+  private void addFailureOfCalmRun(SweepOutcome outcome, Writer file) throws IOException {
+    String line = run(JobRegistry.CALM_SEED);
+    JsonNode calm = JSON.readTree(line);
+    for (JsonNode check : calm.path("pattern").path("checks")) {
+      if (check.path("name").asText().equals(FailureText.CHECK)) {
+        file.write(line);
+        outcome.add(calm);
+      }
+    }
   }
 
   /**

@@ -71,7 +71,7 @@ public final class StorageFailures {
     }
     Throwable root = rootOf(thrown);
     return causes(thrown).anyMatch(StorageFailures::reportsAnOutage)
-        || (isThrownByStorage(root) && !(root instanceof IllegalArgumentException));
+        || (isThrownByStorage(root) && root.getClass() != IllegalArgumentException.class);
   }
 
   private static boolean reportsAnOutage(Throwable cause) {
