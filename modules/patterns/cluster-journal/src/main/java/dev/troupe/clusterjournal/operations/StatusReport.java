@@ -258,6 +258,14 @@ public final class StatusReport {
           "the restore omitted %s. That data was in no backup, so nodes with empty folders have started without it"
               .formatted(names));
     }
+    survey.layout().restoredPoint().stream()
+        .flatMap(
+            point -> survey.extensions().stream().filter(it -> !point.groups().contains(it.name())))
+        .map(
+            it ->
+                "the restore omitted the Raft group %s, which that backup did not have. It has started empty, which loses nothing only if a later release added it"
+                    .formatted(it.name()))
+        .forEach(notices);
     return notices.build();
   }
 
