@@ -21,6 +21,7 @@ import dev.troupe.transactions.twophase.Resource;
 import dev.troupe.transactions.twophase.TwoPhase;
 import dev.troupe.transactions.twophase.Work;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,6 +31,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Two-phase commit on {@code troupe.conf}, when its settings change and its parts fail. */
@@ -81,8 +83,45 @@ class TwoPhaseOperationTest {
   }
 
   @Test
+  void restoreNamesTheKeysThatAnEarlierBackupLacks(@TempDir Path folder) {
+    try (var sim = start(ALL_GROUPS + VOTERS)) {
+      Path file = folder.resolve("base.gz");
+      Calls.await(sim, "n1", it -> JournalAdmin.get(it).backup(file));
+
+      sim.nodes().forEach(SimulatedNode::crash);
+      for (SimulatedNode node : sim.nodes()) {
+        node.disk().replace();
+        node.configure(ALL_GROUPS + " = []\n" + ONE_GROUP + VOTERS);
+        node.configure("troupe.cluster-journal.restore-from = \"%s\"".formatted(file));
+        node.restart();
+      }
+
+      assertThat(notices(sim.runFor(ofSeconds(50))))
+          .singleElement()
+          .asString()
+          .startsWith("the restore omitted the Raft group coordination");
+    }
+  }
+
+  @Test
+  void survivorThatRestartsWithoutAQuorumIsForcedWithItsDecisions() {
+    try (var sim = start("")) {
+      append(sim, "a");
+      sim.nodes().forEach(SimulatedNode::crash);
+      sim.node("n1").restart();
+      sim.runFor(ofSeconds(40));
+
+      var lost = List.of("n2", "n3");
+      var forced = Calls.await(sim, "n1", it -> JournalAdmin.get(it).forceNewCluster(lost, false));
+
+      assertThat(forced.groups()).anyMatch(it -> it.name().equals("transactions"));
+    }
+  }
+
+  @Test
   void statusCoversTheGroupWithItsOwnVoters() {
     try (var sim = start(ONE_GROUP + VOTERS)) {
+      Calls.awaitCleanStatus(sim);
       Calls.stop(sim, "n3");
 
       assertThat(Calls.await(sim, "n1", it -> JournalAdmin.get(it).status()).problems())

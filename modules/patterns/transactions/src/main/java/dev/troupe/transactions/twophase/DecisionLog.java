@@ -51,20 +51,33 @@ final class DecisionLog {
     boolean isVoter = RaftGroup.settings(system, TwoPhase.GROUP).founders().isVoter(node.id());
     if (RaftGroup.hasOwnVoters(config, TwoPhase.GROUP)) {
       var client = TwoPhase.decisions(node, config, isVoter);
-      String remedy = "Remove %s and %s".formatted(ALL_GROUPS, ONE_GROUP);
       if (!isVoter || !JournalOutages.usesClusterJournal(config)) {
         return client;
       }
       UnoperatedGroup.register(system, node, TwoPhase.GROUP, /* isInBackup= */ true);
-      return unlessStoredIn(Plugins.EMBEDDED, node, remedy, client);
+      String remedy = "Remove %s and %s".formatted(ALL_GROUPS, ONE_GROUP);
+      return unlessMisplaced(Plugins.DEFAULT, Plugins.EMBEDDED, node, remedy, client);
     }
     var group = Decisions.group(TwoPhaseSettings.from(config));
     Behavior<StateClient.Message> client =
         Behaviors.setup(context -> forwarding(RaftGroup.start(system, group)));
+    String journal = config.getString("pekko.persistence.journal.plugin");
+    if (!isVoter || journal.equals(Plugins.EMBEDDED.journal())) {
+      return client;
+    }
     String remedy = "Set %s to the voters that %s had".formatted(ONE_GROUP, ALL_GROUPS);
-    boolean isEmbedded =
-        config.getString("pekko.persistence.journal.plugin").equals(Plugins.EMBEDDED.journal());
-    return isVoter && !isEmbedded ? unlessStoredIn(Plugins.DEFAULT, node, remedy, client) : client;
+    return unlessMisplaced(Plugins.EMBEDDED, Plugins.DEFAULT, node, remedy, client);
+  }
+
+  /** A voter that has its log does not wait for the other journal, which may have no quorum. */
+  private static Behavior<StateClient.Message> unlessMisplaced(
+      Plugins own,
+      Plugins other,
+      NodeContext node,
+      String remedy,
+      Behavior<StateClient.Message> client) {
+    Behavior<StateClient.Message> refusing = Behaviors.setup(context -> refuse(context, remedy));
+    return ifStoredIn(own, node, client, ifStoredIn(other, node, refusing, client));
   }
 
   private static Behavior<StateClient.Message> forwarding(ActorRef<StateClient.Message> client) {
@@ -75,23 +88,25 @@ final class DecisionLog {
         });
   }
 
-  private static Behavior<StateClient.Message> unlessStoredIn(
-      Plugins other, NodeContext node, String remedy, Behavior<StateClient.Message> client) {
+  private static Behavior<StateClient.Message> ifStoredIn(
+      Plugins plugins,
+      NodeContext node,
+      Behavior<StateClient.Message> then,
+      Behavior<StateClient.Message> otherwise) {
     return Behaviors.withStash(
         MAX_WAITING,
         waiting ->
             Behaviors.setup(
                 context -> {
                   var isFound = new CompletableFuture<Boolean>();
-                  var search = context.spawn(Search.create(other, node, isFound), "search");
+                  var search = context.spawnAnonymous(Search.create(plugins, node, isFound));
                   context.watch(search);
                   return Behaviors.receive(StateClient.Message.class)
                       .onAnyMessage(request -> hold(waiting, request))
                       .onSignal(ChildFailed.class, Actors::failWith)
                       .onSignal(
                           Terminated.class,
-                          done ->
-                              isFound.join() ? refuse(context, remedy) : waiting.unstashAll(client))
+                          done -> waiting.unstashAll(isFound.join() ? then : otherwise))
                       .build();
                 }));
   }
