@@ -62,7 +62,7 @@ public final class Asks implements Extension {
     try {
       system.systemActorOf(
           Actors.resuming(asking(target, question, timeout, answer)),
-          "ask-" + asked.incrementAndGet(),
+          "troupe.ask-" + asked.incrementAndGet(),
           dispatcher);
     } catch (IllegalStateException e) { // the actor system is terminating
       answer.completeExceptionally(
