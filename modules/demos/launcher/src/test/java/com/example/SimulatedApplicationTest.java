@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.harness.world.WorldException;
 import dev.troupe.launcher.Scenario;
+import dev.troupe.scenarios.Scripts;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
+import dev.troupe.scenarios.sweep.SeedSweep;
 import dev.troupe.simulation.ClusterCheck;
 import dev.troupe.simulation.ClusterStage;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,7 +84,21 @@ class SimulatedApplicationTest extends BothWorlds {
         "faults = [ { at = 0s, pause = node-3, for = 100ms } ], settings.diary.mistake = same-id";
 
     assertThatThrownBy(() -> load(Diary.class, script).simulate(2))
-        .hasMessageContainingAll("seed 0", "without any fault", "another actor");
+        .hasMessageContainingAll("seed -1", "without any fault", "another actor");
+  }
+
+  @Test
+  void sweepWithoutRandomFaultsFindsThatWriterToo() {
+    String text =
+        "faults = [ { at = 0s, pause = node-3, for = 100ms } ], settings.diary.mistake = same-id";
+    var script = Scripts.named(Runs.file(folder, Diary.class, text).toString(), folder);
+
+    var outcome =
+        new SeedSweep(script, false)
+            .run(List.of(0L).iterator(), 1, folder.resolve("seeds.jsonl"), it -> {});
+
+    assertThat(outcome.broken()).containsOnlyKeys(-1L);
+    assertThat(outcome.held()).isOne();
   }
 
   @Test

@@ -229,7 +229,10 @@ public final class RunCommand implements Callable<Integer> {
   private int playOne(Script script, Path folder, PrintWriter terminal) {
     long drawn = seed == null ? 1 : seed;
     boolean more = swarm == null ? world == World.sim && seed != null : swarm;
-    Script played = more ? JobRegistry.swarmed(script, drawn) : script;
+    Script played = JobRegistry.ofSeed(script, drawn, more);
+    if (JobRegistry.isCalm(script, drawn)) {
+      terminal.printf("  seed %d runs without any fault%n", drawn);
+    }
     Outcome outcome =
         world == World.sim
             ? play(played, new SimulatedStage(), drawn, folder, it -> terminal.println("  " + it))

@@ -68,7 +68,7 @@ record SweepRun(String typed, Script script, Flags flags, PrintWriter out) {
     // Shrinking takes minutes, which a caller with a time budget has not planned for.
     if (!outcome.broken().isEmpty() && flags.timeBudget().isEmpty()) {
       long seed = outcome.broken().firstKey();
-      Script failed = flags.swarm() ? JobRegistry.swarmed(script, seed) : script;
+      Script failed = JobRegistry.ofSeed(script, seed, flags.swarm());
       new ShrinkRun(failed, seed, folder, out).ofPattern();
     }
     out.println("outcome of each seed: " + results.toAbsolutePath());
@@ -110,7 +110,10 @@ record SweepRun(String typed, Script script, Flags flags, PrintWriter out) {
 
   private void keep(Set<Long> failed) {
     var kept = KeptSeeds.read(script);
-    var added = failed.stream().filter(seed -> !kept.contains(seed)).toList();
+    var added =
+        failed.stream()
+            .filter(seed -> !kept.contains(seed) && !JobRegistry.isCalm(script, seed))
+            .toList();
     if (added.isEmpty()) {
       return;
     }

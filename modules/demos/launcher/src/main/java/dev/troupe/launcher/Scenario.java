@@ -123,7 +123,7 @@ public final class Scenario {
   private String shrink(long seed, Path folder) {
     System.out.printf("%s fails with seed %d. Shrinking the failure%n", script.name(), seed);
     return new ShrunkFailure(
-                JobRegistry.swarmed(script, seed),
+                JobRegistry.ofSeed(script, seed, true),
                 seed,
                 folder,
                 COMMAND,

@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The registry of jobs, and of the names that a script can use with each. */
 public final class JobRegistry {
-  /** With this seed, a user's application runs without any fault, even of its script. */
-  public static final long CALM_SEED = 0;
+  /** With this seed, which no range has, a user's application runs without any fault. */
+  public static final long CALM_SEED = -1;
 
   private static final List<Job> JOBS =
       ServiceLoader.load(JobProvider.class, JobProvider.class.getClassLoader()).stream()
@@ -75,11 +75,26 @@ public final class JobRegistry {
     return job.others().stream().map(NodeSpec::id).toList();
   }
 
-  /** Returns the script with this seed's random faults added; see also {@link #CALM_SEED}. */
+  /** Returns the script with this seed's random faults added. */
   public static Script swarmed(Script script, long seed) {
-    return seed == CALM_SEED && job(script).isUsers()
-        ? script.withoutFaults()
-        : RandomFaults.over(script, others(job(script)), seed);
+    return RandomFaults.over(script, others(job(script)), seed);
+  }
+
+  /**
+   * Returns the script that a seed runs.
+   *
+   * @param swarm whether the seed adds random faults
+   */
+  public static Script ofSeed(Script script, long seed, boolean swarm) {
+    if (isCalm(script, seed)) {
+      return script.faults().isEmpty() ? script : script.withoutFaults();
+    }
+    return swarm ? swarmed(script, seed) : script;
+  }
+
+  /** Returns whether this is the {@link #CALM_SEED} of a user's application. */
+  public static boolean isCalm(Script script, long seed) {
+    return seed == CALM_SEED && job(script).isUsers();
   }
 
   /** Returns the job that the script's workload names. */

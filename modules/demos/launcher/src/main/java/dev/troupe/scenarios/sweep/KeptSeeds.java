@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.sweep;
 
 import dev.troupe.harness.script.Script;
+import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.text.Utf8;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,6 +48,7 @@ public final class KeptSeeds {
     } catch (NumberFormatException e) {
       throw unusable(file, new IOException("a line is not a number: " + e.getMessage()));
     }
+    seeds.removeIf(it -> JobRegistry.isCalm(script, it)); // Each sweep runs it anyway.
     return seeds;
   }
 

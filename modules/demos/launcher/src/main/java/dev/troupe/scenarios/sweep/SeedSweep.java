@@ -68,7 +68,7 @@ public final class SeedSweep {
         outcome.add(JSON.readTree(line));
         progress.accept(outcome);
       }
-      if (swarm && outcome.broken().isEmpty() && JobRegistry.job(script).isUsers()) {
+      if (outcome.broken().isEmpty() && JobRegistry.job(script).isUsers()) {
         addFailureOfCalmRun(outcome, file);
       }
     } catch (IOException e) {
@@ -88,7 +88,7 @@ public final class SeedSweep {
     for (JsonNode check : calm.path("pattern").path("checks")) {
       if (check.path("name").asText().equals(FailureText.CHECK)) {
         file.write(line);
-        outcome.add(calm);
+        outcome.addCalmFailure(check.path("detail").asText());
       }
     }
   }
@@ -99,7 +99,7 @@ public final class SeedSweep {
    */
   String run(long seed) {
     try {
-      Script withFaults = swarm ? JobRegistry.swarmed(script, seed) : script;
+      Script withFaults = JobRegistry.ofSeed(script, seed, swarm);
       return ScenarioRunner.judge(withFaults, stage, seed).toJsonLine();
     } catch (SimulationFailure | WorldException defect) {
       return object().put("seed", seed).put("defect", defect.getMessage()) + "\n";

@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.Vocabulary;
+import dev.troupe.harness.world.FailureText;
 import dev.troupe.reports.outcome.Outcome;
+import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.RunChecker;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +38,7 @@ public final class SweepOutcome {
   private int seeds;
   private int missed;
   private int twinBroken;
+  private boolean hasCalmFailure;
 
   /** Creates an outcome without any seeds. */
   public SweepOutcome(Script script) {
@@ -76,6 +79,12 @@ public final class SweepOutcome {
     twinBroken += outcome.path("twin").path("verdict").asText().equals("broken") ? 1 : 0;
   }
 
+  /** Records the failure of the run without faults, which is none of the counted seeds. */
+  void addCalmFailure(String detail) {
+    hasCalmFailure = true;
+    broken.put(JobRegistry.CALM_SEED, FailureText.CHECK + ": " + detail);
+  }
+
   /** Returns the number of seeds run so far. */
   public int seeds() {
     return seeds;
@@ -98,7 +107,7 @@ public final class SweepOutcome {
 
   /** Returns the number of seeds with which the pattern held. */
   public int held() {
-    return seeds - broken.size() - unknown.size();
+    return seeds - broken.size() - unknown.size() + (hasCalmFailure ? 1 : 0);
   }
 
   /** Returns the number of seeds with which a scripted fault could not be injected. */
