@@ -91,6 +91,11 @@ class UnreadableSettingsTest {
 
   @Test
   void simulationDoesNotStart() throws IOException {
+    Thread test = Thread.currentThread();
+    ClassLoader withResources = test.getContextClassLoader();
+    test.setContextClassLoader(original); // An earlier test may have filled the caches.
+    Simulation.seeded(1).nodes(1, node -> Behaviors.empty()).start().close();
+    test.setContextClassLoader(withResources);
     write("application.conf", MISSPELLED);
 
     assertRefused(() -> Simulation.seeded(1).nodes(1, node -> Behaviors.empty()).start().close());

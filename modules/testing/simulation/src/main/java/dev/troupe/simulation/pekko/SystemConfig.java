@@ -66,6 +66,7 @@ public final class SystemConfig {
    */
   static final boolean REUSE = Boolean.getBoolean("troupe.simulation.reuse");
 
+  private static ClassLoader checkedLoader;
   private static Config classPath;
   private static Config newestUsers;
   private static Config newestApplication; // null for that of the class path
@@ -90,6 +91,11 @@ public final class SystemConfig {
   public static synchronized Config of(
       Config users, Optional<Config> application, List<String> hosts) {
     Config given = application.orElse(null);
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    if (given == null && !loader.equals(checkedLoader)) {
+      ApplicationConf.check(loader);
+      checkedLoader = loader;
+    }
     // A sweep repeats the same settings for every seed.
     if (!users.equals(newestUsers) || given != newestApplication) {
       newest = make(users, application.orElseGet(SystemConfig::ofClassPath));
@@ -101,7 +107,6 @@ public final class SystemConfig {
 
   private static Config ofClassPath() {
     if (classPath == null || !REUSE) {
-      ApplicationConf.check(Thread.currentThread().getContextClassLoader());
       classPath = ConfigFactory.load(); // parses again, because each node's start clears its cache
     }
     return classPath;
