@@ -119,6 +119,26 @@ class TwoPhaseOperationTest {
   }
 
   @Test
+  void forceIncludesTheDecisionsIfTheLostNodesRunEmptyAndWarnsOfPartialCommits() {
+    try (var sim = start("")) {
+      append(sim, "a");
+      sim.runFor(ofSeconds(2)).nodes().forEach(SimulatedNode::crash);
+      var lost = List.of("n2", "n3");
+      lost.forEach(it -> sim.node(it).disk().replace());
+      sim.nodes().forEach(SimulatedNode::restart);
+      sim.runFor(ofSeconds(60));
+
+      var forced = Calls.await(sim, "n1", it -> JournalAdmin.get(it).forceNewCluster(lost, false));
+
+      assertThat(forced.groups())
+          .filteredOn(it -> it.name().equals("transactions"))
+          .singleElement()
+          .satisfies(it -> assertThat(it.mayBeLost()).contains("committed on only some"));
+      assertThat(append(sim.runFor(ofSeconds(60)), "b")).isEqualTo("ab");
+    }
+  }
+
+  @Test
   void statusCoversTheGroupWithItsOwnVoters() {
     try (var sim = start(ONE_GROUP + VOTERS)) {
       Calls.awaitCleanStatus(sim);

@@ -23,6 +23,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public record ForcedGroup(
     GroupSurvey group, Status source, List<NodeId> survivors, List<NodeId> lost) {
+  /** The group of two-phase commit. */
+  private static final String DECISIONS = "transactions";
 
   /**
    * Returns the groups that must be forced.
@@ -121,6 +123,10 @@ public record ForcedGroup(
 
   /** Says which acknowledged writes the source may lack. */
   public String mayBeLost(Survey survey) {
+    if (group.name().equals(DECISIONS)) {
+      return "Decisions that %s acknowledged after log index %d are lost. The journal loses other writes than this group, so the last transactions may be committed on only some of their nodes. Audit them, or restore a backup instead."
+          .formatted(lost, source.last());
+    }
     if (group.isExtension()) {
       return "Changes that %s acknowledged after log index %d are lost. Below feature level 3, this group's fencing tokens may be issued again, so stop their holders and reset the tokens that other systems have stored."
           .formatted(lost, source.last());

@@ -220,10 +220,17 @@ public record ForcedRecovery(ActorSystem<?> system, JournalRuntime groups) {
     }
   }
 
+  /** A node with an empty disk may start a group only once the journal has a quorum. */
+  private static boolean onlyLostNodesLack(
+      Survey survey, GroupSurvey group, List<String> lostNodes) {
+    return survey.runningWithout(group).stream().allMatch(it -> lostNodes.contains(it.node()));
+  }
+
   /** A group without any surviving replica must not prevent the recovery of the others. */
   private static List<ForcedGroup> extensionsWithoutQuorum(Survey survey, List<String> lostNodes) {
     var leaderless =
-        survey.fullyDeployed().extensions().stream()
+        survey.extensions().stream()
+            .filter(it -> !survey.isPartlyDeployed(it) || onlyLostNodesLack(survey, it, lostNodes))
             .filter(it -> it.leader().isEmpty())
             .filter(it -> it.replies().keySet().stream().anyMatch(it::hasLog))
             .toList();
