@@ -139,6 +139,20 @@ class TwoPhaseOperationTest {
   }
 
   @Test
+  void forceWarnsOfPartialCommitsIfTheDecisionsAreInTheJournal() {
+    try (var sim = start(ONE_GROUP + VOTERS)) {
+      sim.nodes().forEach(SimulatedNode::crash);
+      sim.node("n1").restart();
+      sim.runFor(ofSeconds(40));
+
+      var lost = List.of("n2", "n3");
+      var dryRun = Calls.await(sim, "n1", it -> JournalAdmin.get(it).forceNewCluster(lost, true));
+
+      assertThat(dryRun.groups()).anyMatch(it -> it.mayBeLost().contains("committed on only some"));
+    }
+  }
+
+  @Test
   void statusCoversTheGroupWithItsOwnVoters() {
     try (var sim = start(ONE_GROUP + VOTERS)) {
       Calls.awaitCleanStatus(sim);

@@ -26,6 +26,9 @@ public record ForcedGroup(
   /** The group of two-phase commit. */
   private static final String DECISIONS = "transactions";
 
+  private static final String PARTIAL_COMMITS =
+      " The last transactions of two-phase commit may be committed on only some of their nodes, and a retry does not repair that. Audit them, and the prepared branches in your own databases.";
+
   /**
    * Returns the groups that must be forced.
    *
@@ -123,10 +126,19 @@ public record ForcedGroup(
 
   /** Says which acknowledged writes the source may lack. */
   public String mayBeLost(Survey survey) {
-    if (group.name().equals(DECISIONS)) {
-      return "Decisions that %s acknowledged after log index %d are lost. The journal loses other writes than this group, so the last transactions may be committed on only some of their nodes. Audit them, or restore a backup instead."
-          .formatted(lost, source.last());
-    }
+    return lostWrites(survey) + (hasDecisions(survey) ? PARTIAL_COMMITS : "");
+  }
+
+  /** With its own voters, the group of two-phase commit has its log in the journal. */
+  private boolean hasDecisions(Survey survey) {
+    return group.isExtension()
+        ? group.name().equals(DECISIONS)
+        : survey.nodes().values().stream()
+            .flatMap(it -> it.parts().orElse(List.of()).stream())
+            .anyMatch(it -> it.name().equals("the Raft group " + DECISIONS));
+  }
+
+  private String lostWrites(Survey survey) {
     if (group.isExtension()) {
       return "Changes that %s acknowledged after log index %d are lost. Below feature level 3, this group's fencing tokens may be issued again, so stop their holders and reset the tokens that other systems have stored."
           .formatted(lost, source.last());
