@@ -1,10 +1,8 @@
 package dev.troupe.core.cluster;
 
-import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.live.transport.Transport;
 import dev.troupe.core.runner.ShutdownDrain;
-import dev.troupe.pekko.AbsentReplicator;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -50,7 +48,6 @@ public final class ClusterServices extends ExtensionId<Extension> {
         && ShutdownDrain.hasPhase(system, SingletonMargin.PHASE)) {
       MemberWatch.start(system, Troupe.get(system).node());
       DeadLetterFilter.start(system);
-      Actors.start(system, "troupe-absent-replicator", AbsentReplicator.create());
     }
     if (system.address().hasGlobalScope()) {
       Transport.start(system);

@@ -3,6 +3,7 @@ package dev.troupe.core.cluster;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.pekko.AbsentReplicator;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -41,9 +42,23 @@ record MemberWatch(
                       ClusterEvent.initialStateAsEvents(),
                       ClusterEvent.MemberEvent.class,
                       ClusterEvent.ReachableMember.class);
-              return Behaviors.receiveMessage(watch::receive);
+              return watch.alone(system);
             });
     Actors.start(system, "troupe-member-watch", behavior);
+  }
+
+  /** Only another member's shard coordinator needs the {@link AbsentReplicator}. */
+  private Behavior<ClusterDomainEvent> alone(ActorSystem<?> system) {
+    return Behaviors.receiveMessage(
+        event -> {
+          Behavior<ClusterDomainEvent> same = receive(event);
+          if (event instanceof ClusterEvent.MemberEvent it
+              && !it.member().address().equals(cluster.selfAddress())) {
+            Actors.start(system, "troupe-absent-replicator", AbsentReplicator.create());
+            return Behaviors.receiveMessage(this::receive);
+          }
+          return same;
+        });
   }
 
   private Behavior<ClusterDomainEvent> receive(ClusterDomainEvent event) {
