@@ -147,8 +147,11 @@ public class BlackFridayTest {
         .doesNotContain("Gossip marks");
   }
 
+  /** Kills node-1 as early as the script of 0.6.0 did. */
   private static String shortened(int seconds) throws IOException {
-    return Files.readString(SCRIPT.source()).replace("for = 55s", "for = %ds".formatted(seconds));
+    return Files.readString(SCRIPT.source())
+        .replace("nth = 49", "nth = 28")
+        .replace("for = 55s", "for = %ds".formatted(seconds));
   }
 
   /** Only the built-in workload has conditions that are not trace events. */
