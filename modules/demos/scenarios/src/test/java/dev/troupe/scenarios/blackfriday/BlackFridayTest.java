@@ -150,7 +150,7 @@ public class BlackFridayTest {
   /** Kills node-1 as early as the script of 0.6.0 did. */
   private static String shortened(int seconds) throws IOException {
     return Files.readString(SCRIPT.source())
-        .replace("nth = 49", "nth = 28")
+        .replace("nth = 48", "nth = 28")
         .replace("for = 55s", "for = %ds".formatted(seconds));
   }
 
