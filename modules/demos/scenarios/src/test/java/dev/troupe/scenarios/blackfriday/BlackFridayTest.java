@@ -100,6 +100,17 @@ public class BlackFridayTest {
         .hasLineCount(11);
   }
 
+  /** A read that repairs replicas would let the audit itself make up for the missing hints. */
+  @ParameterizedTest
+  @ValueSource(ints = {46, 47, 48, 49})
+  void cartsAreIncompleteWithoutHints(int charge, @TempDir Path folder) throws IOException {
+    String text = Files.readString(withTwin().source()).replace("nth = 48", "nth = " + charge);
+
+    RunResult twin = ScenarioRunner.twin(script(folder, text), SimulatedStage.fast(), 1).verdicts();
+
+    assertThat(check(twin, "every-replica-has-the-cart").verdict()).isEqualTo(Verdict.BROKEN);
+  }
+
   /** This is the script that 0.6.0 shipped, except that it has the default time to settle. */
   @ParameterizedTest
   @ValueSource(ints = {20, 45})
@@ -171,9 +182,12 @@ public class BlackFridayTest {
   }
 
   private static RunResult simulate(Path folder, String text) throws IOException {
+    return ScenarioRunner.pattern(script(folder, text), SimulatedStage.fast(), 1).verdicts();
+  }
+
+  private static Script script(Path folder, String text) throws IOException {
     Path file = Files.writeString(folder.resolve("black-friday.conf"), text);
-    Script script = Scripts.named(file.toString(), ScriptsTest.FOLDER);
-    return ScenarioRunner.pattern(script, SimulatedStage.fast(), 1).verdicts();
+    return Scripts.named(file.toString(), ScriptsTest.FOLDER);
   }
 
   private static CheckResult check(RunResult result, String name) {
