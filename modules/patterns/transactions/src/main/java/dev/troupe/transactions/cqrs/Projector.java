@@ -36,7 +36,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
-import org.apache.pekko.persistence.query.javadsl.ReadJournal;
 import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.SharedKillSwitch;
@@ -74,7 +73,6 @@ final class Projector {
   private final Optional<ViewWorkers> workers;
   private final TimerScheduler<Message> timers;
   private final Materializer materializer;
-  private final ReadJournal journal;
 
   /** The running streams, by generation number. */
   private final SortedMap<Integer, SharedKillSwitch> streams = new TreeMap<>();
@@ -113,9 +111,9 @@ final class Projector {
     this.workers = workers;
     this.upToDateAt = node.wall().now();
     this.timers = timers;
-    // Resolved here, because its first use waits for an actor, which a callback must not do.
+    // Both are resolved here, because a first use waits for an actor, which a callback must not do.
     this.materializer = SystemMaterializer.get(view.system()).materializer();
-    this.journal = view.journal();
+    view.journal();
     timers.startTimerWithFixedDelay(Tick.RELEASE, Cursor.RELEASE_INTERVAL);
   }
 
@@ -349,8 +347,9 @@ final class Projector {
   /** Applies the events after the cursor, in batches of those that arrived meanwhile. */
   private CompletionStage<Generation> follow(
       Generation it, EventWriter writer, SharedKillSwitch until) {
-    return writer
-        .resume()
+    return view.choice()
+        .update()
+        .thenCompose(updated -> writer.resume())
         .thenCompose(cursor -> release(it, cursor.resumeAfter()).thenApply(done -> cursor))
         .thenCompose(
             cursor ->
@@ -404,7 +403,7 @@ final class Projector {
 
   /** Lets the journal discard deleted events up to this offset, and makes it retain later ones. */
   private CompletionStage<Generation> release(Generation it, Offset upTo) {
-    return journal instanceof ConsumerOffsets log
+    return view.journal() instanceof ConsumerOffsets log
             && view.versions().get(it.version()).events() instanceof Events.Tagged
         ? log.seen(it.schema() + copy, upTo).thenApply(done -> it)
         : CompletableFuture.completedStage(it);
@@ -412,7 +411,7 @@ final class Projector {
 
   /** A failure only makes the journal retain events until the next time. */
   private void releaseIfCaughtUp(Generation it) {
-    if (journal instanceof ConsumerOffsets log
+    if (view.journal() instanceof ConsumerOffsets log
         && view.versions().get(it.version()).events() instanceof Events.Tagged(String tag)) {
       view.runners()
           .sql(() -> view.database().cursor(it))
@@ -443,7 +442,7 @@ final class Projector {
   /** Has the journal store, with the next offset, what waits in the view's database. */
   private void describe(Generation it, ReadModel.Status status) {
     Projection version = view.versions().get(it.version());
-    if (journal instanceof AbstractReadJournal log
+    if (view.journal() instanceof AbstractReadJournal log
         && version != null
         && version.events() instanceof Events.Tagged(String tag)) {
       boolean retries = status.waiting() > status.deadLetters() && status.lag().isPositive();
@@ -472,7 +471,7 @@ final class Projector {
   }
 
   private CompletionStage<?> forget(Generation it) {
-    return journal instanceof ConsumerOffsets log
+    return view.journal() instanceof ConsumerOffsets log
         ? log.forget(it.schema() + copy)
         : CompletableFuture.completedStage(it);
   }

@@ -8,6 +8,8 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.sql.Database;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.transactions.offsets.Cursor;
+import dev.troupe.transactions.offsets.JournalChoice;
+import dev.troupe.transactions.offsets.ReadJournals;
 import dev.troupe.transactions.offsets.UnreadableEvents;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -21,7 +23,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
 import javax.sql.DataSource;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -44,6 +45,7 @@ import org.apache.pekko.stream.javadsl.Source;
 record View(
     NodeContext node,
     CqrsSettings settings,
+    JournalChoice choice,
     Generations database,
     Projection projection,
     SortedMap<Integer, Projection> versions,
@@ -72,9 +74,15 @@ record View(
     }
     versions.put(projection.version(), projection);
     var limits = ViewLimits.from(config);
+    var settings = CqrsSettings.from(config);
     return new View(
         node,
-        CqrsSettings.from(config),
+        settings,
+        new JournalChoice(
+            system,
+            settings.readJournal(),
+            !isOfExtension && ReadJournals.isDefault(config, "troupe.cqrs.read-journal"),
+            (journal, isLive) -> search(projection.events(), journal, isLive)),
         new Generations(
             new Database(database, limits.databaseTimeout(), limits.transactionTime()), projection),
         projection,
@@ -84,6 +92,16 @@ record View(
         new ViewRunners(system, projection.name(), limits),
         new Stall(),
         isOfExtension);
+  }
+
+  private static Source<EventEnvelope, NotUsed> search(
+      Events events, ReadJournal journal, boolean isLive) {
+    if (events instanceof Events.Tagged(String tag)) {
+      return JournalChoice.Query.tagged(tag).events(journal, isLive);
+    }
+    return isLive
+        ? events.live(journal, Offset.noOffset())
+        : events.current(journal, Offset.noOffset());
   }
 
   String name() {
@@ -117,8 +135,7 @@ record View(
   }
 
   ReadJournal journal() {
-    return PersistenceQuery.get(system())
-        .getReadJournalFor(ReadJournal.class, settings.readJournal());
+    return choice.journal();
   }
 
   /**
@@ -131,17 +148,31 @@ record View(
               "the view has applied events that the journal has lost, as after a rollback of its volumes"));
     }
     var events = versions.getOrDefault(it.version(), projection).events();
-    var lenient = UnreadableEvents.lenient(system(), settings.readJournal());
-    BiFunction<Offset, Boolean, Source<EventEnvelope, NotUsed>> read =
-        (after, follows) ->
-            lenient.isPresent() && events instanceof Events.Tagged(String tag)
-                ? lenient.get().eventsOfAnyBuild(tag, after, follows)
-                : follows ? events.live(journal(), after) : events.current(journal(), after);
-    var unread = read.apply(cursor.resumeAfter(), isLive).via(cursor.skipConsumed());
+    return choice.read(it.schema(), isLive, plugin -> events(plugin, events, cursor, isLive));
+  }
+
+  private Source<EventEnvelope, NotUsed> events(
+      String plugin, Events events, Cursor cursor, boolean isLive) {
+    var unread =
+        select(system, plugin, events, cursor.resumeAfter(), isLive).via(cursor.skipConsumed());
     // Reading resumes before the last event, so it would not notice if only that one was lost.
-    return lenient.isEmpty() || cursor.last().equals(cursor.resumeAfter())
+    return UnreadableEvents.lenient(system, plugin).isEmpty()
+            || cursor.last().equals(cursor.resumeAfter())
         ? unread
-        : read.apply(cursor.last(), false).take(1).filter(any -> false).concatLazy(unread);
+        : select(system, plugin, events, cursor.last(), false)
+            .take(1)
+            .filter(any -> false)
+            .concatLazy(unread);
+  }
+
+  private static Source<EventEnvelope, NotUsed> select(
+      ActorSystem<?> system, String plugin, Events events, Offset after, boolean isLive) {
+    var lenient = UnreadableEvents.lenient(system, plugin);
+    if (lenient.isPresent() && events instanceof Events.Tagged(String tag)) {
+      return lenient.get().eventsOfAnyBuild(tag, after, isLive);
+    }
+    var journal = PersistenceQuery.get(system).getReadJournalFor(ReadJournal.class, plugin);
+    return isLive ? events.live(journal, after) : events.current(journal, after);
   }
 
   /** Returns the failed events of the generations that serve or are being built, oldest first. */

@@ -25,6 +25,11 @@ public final class ReadJournals {
     return named.equals(EMBEDDED) ? ofDefaultJournal(config).orElse(named) : named;
   }
 
+  /** Returns whether a setting has its default, and so names no particular journal. */
+  public static boolean isDefault(Config config, String key) {
+    return config.getString(key).equals(EMBEDDED);
+  }
+
   /** Returns the read journal that belongs to the default journal, if its name shows that. */
   public static Optional<String> ofDefaultJournal(Config config) {
     String journal = config.getString(JOURNAL);
@@ -44,7 +49,7 @@ public final class ReadJournals {
    *     journal that is known
    */
   public static Config requireKnown(Config config, String key) {
-    if (config.getString(key).equals(EMBEDDED) && ofDefaultJournal(config).isEmpty()) {
+    if (isDefault(config, key) && ofDefaultJournal(config).isEmpty()) {
       throw SettingsException.of(
           config, key, "name the read journal of " + config.getString(JOURNAL));
     }

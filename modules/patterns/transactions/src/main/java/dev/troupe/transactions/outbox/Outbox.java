@@ -190,14 +190,16 @@ public final class Outbox {
       MessageMapper mapper,
       Sink sink,
       UnaryOperator<RetryPolicy> retries,
-      boolean stopsAtCorruption,
+      boolean isOfChoreography,
       UnaryOperator<Behavior<Command>> supervision) {
     ActorSystem<?> system = context.getSystem();
     var given = OutboxSettings.from(system.settings().config());
     var settings = given.with(retries.apply(given.retries()), given.retention(), given.workers());
 
-    var shared = new OutboxContext(system, node, settings, name, mapper, stopsAtCorruption);
-    var events = new TaggedEvents(shared, tag, mapper.hasLanes());
+    var shared =
+        new OutboxContext(
+            system, node, settings, name, mapper, /* stopsAtCorruption= */ isOfChoreography);
+    var events = new TaggedEvents(shared, tag, mapper.hasLanes(), !isOfChoreography);
     var actor =
         OutboxActor.create(
             shared, events, new Sender(shared, sink, OutboxSettings.TURN, Optional.empty()));
@@ -221,7 +223,7 @@ public final class Outbox {
     ActorSystem<?> system = placement.system();
     var shared =
         new OutboxContext(system, Troupe.get(system).node(), settings, name, mapper, false);
-    var events = new TaggedEvents(shared, tag, false);
+    var events = new TaggedEvents(shared, tag, false, false);
     Optional<SendWorkers> workers =
         settings.workers() == 1
             ? Optional.empty()

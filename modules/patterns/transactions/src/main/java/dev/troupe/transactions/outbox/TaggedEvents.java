@@ -8,7 +8,9 @@ import dev.troupe.journal.store.ConsumerCutOffException;
 import dev.troupe.resilience.Guard;
 import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.offsets.Envelopes;
+import dev.troupe.transactions.offsets.JournalChoice;
 import dev.troupe.transactions.offsets.Offsets;
+import dev.troupe.transactions.offsets.ReadJournals;
 import dev.troupe.transactions.offsets.UnreadableEvents;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
@@ -28,6 +31,7 @@ import org.apache.pekko.persistence.query.javadsl.EventsByTagQuery;
 import org.apache.pekko.persistence.query.javadsl.ReadJournal;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
 
 /**
  * The events with one tag. If the journal supports {@link ConsumerOffsets}, it retains deleted
@@ -46,14 +50,15 @@ final class TaggedEvents {
   final OutboxContext outbox;
   private final String tag;
   private final String consumer;
-  private final EventsByTagQuery journal;
-  private final Optional<AbstractReadJournal> lenient;
+  private final boolean hasLanes;
+  private final JournalChoice choice;
 
   /**
    * @param hasLanes if so, the key of an unreadable event is unknown, and reading stops there
+   * @param isLowLevel whether the application has started the outbox without the extension
    * @throws SettingsException if the journal cannot query events by tag
    */
-  TaggedEvents(OutboxContext outbox, String tag, boolean hasLanes) {
+  TaggedEvents(OutboxContext outbox, String tag, boolean hasLanes, boolean isLowLevel) {
     var system = outbox.system();
     String readJournal = outbox.settings().readJournal();
     this.outbox = outbox;
@@ -61,7 +66,7 @@ final class TaggedEvents {
     this.consumer = "outbox-" + outbox.name();
     ReadJournal found =
         PersistenceQuery.get(system).getReadJournalFor(ReadJournal.class, readJournal);
-    if (!(found instanceof EventsByTagQuery byTag)) {
+    if (!(found instanceof EventsByTagQuery)) {
       throw new SettingsException(
           "troupe.outbox.read-journal = %s cannot work: it does not find events by tag (EventsByTagQuery)"
               .formatted(readJournal));
@@ -72,8 +77,30 @@ final class TaggedEvents {
           "The outbox '%s' cannot start from now, because %s lacks CurrentEventsByTagQuery: remove startingFromNow"
               .formatted(outbox.name(), readJournal));
     }
-    this.journal = byTag;
-    this.lenient = UnreadableEvents.lenient(system, readJournal).filter(it -> !hasLanes);
+    this.hasLanes = hasLanes;
+    boolean mayChange =
+        isLowLevel
+            && found instanceof CurrentEventsByTagQuery
+            && ReadJournals.isDefault(system.settings().config(), "troupe.outbox.read-journal");
+    this.choice =
+        new JournalChoice(system, readJournal, mayChange, JournalChoice.Query.tagged(tag));
+  }
+
+  private Source<EventEnvelope, NotUsed> events(Offset after, boolean isLive) {
+    return choice.read(consumer, isLive, plugin -> events(plugin, after, isLive));
+  }
+
+  private Source<EventEnvelope, NotUsed> events(String plugin, Offset after, boolean isLive) {
+    var system = outbox.system();
+    var journal = PersistenceQuery.get(system).getReadJournalFor(ReadJournal.class, plugin);
+    return UnreadableEvents.lenient(system, plugin)
+        .filter(it -> !hasLanes)
+        .map(it -> it.eventsOfAnyBuild(tag, after, isLive))
+        .orElseGet(
+            () ->
+                isLive
+                    ? ((EventsByTagQuery) journal).eventsByTag(tag, after)
+                    : ((CurrentEventsByTagQuery) journal).currentEventsByTag(tag, after));
   }
 
   /**
@@ -91,12 +118,12 @@ final class TaggedEvents {
       Function<EventEnvelope, CompletionStage<String>> keys,
       Function<List<Keyed>, CompletionStage<Done>> handler) {
     // Releasing also registers the outbox as a consumer, so that the journal retains later events.
-    return release(settledTo)
+    return choice
+        .update()
+        .thenCompose(updated -> release(settledTo))
         .thenCompose(
             released ->
-                lenient
-                    .map(it -> it.eventsOfAnyBuild(tag, cursor.resumeAfter(), true))
-                    .orElseGet(() -> journal.eventsByTag(tag, cursor.resumeAfter()))
+                events(cursor.resumeAfter(), true)
                     .via(cursor.skipConsumed())
                     .map(TaggedEvents::storable)
                     .via(Envelopes.batches(BATCH_SIZE))
@@ -117,10 +144,7 @@ final class TaggedEvents {
     return release("")
         .thenCompose(
             registered ->
-                lenient
-                    .map(it -> it.eventsOfAnyBuild(tag, first, false))
-                    .orElseGet(
-                        () -> ((CurrentEventsByTagQuery) journal).currentEventsByTag(tag, first))
+                events(first, false)
                     .takeWhile(it -> it.timestamp() < start || it.timestamp() > future.getAsLong())
                     .filter(it -> it.timestamp() < start)
                     .runFold(first, (before, event) -> event.offset(), materializer))
@@ -129,12 +153,10 @@ final class TaggedEvents {
 
   /** Returns whether events follow the cursor; false if the journal cannot tell. */
   CompletionStage<Boolean> hasAny(Materializer materializer, Cursor cursor) {
-    if (!(journal instanceof CurrentEventsByTagQuery current)) {
+    if (!(choice.journal() instanceof CurrentEventsByTagQuery)) {
       return CompletableFuture.completedStage(false);
     }
-    return lenient
-        .map(it -> it.eventsOfAnyBuild(tag, cursor.resumeAfter(), false))
-        .orElseGet(() -> current.currentEventsByTag(tag, cursor.resumeAfter()))
+    return events(cursor.resumeAfter(), false)
         .via(cursor.skipConsumed())
         .runWith(Sink.headOption(), materializer)
         .thenApply(Optional::isPresent);
@@ -162,7 +184,7 @@ final class TaggedEvents {
    * the journal dropped events, it registers again and continues with the rest.
    */
   CompletionStage<Done> release(String offset) {
-    return journal instanceof ConsumerOffsets log
+    return choice.journal() instanceof ConsumerOffsets log
         ? log.seen(consumer, Offsets.parse(offset))
             .exceptionallyCompose(
                 failure ->
@@ -174,7 +196,7 @@ final class TaggedEvents {
 
   /** Has the journal store, with the next offset, what waits in the outbox's own state. */
   void describe(OutboxState state) {
-    if (journal instanceof AbstractReadJournal log) {
+    if (choice.journal() instanceof AbstractReadJournal log) {
       long retriesSince =
           state.redriven().stream().mapToLong(it -> it.at().toEpochMilli()).min().orElse(0);
       log.describe(
@@ -196,7 +218,7 @@ final class TaggedEvents {
 
   /** For an outbox that has settled everything up to the cursor: releases all it does not need. */
   void releaseAll(Materializer materializer, Cursor cursor) {
-    if (journal instanceof ConsumerOffsets log) {
+    if (choice.journal() instanceof ConsumerOffsets log) {
       cursor.releaseIfCaughtUp(log, consumer, tag, materializer);
     }
   }

@@ -1,0 +1,177 @@
+package dev.troupe.starter;
+
+import static java.time.Duration.ofSeconds;
+import static java.util.concurrent.CompletableFuture.completedStage;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.simulation.Simulation;
+import dev.troupe.transactions.cqrs.Events;
+import dev.troupe.transactions.cqrs.Projection;
+import dev.troupe.transactions.cqrs.ReadModel;
+import dev.troupe.transactions.outbox.Outbox;
+import dev.troupe.transactions.outbox.Receipt;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A low-level outbox or view finds its events on {@code troupe.conf}, without a setting. */
+@Tag("slow")
+class LowLevelReadersTest {
+  private static final String TAG = "notes";
+  private static final String EMBEDDED = "troupe.journal";
+  private static final String CLUSTER = "troupe.cluster-journal";
+
+  private final JdbcDataSource database = new JdbcDataSource();
+  private final List<String> published = new ArrayList<>();
+  private final List<String> applied = new ArrayList<>();
+  private final List<ActorRef<String>> notebooks = new ArrayList<>();
+  private String journal;
+
+  @ParameterizedTest
+  @ValueSource(strings = {CLUSTER, EMBEDDED})
+  void eachEventIsReadOnceFromTheJournalThatItsActorChooses(String chosen) {
+    journal = chosen;
+    try (Simulation sim = start()) {
+      write(sim, "first");
+      write(sim, "second");
+      restart(sim);
+      write(sim, "third");
+    }
+    assertRead("first", "second", "third");
+  }
+
+  @Test
+  void defaultJournalIsKeptOnceItHasEvents() {
+    journal = CLUSTER;
+    try (Simulation sim = start()) {
+      write(sim, "first");
+      journal = EMBEDDED;
+      restart(sim);
+      write(sim, "local");
+      journal = CLUSTER;
+      restart(sim);
+      write(sim, "second");
+    }
+    assertRead("first", "second");
+  }
+
+  private void assertRead(String... notes) {
+    assertThat(published).containsExactly(notes);
+    assertThat(applied).containsExactly(notes);
+  }
+
+  private Simulation start() {
+    database.setURL("jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1".formatted(UUID.randomUUID()));
+    return Simulation.seeded(1)
+        .config("include required(classpath(\"troupe.conf\"))")
+        .nodes(1, this::application)
+        .start();
+  }
+
+  private static void restart(Simulation sim) {
+    sim.node("n1").crash();
+    sim.node("n1").restart();
+  }
+
+  private void write(Simulation sim, String note) {
+    sim.runFor(ofSeconds(15));
+    sim.node("n1").call("write", system -> notebooks.getLast().tell(note));
+    sim.runFor(ofSeconds(15));
+  }
+
+  private Behavior<Void> application(NodeContext node) {
+    return Behaviors.setup(
+        context -> {
+          notebooks.add(context.spawn(new Notebook(journal), "notebook"));
+          context.watch(notebooks.getLast());
+          ReadModel.start(context, node, database, new Notes(applied));
+          Outbox.start(
+              context,
+              node,
+              "notes",
+              TAG,
+              it -> Optional.of((String) it.event()),
+              (message, deadline) -> {
+                published.add(message.payload());
+                return completedStage(new Receipt.Taken());
+              });
+          return Behaviors.empty();
+        });
+  }
+
+  private record Notes(List<String> applied) implements Projection {
+    @Override
+    public String name() {
+      return "notes";
+    }
+
+    @Override
+    public int version() {
+      return 1;
+    }
+
+    @Override
+    public Events events() {
+      return Events.tagged(TAG);
+    }
+
+    @Override
+    public void create(Connection connection) {}
+
+    @Override
+    public void apply(Connection connection, EventEnvelope event) {
+      applied.add((String) event.event());
+    }
+  }
+
+  private static final class Notebook extends EventSourcedBehavior<String, String, Integer> {
+    private final String journal;
+
+    Notebook(String journal) {
+      super(PersistenceId.ofUniqueId("notebook"));
+      this.journal = journal;
+    }
+
+    @Override
+    public String journalPluginId() {
+      return journal;
+    }
+
+    @Override
+    public Set<String> tagsFor(String event) {
+      return Set.of(TAG);
+    }
+
+    @Override
+    public Integer emptyState() {
+      return 0;
+    }
+
+    @Override
+    public CommandHandler<String, String, Integer> commandHandler() {
+      return (count, note) -> Effect().persist(note);
+    }
+
+    @Override
+    public EventHandler<Integer, String> eventHandler() {
+      return (count, note) -> count + 1;
+    }
+  }
+}
