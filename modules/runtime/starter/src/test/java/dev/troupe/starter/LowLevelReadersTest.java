@@ -1,5 +1,6 @@
 package dev.troupe.starter;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -25,6 +27,7 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,8 @@ class LowLevelReadersTest {
   private final List<String> applied = new ArrayList<>();
   private final List<ActorRef<String>> notebooks = new ArrayList<>();
   private String journal;
+  private String settings = "";
+  private boolean deletes;
 
   @ParameterizedTest
   @ValueSource(strings = {CLUSTER, EMBEDDED})
@@ -58,18 +63,48 @@ class LowLevelReadersTest {
   }
 
   @Test
-  void defaultJournalIsKeptOnceItHasEvents() {
-    journal = CLUSTER;
+  void embeddedJournalIsKeptWhenTheDefaultOneGetsEventsToo() {
+    journal = EMBEDDED;
     try (Simulation sim = start()) {
       write(sim, "first");
-      journal = EMBEDDED;
-      restart(sim);
-      write(sim, "local");
       journal = CLUSTER;
+      restart(sim);
+      write(sim, "shared");
+      journal = EMBEDDED;
       restart(sim);
       write(sim, "second");
     }
     assertRead("first", "second");
+  }
+
+  @Test
+  void settingThatNamesTheEmbeddedJournalIsFollowed() {
+    journal = CLUSTER;
+    settings =
+        "troupe { outbox.read-journal = troupe.read-journal, cqrs.read-journal = troupe.read-journal }";
+    try (Simulation sim = start()) {
+      write(sim, "shared");
+      journal = EMBEDDED;
+      restart(sim);
+      write(sim, "local");
+    }
+    assertRead("local");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {CLUSTER, EMBEDDED})
+  void firstEventsAreReadAlthoughTheirActorDeletesThem(String chosen) {
+    journal = chosen;
+    deletes = true;
+    String[] notes = IntStream.range(0, 40).mapToObj(it -> "note " + it).toArray(String[]::new);
+    try (Simulation sim = start()) {
+      sim.runFor(ofSeconds(15));
+      restart(sim);
+      sim.runFor(ofMillis(100));
+      sim.node("n1").call("write", system -> List.of(notes).forEach(notebooks.getLast()::tell));
+      sim.runFor(ofSeconds(30));
+    }
+    assertRead(notes);
   }
 
   private void assertRead(String... notes) {
@@ -81,6 +116,7 @@ class LowLevelReadersTest {
     database.setURL("jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1".formatted(UUID.randomUUID()));
     return Simulation.seeded(1)
         .config("include required(classpath(\"troupe.conf\"))")
+        .config(settings)
         .nodes(1, this::application)
         .start();
   }
@@ -99,7 +135,7 @@ class LowLevelReadersTest {
   private Behavior<Void> application(NodeContext node) {
     return Behaviors.setup(
         context -> {
-          notebooks.add(context.spawn(new Notebook(journal), "notebook"));
+          notebooks.add(context.spawn(new Notebook(journal, deletes), "notebook"));
           context.watch(notebooks.getLast());
           ReadModel.start(context, node, database, new Notes(applied));
           Outbox.start(
@@ -143,10 +179,24 @@ class LowLevelReadersTest {
 
   private static final class Notebook extends EventSourcedBehavior<String, String, Integer> {
     private final String journal;
+    private final boolean deletes;
 
-    Notebook(String journal) {
+    Notebook(String journal, boolean deletes) {
       super(PersistenceId.ofUniqueId("notebook"));
       this.journal = journal;
+      this.deletes = deletes;
+    }
+
+    @Override
+    public String snapshotPluginId() {
+      return journal.replace("journal", "snapshot-store");
+    }
+
+    @Override
+    public RetentionCriteria retentionCriteria() {
+      return deletes
+          ? RetentionCriteria.snapshotEvery(2, 1).withDeleteEventsOnSnapshot()
+          : RetentionCriteria.disabled();
     }
 
     @Override

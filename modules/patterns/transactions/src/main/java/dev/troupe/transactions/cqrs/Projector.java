@@ -113,7 +113,7 @@ final class Projector {
     this.timers = timers;
     // Both are resolved here, because a first use waits for an actor, which a callback must not do.
     this.materializer = SystemMaterializer.get(view.system()).materializer();
-    view.journal();
+    view.choice().journals();
     timers.startTimerWithFixedDelay(Tick.RELEASE, Cursor.RELEASE_INTERVAL);
   }
 
@@ -347,9 +347,8 @@ final class Projector {
   /** Applies the events after the cursor, in batches of those that arrived meanwhile. */
   private CompletionStage<Generation> follow(
       Generation it, EventWriter writer, SharedKillSwitch until) {
-    return view.choice()
-        .update()
-        .thenCompose(updated -> writer.resume())
+    return writer
+        .resume()
         .thenCompose(cursor -> release(it, cursor.resumeAfter()).thenApply(done -> cursor))
         .thenCompose(
             cursor ->
@@ -403,20 +402,22 @@ final class Projector {
 
   /** Lets the journal discard deleted events up to this offset, and makes it retain later ones. */
   private CompletionStage<Generation> release(Generation it, Offset upTo) {
-    return view.journal() instanceof ConsumerOffsets log
-            && view.versions().get(it.version()).events() instanceof Events.Tagged
-        ? log.seen(it.schema() + copy, upTo).thenApply(done -> it)
+    return view.versions().get(it.version()).events() instanceof Events.Tagged
+        ? view.choice()
+            .release(upTo, log -> log.seen(it.schema() + copy, upTo))
+            .thenApply(done -> it)
         : CompletableFuture.completedStage(it);
   }
 
   /** A failure only makes the journal retain events until the next time. */
   private void releaseIfCaughtUp(Generation it) {
-    if (view.journal() instanceof ConsumerOffsets log
-        && view.versions().get(it.version()).events() instanceof Events.Tagged(String tag)) {
-      view.runners()
-          .sql(() -> view.database().cursor(it))
-          .thenCompose(
-              cursor -> cursor.releaseIfCaughtUp(log, it.schema() + copy, tag, materializer));
+    if (view.versions().get(it.version()).events() instanceof Events.Tagged(String tag)) {
+      for (ConsumerOffsets log : view.choice().journals(ConsumerOffsets.class)) {
+        view.runners()
+            .sql(() -> view.database().cursor(it))
+            .thenCompose(
+                cursor -> cursor.releaseIfCaughtUp(log, it.schema() + copy, tag, materializer));
+      }
     }
   }
 
@@ -442,19 +443,19 @@ final class Projector {
   /** Has the journal store, with the next offset, what waits in the view's database. */
   private void describe(Generation it, ReadModel.Status status) {
     Projection version = view.versions().get(it.version());
-    if (view.journal() instanceof AbstractReadJournal log
-        && version != null
-        && version.events() instanceof Events.Tagged(String tag)) {
+    if (version != null && version.events() instanceof Events.Tagged(String tag)) {
       boolean retries = status.waiting() > status.deadLetters() && status.lag().isPositive();
-      log.describe(
-          it.schema() + copy,
-          new ConsumerDescription(
-              "view",
-              view.name(),
-              tag,
-              status.waiting(),
-              status.deadLetters(),
-              retries ? upToDateAt.toEpochMilli() : 0));
+      for (AbstractReadJournal log : view.choice().journals(AbstractReadJournal.class)) {
+        log.describe(
+            it.schema() + copy,
+            new ConsumerDescription(
+                "view",
+                view.name(),
+                tag,
+                status.waiting(),
+                status.deadLetters(),
+                retries ? upToDateAt.toEpochMilli() : 0));
+      }
     }
   }
 
@@ -471,8 +472,10 @@ final class Projector {
   }
 
   private CompletionStage<?> forget(Generation it) {
-    return view.journal() instanceof ConsumerOffsets log
-        ? log.forget(it.schema() + copy)
-        : CompletableFuture.completedStage(it);
+    CompletionStage<?> done = CompletableFuture.completedStage(it);
+    for (ConsumerOffsets log : view.choice().journals(ConsumerOffsets.class)) {
+      done = done.thenCompose(before -> log.forget(it.schema() + copy));
+    }
+    return done;
   }
 }

@@ -75,13 +75,15 @@ record View(
     versions.put(projection.version(), projection);
     var limits = ViewLimits.from(config);
     var settings = CqrsSettings.from(config);
+    Optional<String> named = ReadJournals.namedForLowLevel(config, "troupe.cqrs.read-journal");
     return new View(
         node,
         settings,
         new JournalChoice(
             system,
-            settings.readJournal(),
-            !isOfExtension && ReadJournals.isDefault(config, "troupe.cqrs.read-journal"),
+            named.filter(any -> !isOfExtension).orElse(settings.readJournal()),
+            "The view " + projection.name(),
+            !isOfExtension && named.isEmpty(),
             (journal, isLive) -> search(projection.events(), journal, isLive)),
         new Generations(
             new Database(database, limits.databaseTimeout(), limits.transactionTime()), projection),
@@ -132,10 +134,6 @@ record View(
 
   EventCodec codec() {
     return new EventCodec((ExtendedActorSystem) system().classicSystem());
-  }
-
-  ReadJournal journal() {
-    return choice.journal();
   }
 
   /**

@@ -3,10 +3,13 @@ package dev.troupe.transactions.offsets;
 import static dev.troupe.transactions.offsets.ReadJournals.EMBEDDED;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.journal.query.AbstractReadJournal;
 import dev.troupe.journal.query.ConsumerOffsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -27,11 +30,14 @@ import org.apiguardian.api.API;
  * The journal that one outbox or view reads. Thread-safe.
  *
  * <p>Actors may choose the embedded journal although the default is another, and low-level readers
- * have always found their events there without a setting. So such a reader changes to the embedded
- * journal if only that one has its events.
+ * have always found their events there without a setting. So such a reader takes the embedded
+ * journal if that has its events, and otherwise the default one. While neither has any, the choice
+ * is open: the reader is a consumer of both, and gives neither a stored offset.
  */
 @API(status = API.Status.INTERNAL)
 public final class JournalChoice {
+
+  private static final CompletionStage<Done> DONE = completedStage(Done.getInstance());
 
   /** Selects a reader's events from the first one on. Only their existence matters. */
   @FunctionalInterface
@@ -54,64 +60,98 @@ public final class JournalChoice {
 
   private final ActorSystem<?> system;
   private final String preferred;
+  private final String reader;
   private final Query query;
 
-  /** Empty if the preferred journal is the only choice. */
+  /** Empty if there has never been a choice. */
   private final Optional<Materializer> searcher;
 
-  private volatile boolean hasChanged;
+  /** Null while the choice is open. */
+  private final AtomicReference<String> chosen = new AtomicReference<>();
 
   /**
-   * @param mayChange whether the reader is a low-level one, and no setting names its journal
+   * @param reader its description in the log
+   * @param isOpen whether the reader is a low-level one, and no setting names its journal
    */
-  public JournalChoice(ActorSystem<?> system, String preferred, boolean mayChange, Query query) {
+  public JournalChoice(
+      ActorSystem<?> system, String preferred, String reader, boolean isOpen, Query query) {
     this.system = system;
     this.preferred = preferred;
+    this.reader = reader;
     this.query = query;
-    // Plugins are resolved here, because their first use waits for an actor.
-    this.searcher =
-        mayChange && !preferred.equals(EMBEDDED)
-            ? Optional.of(SystemMaterializer.get(system).materializer())
-            : Optional.empty();
-    searcher.ifPresent(any -> journal(EMBEDDED));
+    if (isOpen && !preferred.equals(EMBEDDED)) {
+      // These are resolved here, because their first use waits for an actor.
+      searcher = Optional.of(SystemMaterializer.get(system).materializer());
+      journals();
+    } else {
+      searcher = Optional.empty();
+      chosen.set(preferred);
+    }
   }
 
-  /** Returns the journal that was chosen by the latest {@link #update}. */
-  public ReadJournal journal() {
-    return journal(hasChanged ? EMBEDDED : preferred);
+  /** Returns the chosen journal, or both while the choice is open. */
+  public List<ReadJournal> journals() {
+    String plugin = chosen.get();
+    return plugin == null
+        ? List.of(journal(EMBEDDED), journal(preferred))
+        : List.of(journal(plugin));
+  }
+
+  /** Returns those of {@link #journals} that have this type. */
+  public <T> List<T> journals(Class<T> type) {
+    return journals().stream().filter(type::isInstance).map(type::cast).toList();
   }
 
   private ReadJournal journal(String plugin) {
     return PersistenceQuery.get(system).getReadJournalFor(ReadJournal.class, plugin);
   }
 
-  /** Looks for the events. It must precede the first use of a stored offset. */
-  public CompletionStage<Done> update() {
-    if (searcher.isEmpty() || hasChanged) {
-      return completedStage(Done.getInstance());
+  /** Passes a consumer's offset to each journal that it may belong to. */
+  public CompletionStage<Done> release(
+      Offset offset, Function<ConsumerOffsets, CompletionStage<Done>> release) {
+    Function<String, CompletionStage<Done>> in =
+        plugin -> journal(plugin) instanceof ConsumerOffsets it ? release.apply(it) : DONE;
+    if (chosen.get() != null) {
+      return in.apply(chosen.get());
     }
-    return hasEvents(EMBEDDED)
-        .thenCompose(found -> found ? hasEvents(preferred) : completedStage(true))
-        .thenApply(
-            stays -> {
-              if (!stays) {
-                hasChanged = true;
-              }
-              return Done.getInstance();
-            });
+    // The embedded journal comes first, so that an outage of the other cannot cost it an event.
+    boolean isStart = offset.equals(Offset.noOffset());
+    return (isStart ? in.apply(EMBEDDED) : DONE)
+        .thenCompose(done -> search())
+        .thenCompose(
+            found ->
+                found.or(() -> Optional.of(preferred).filter(any -> isStart)).map(in).orElse(DONE));
   }
 
-  private CompletionStage<Boolean> hasEvents(String plugin) {
+  private CompletionStage<Optional<String>> search() {
+    return chooseIfItHasEvents(EMBEDDED)
+        .thenCompose(done -> chooseIfItHasEvents(preferred))
+        .thenApply(done -> Optional.ofNullable(chosen.get()));
+  }
+
+  private CompletionStage<Done> chooseIfItHasEvents(String plugin) {
+    if (chosen.get() != null) {
+      return DONE;
+    }
     return query
         .events(journal(plugin), false)
-        .runWith(Sink.headOption(), searcher.orElseThrow())
-        .thenApply(Optional::isPresent);
+        .take(1)
+        .runWith(Sink.foreach(first -> choose(plugin)), searcher.orElseThrow());
+  }
+
+  private void choose(String plugin) {
+    if (chosen.compareAndSet(null, plugin) && plugin.equals(EMBEDDED)) {
+      Troupe.get(system)
+          .node()
+          .trace()
+          .emit("reads-embedded-journal", "reader", reader, "other", preferred);
+    }
   }
 
   /**
-   * Reads from the chosen journal. A live stream follows a change of the choice.
+   * Reads from the chosen journal. While the choice is open, a live stream waits for it.
    *
-   * @param consumer the name under which the reader has registered with the journal
+   * @param consumer the name under which the reader has registered with the journals
    * @param from returns the stream of a read journal, given its plugin id
    */
   public Source<EventEnvelope, NotUsed> read(
@@ -119,43 +159,25 @@ public final class JournalChoice {
     if (searcher.isEmpty()) {
       return from.apply(preferred);
     }
-    Source<EventEnvelope, ?> first =
-        Source.lazyCompletionStage(this::update)
-            .flatMapConcat(
-                done -> {
-                  if (hasChanged) {
-                    return Source.empty(EventEnvelope.class);
-                  }
-                  return isLive ? untilChanged(from.apply(preferred)) : from.apply(preferred);
-                });
-    Source<EventEnvelope, ?> second =
-        Source.lazySource(
-            () -> {
-              if (!hasChanged) {
-                return Source.empty(EventEnvelope.class);
+    return Source.lazyCompletionStage(this::search)
+        .flatMapConcat(
+            found -> found.isEmpty() && isLive ? afterFirstEvent() : Source.single(found))
+        .mapConcat(found -> found.stream().toList())
+        .flatMapConcat(
+            plugin -> {
+              String other = plugin.equals(EMBEDDED) ? preferred : EMBEDDED;
+              if (isLive && journal(other) instanceof ConsumerOffsets it) {
+                it.forget(consumer); // If this fails, the next stream repeats it.
               }
-              if (isLive && journal(preferred) instanceof ConsumerOffsets left) {
-                left.forget(consumer); // If this fails, the next stream repeats it.
-              }
-              return from.apply(EMBEDDED);
+              return from.apply(plugin);
             });
-    return first.concatLazy(second).mapMaterializedValue(any -> NotUsed.getInstance());
   }
 
-  private Source<EventEnvelope, NotUsed> untilChanged(Source<EventEnvelope, NotUsed> events) {
-    Optional<EventEnvelope> end = Optional.empty();
-    Source<Optional<EventEnvelope>, NotUsed> change =
-        query
-            .events(journal(EMBEDDED), true)
-            .take(1)
-            .mapAsync(1, first -> update())
-            .filter(done -> hasChanged)
-            .map(done -> end);
-    return events
-        .map(Optional::of)
-        .concatLazy(Source.single(end))
-        .merge(change)
-        .takeWhile(Optional::isPresent)
-        .map(Optional::orElseThrow);
+  private Source<Optional<String>, NotUsed> afterFirstEvent() {
+    return query
+        .events(journal(EMBEDDED), true)
+        .merge(query.events(journal(preferred), true))
+        .take(1)
+        .mapAsync(1, first -> search());
   }
 }

@@ -25,9 +25,13 @@ public final class ReadJournals {
     return named.equals(EMBEDDED) ? ofDefaultJournal(config).orElse(named) : named;
   }
 
-  /** Returns whether a setting has its default, and so names no particular journal. */
-  public static boolean isDefault(Config config, String key) {
-    return config.getString(key).equals(EMBEDDED);
+  /**
+   * Returns the read journal of a low-level outbox or view. A setting that names the embedded one
+   * has always meant it there.
+   */
+  public static Optional<String> namedForLowLevel(Config config, String key) {
+    var keys = new Keys(config);
+    return Optional.of(keys.text(key)).filter(it -> !it.equals(EMBEDDED) || keys.isSet(key));
   }
 
   /** Returns the read journal that belongs to the default journal, if its name shows that. */
@@ -49,7 +53,7 @@ public final class ReadJournals {
    *     journal that is known
    */
   public static Config requireKnown(Config config, String key) {
-    if (isDefault(config, key) && ofDefaultJournal(config).isEmpty()) {
+    if (config.getString(key).equals(EMBEDDED) && ofDefaultJournal(config).isEmpty()) {
       throw SettingsException.of(
           config, key, "name the read journal of " + config.getString(JOURNAL));
     }

@@ -51,6 +51,7 @@ final class TaggedEvents {
   private final String tag;
   private final String consumer;
   private final boolean hasLanes;
+  private final boolean hasCurrentEvents;
   private final JournalChoice choice;
 
   /**
@@ -60,7 +61,9 @@ final class TaggedEvents {
    */
   TaggedEvents(OutboxContext outbox, String tag, boolean hasLanes, boolean isLowLevel) {
     var system = outbox.system();
-    String readJournal = outbox.settings().readJournal();
+    Optional<String> named =
+        ReadJournals.namedForLowLevel(system.settings().config(), "troupe.outbox.read-journal");
+    String readJournal = named.filter(any -> isLowLevel).orElse(outbox.settings().readJournal());
     this.outbox = outbox;
     this.tag = tag;
     this.consumer = "outbox-" + outbox.name();
@@ -78,12 +81,14 @@ final class TaggedEvents {
               .formatted(outbox.name(), readJournal));
     }
     this.hasLanes = hasLanes;
-    boolean mayChange =
-        isLowLevel
-            && found instanceof CurrentEventsByTagQuery
-            && ReadJournals.isDefault(system.settings().config(), "troupe.outbox.read-journal");
+    this.hasCurrentEvents = found instanceof CurrentEventsByTagQuery;
     this.choice =
-        new JournalChoice(system, readJournal, mayChange, JournalChoice.Query.tagged(tag));
+        new JournalChoice(
+            system,
+            readJournal,
+            "The outbox " + outbox.name(),
+            isLowLevel && named.isEmpty() && hasCurrentEvents,
+            JournalChoice.Query.tagged(tag));
   }
 
   private Source<EventEnvelope, NotUsed> events(Offset after, boolean isLive) {
@@ -118,9 +123,7 @@ final class TaggedEvents {
       Function<EventEnvelope, CompletionStage<String>> keys,
       Function<List<Keyed>, CompletionStage<Done>> handler) {
     // Releasing also registers the outbox as a consumer, so that the journal retains later events.
-    return choice
-        .update()
-        .thenCompose(updated -> release(settledTo))
+    return release(settledTo)
         .thenCompose(
             released ->
                 events(cursor.resumeAfter(), true)
@@ -153,7 +156,7 @@ final class TaggedEvents {
 
   /** Returns whether events follow the cursor; false if the journal cannot tell. */
   CompletionStage<Boolean> hasAny(Materializer materializer, Cursor cursor) {
-    if (!(choice.journal() instanceof CurrentEventsByTagQuery)) {
+    if (!hasCurrentEvents) {
       return CompletableFuture.completedStage(false);
     }
     return events(cursor.resumeAfter(), false)
@@ -184,19 +187,20 @@ final class TaggedEvents {
    * the journal dropped events, it registers again and continues with the rest.
    */
   CompletionStage<Done> release(String offset) {
-    return choice.journal() instanceof ConsumerOffsets log
-        ? log.seen(consumer, Offsets.parse(offset))
-            .exceptionallyCompose(
-                failure ->
-                    Guard.cause(failure) instanceof ConsumerCutOffException
-                        ? registerAgain(log, offset)
-                        : CompletableFuture.failedStage(failure))
-        : CompletableFuture.completedStage(Done.getInstance());
+    return choice.release(
+        Offsets.parse(offset),
+        log ->
+            log.seen(consumer, Offsets.parse(offset))
+                .exceptionallyCompose(
+                    failure ->
+                        Guard.cause(failure) instanceof ConsumerCutOffException
+                            ? registerAgain(log, offset)
+                            : CompletableFuture.failedStage(failure)));
   }
 
   /** Has the journal store, with the next offset, what waits in the outbox's own state. */
   void describe(OutboxState state) {
-    if (choice.journal() instanceof AbstractReadJournal log) {
+    for (AbstractReadJournal log : choice.journals(AbstractReadJournal.class)) {
       long retriesSince =
           state.redriven().stream().mapToLong(it -> it.at().toEpochMilli()).min().orElse(0);
       log.describe(
@@ -218,7 +222,7 @@ final class TaggedEvents {
 
   /** For an outbox that has settled everything up to the cursor: releases all it does not need. */
   void releaseAll(Materializer materializer, Cursor cursor) {
-    if (choice.journal() instanceof ConsumerOffsets log) {
+    for (ConsumerOffsets log : choice.journals(ConsumerOffsets.class)) {
       cursor.releaseIfCaughtUp(log, consumer, tag, materializer);
     }
   }
