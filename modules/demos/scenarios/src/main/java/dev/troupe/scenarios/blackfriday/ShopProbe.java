@@ -62,6 +62,11 @@ record ShopProbe(ActorSystem<?> system, Shop shop) {
             });
   }
 
+  /** A read of all replicas repairs those that are stale. */
+  CompletionStage<?> repair(String cart) {
+    return Replication.get(system).store("carts", Cart.class).withLevel(Level.ALL).get(cart);
+  }
+
   private List<String> items(Content sibling) {
     ObjectMapper json =
         JacksonObjectMapperProvider.get(system).getOrCreate("jackson-json", Optional.empty());

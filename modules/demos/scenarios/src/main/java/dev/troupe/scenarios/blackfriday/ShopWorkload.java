@@ -89,6 +89,8 @@ public final class ShopWorkload implements Workload<ShopWorkload.Node> {
 
     plan.audit(plan.query("is-open", Boolean.class, node -> node.probe.requireOpen()));
     plan.audit(shop.order, run -> names(run, shop));
+    var repair = plan.operation("repair", String.class, (node, it) -> node.probe.repair(it));
+    plan.audit(repair, run -> hasRestoredDisk(run) ? names(run, shop) : List.of());
     plan.audit(shop.replica, run -> names(run, shop));
 
     expect(
@@ -132,6 +134,11 @@ public final class ShopWorkload implements Workload<ShopWorkload.Node> {
         .call(shop.add, new Addition(cart, client.oneOf(ITEMS)))
         .thenCompose(added -> client.call(shop.add, new Addition(cart, client.oneOf(ITEMS))))
         .thenCompose(added -> client.call(shop.checkout, new Checkout(cart, address)));
+  }
+
+  /** Such a replica has lost writes that it had acknowledged, and for which there are no hints. */
+  private static boolean hasRestoredDisk(Run run) {
+    return run.events("disk-changed").stream().anyMatch(it -> it.text("change").equals("old-disk"));
   }
 
   private static Timeline timeline(Run run, Operations shop) {

@@ -3,8 +3,9 @@ package dev.troupe.scenarios.blackfriday.checkers;
 import java.util.List;
 
 /**
- * Checks that in the end each replica has every acknowledged item. The shop runs without read
- * repair, so only hints can bring a replica the writes that it missed.
+ * Checks that in the end each replica has every acknowledged item. Customers do not return to their
+ * carts, and the audit repairs only after a restored disk, so only hints can bring a replica the
+ * writes that it missed.
  */
 public final class EveryReplicaHasTheCart {
   public static final String NAME = "every-replica-has-the-cart";
