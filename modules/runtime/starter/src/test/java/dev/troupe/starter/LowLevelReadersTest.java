@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.clusterjournal.JournalAdmin;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.transactions.cqrs.Events;
@@ -15,8 +16,10 @@ import dev.troupe.transactions.outbox.Receipt;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -41,7 +44,7 @@ class LowLevelReadersTest {
   private static final String EMBEDDED = "troupe.journal";
   private static final String CLUSTER = "troupe.cluster-journal";
 
-  private final JdbcDataSource database = new JdbcDataSource();
+  private final JdbcDataSource database = newDatabase();
   private final List<String> published = new ArrayList<>();
   private final List<String> applied = new ArrayList<>();
   private final List<ActorRef<String>> notebooks = new ArrayList<>();
@@ -107,13 +110,81 @@ class LowLevelReadersTest {
     assertRead(notes);
   }
 
+  @Test
+  void copyOfAViewGetsTheEventsThatWereDeletedWhileItsNodeWasDown() {
+    var copies = Map.of("n1", newDatabase(), "n2", newDatabase(), "n3", database);
+    try (Simulation sim = startViews(copies)) {
+      sim.node("n3").crash();
+      for (int i = 0; i < 10; i++) {
+        String note = "note " + i;
+        sim.node("n1").call("write", system -> notebooks.getLast().tell(note));
+        sim.runFor(ofSeconds(3));
+      }
+      sim.node("n3").restart();
+      sim.runFor(ofSeconds(40));
+    }
+    assertThat(applied).hasSize(10).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void viewThatMovesWithItsDatabaseLeavesNoConsumerBehind() {
+    var places = new TreeMap<>(Map.of("n2", database));
+    try (Simulation sim = startViews(places)) {
+      write(sim, "first");
+      places.put("n3", places.remove("n2"));
+      for (String node : List.of("n2", "n3")) {
+        sim.node(node).crash();
+        sim.node(node).restart();
+        sim.runFor(ofSeconds(30));
+      }
+      write(sim, "second");
+
+      var consumers = Calls.await(sim, "n1", it -> JournalAdmin.get(it).maintenance().consumers());
+      assertThat(consumers).containsOnlyKeys("notes_1@n3");
+    }
+    assertThat(applied).containsExactly("first", "second");
+  }
+
+  /** The notebook is on n1, and deletes its events. Only the view in {@link #database} counts. */
+  private Simulation startViews(Map<String, JdbcDataSource> databases) {
+    var sim =
+        Simulation.seeded(1)
+            .config("include required(classpath(\"troupe.conf\"))\ntroupe.voters = [n1, n2, n3]")
+            .nodes(
+                3,
+                node ->
+                    Behaviors.setup(
+                        context -> {
+                          if (node.id().name().equals("n1")) {
+                            notebooks.add(context.spawn(new Notebook(CLUSTER, true), "notebook"));
+                            context.watch(notebooks.getLast());
+                          }
+                          JdbcDataSource own = databases.get(node.id().name());
+                          if (own != null) {
+                            ReadModel.start(
+                                context,
+                                node,
+                                own,
+                                new Notes(own.equals(database) ? applied : new ArrayList<>()));
+                          }
+                          return Behaviors.empty();
+                        }))
+            .start();
+    return sim.runFor(ofSeconds(30));
+  }
+
+  private static JdbcDataSource newDatabase() {
+    var database = new JdbcDataSource();
+    database.setURL("jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1".formatted(UUID.randomUUID()));
+    return database;
+  }
+
   private void assertRead(String... notes) {
     assertThat(published).containsExactly(notes);
     assertThat(applied).containsExactly(notes);
   }
 
   private Simulation start() {
-    database.setURL("jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1".formatted(UUID.randomUUID()));
     return Simulation.seeded(1)
         .config("include required(classpath(\"troupe.conf\"))")
         .config(settings)

@@ -69,7 +69,7 @@ final class Projector {
   private final ActorContext<Message> context;
   private final View view;
   private final NodeContext node;
-  private final String copy;
+  private final ConsumerNames consumers;
   private final Optional<ViewWorkers> workers;
   private final TimerScheduler<Message> timers;
   private final Materializer materializer;
@@ -107,7 +107,7 @@ final class Projector {
     this.context = context;
     this.view = view;
     this.node = view.node();
-    this.copy = copy;
+    this.consumers = new ConsumerNames(view, copy);
     this.workers = workers;
     this.upToDateAt = node.wall().now();
     this.timers = timers;
@@ -349,7 +349,11 @@ final class Projector {
       Generation it, EventWriter writer, SharedKillSwitch until) {
     return writer
         .resume()
-        .thenCompose(cursor -> release(it, cursor.resumeAfter()).thenApply(done -> cursor))
+        .thenCompose(
+            cursor ->
+                release(it, cursor.resumeAfter())
+                    .thenCompose(consumers::replacePredecessor)
+                    .thenApply(done -> cursor))
         .thenCompose(
             cursor ->
                 batches(it, cursor, until)
@@ -404,7 +408,7 @@ final class Projector {
   private CompletionStage<Generation> release(Generation it, Offset upTo) {
     return view.versions().get(it.version()).events() instanceof Events.Tagged
         ? view.choice()
-            .release(upTo, log -> log.seen(it.schema() + copy, upTo))
+            .release(upTo, log -> log.seen(consumers.of(it, log), upTo))
             .thenApply(done -> it)
         : CompletableFuture.completedStage(it);
   }
@@ -416,7 +420,7 @@ final class Projector {
         view.runners()
             .sql(() -> view.database().cursor(it))
             .thenCompose(
-                cursor -> cursor.releaseIfCaughtUp(log, it.schema() + copy, tag, materializer));
+                cursor -> cursor.releaseIfCaughtUp(log, consumers.of(it, log), tag, materializer));
       }
     }
   }
@@ -447,7 +451,7 @@ final class Projector {
       boolean retries = status.waiting() > status.deadLetters() && status.lag().isPositive();
       for (AbstractReadJournal log : view.choice().journals(AbstractReadJournal.class)) {
         log.describe(
-            it.schema() + copy,
+            consumers.of(it, log),
             new ConsumerDescription(
                 "view",
                 view.name(),
@@ -472,9 +476,9 @@ final class Projector {
   }
 
   private CompletionStage<?> forget(Generation it) {
-    CompletionStage<?> done = CompletableFuture.completedStage(it);
+    CompletionStage<?> done = consumers.replacePredecessor(it);
     for (ConsumerOffsets log : view.choice().journals(ConsumerOffsets.class)) {
-      done = done.thenCompose(before -> log.forget(it.schema() + copy));
+      done = done.thenCompose(before -> log.forget(consumers.of(it, log)));
     }
     return done;
   }

@@ -146,7 +146,10 @@ record View(
               "the view has applied events that the journal has lost, as after a rollback of its volumes"));
     }
     var events = versions.getOrDefault(it.version(), projection).events();
-    return choice.read(it.schema(), isLive, plugin -> events(plugin, events, cursor, isLive));
+    return choice.read(
+        log -> new ConsumerNames(this, "").of(it, log),
+        isLive,
+        plugin -> events(plugin, events, cursor, isLive));
   }
 
   private Source<EventEnvelope, NotUsed> events(

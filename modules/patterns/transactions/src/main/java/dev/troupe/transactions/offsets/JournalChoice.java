@@ -151,11 +151,13 @@ public final class JournalChoice {
   /**
    * Reads from the chosen journal. While the choice is open, a live stream waits for it.
    *
-   * @param consumer the name under which the reader has registered with the journals
+   * @param consumer returns the name under which the reader has registered with a journal
    * @param from returns the stream of a read journal, given its plugin id
    */
   public Source<EventEnvelope, NotUsed> read(
-      String consumer, boolean isLive, Function<String, Source<EventEnvelope, NotUsed>> from) {
+      Function<ConsumerOffsets, String> consumer,
+      boolean isLive,
+      Function<String, Source<EventEnvelope, NotUsed>> from) {
     if (searcher.isEmpty()) {
       return from.apply(preferred);
     }
@@ -167,7 +169,7 @@ public final class JournalChoice {
             plugin -> {
               String other = plugin.equals(EMBEDDED) ? preferred : EMBEDDED;
               if (isLive && journal(other) instanceof ConsumerOffsets it) {
-                it.forget(consumer); // If this fails, the next stream repeats it.
+                it.forget(consumer.apply(it)); // If this fails, the next stream repeats it.
               }
               return from.apply(plugin);
             });

@@ -92,7 +92,7 @@ final class TaggedEvents {
   }
 
   private Source<EventEnvelope, NotUsed> events(Offset after, boolean isLive) {
-    return choice.read(consumer, isLive, plugin -> events(plugin, after, isLive));
+    return choice.read(any -> consumer, isLive, plugin -> events(plugin, after, isLive));
   }
 
   private Source<EventEnvelope, NotUsed> events(String plugin, Offset after, boolean isLive) {
