@@ -1,6 +1,7 @@
 package dev.troupe.transactions.cqrs;
 
 import dev.troupe.core.sql.Sql;
+import dev.troupe.journal.query.AbstractReadJournal;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.journal.query.LogReadJournal;
 import java.sql.SQLException;
@@ -11,9 +12,9 @@ import java.util.concurrent.CompletionStage;
  * The names under which a view's generations are consumers of a journal. Copies of a view need
  * their own, or the fastest would release events that the others have not read.
  *
- * <p>A low-level view on a shared journal may be one of several copies, or may move between nodes
- * with its database. So it reads under its node's name, and records that name in its database,
- * where a successor finds the consumer that it replaces.
+ * <p>A low-level view on the cluster journal may be one of several copies, or may move between
+ * nodes with its database. So it reads under its node's name, and records that name in its
+ * database, where a successor finds the consumer that it replaces.
  *
  * @param copy the suffix that the extension has chosen
  */
@@ -26,7 +27,9 @@ record ConsumerNames(View view, String copy) {
   }
 
   private boolean isOfNode(Object journal) {
-    return !view.isOfExtension() && !(journal instanceof LogReadJournal);
+    return !view.isOfExtension()
+        && journal instanceof AbstractReadJournal
+        && !(journal instanceof LogReadJournal);
   }
 
   /** Removes the consumer of the node that has read this generation before. */
