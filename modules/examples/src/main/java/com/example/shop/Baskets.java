@@ -19,7 +19,7 @@ public final class Baskets {
     var flow = new SagaFlow<>("basket", version, Basket.class);
     flow.step(Step.of("stock", "reserve").undoneBy("release"))
         .forEach(Order.class, it -> it.data().lines());
-    var confirmed = flow.awaitOptional(CONFIRMED, Duration.ofDays(3));
+    var confirmed = flow.awaitOptional(CONFIRMED, Duration.ofDays(3)).leavingNothing();
     flow.step("remind", it -> mailer.send(it.idempotencyKey(), "Confirm " + it.data().id()))
         .onlyIf(it -> it.find(confirmed).isEmpty() && it.round() < 3)
         .leavingNothing();
@@ -30,7 +30,7 @@ public final class Baskets {
             String.class,
             it -> cards.charge(it.idempotencyKey(), it.element(Order.class).cents()))
         .forEach(Order.class, it -> it.data().lines())
-        .compensatedBy((it, paid) -> cards.refund(it.idempotencyKey(), it.stepId(), paid));
+        .reversedBy((it, paid) -> cards.refund(it.idempotencyKey(), paid));
     flow.step("ship", it -> mailer.send(it.idempotencyKey(), "Ship " + it.data().id())).asPivot();
     return flow;
   }

@@ -8,7 +8,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 
 /** The blocking client of a payment provider. It needs no retries or threads of its own. */
 record HttpCards(HttpClient client, URI provider) implements Cards {
@@ -19,12 +18,8 @@ record HttpCards(HttpClient client, URI provider) implements Cards {
   }
 
   @Override
-  public void refund(String key, String chargeKey, Optional<String> payment)
-      throws IOException, InterruptedException {
-    post(
-        "refunds",
-        key,
-        payment.map(it -> "payment=" + encode(it)).orElse("charge=" + encode(chargeKey)));
+  public void refund(String key, String payment) throws IOException, InterruptedException {
+    post("refunds", key, "payment=" + encode(payment));
   }
 
   private String post(String path, String key, String form)

@@ -1,6 +1,5 @@
 package com.example.shop;
 
-import java.util.Optional;
 import org.slf4j.Logger;
 
 /** Stands in for a payment provider. */
@@ -14,7 +13,7 @@ record LoggedCards(Logger log) implements Cards {
   }
 
   @Override
-  public void refund(String key, String chargeKey, Optional<String> payment) {
-    log.info("Card: refunded {}", payment.orElse(chargeKey));
+  public void refund(String key, String payment) {
+    log.info("Card: refunded {}", payment);
   }
 }

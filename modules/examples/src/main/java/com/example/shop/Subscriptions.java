@@ -25,7 +25,7 @@ public final class Subscriptions {
     var cancelled = flow.awaitOptionalUntil(CANCELLED, it -> it.data().dueAt(it.round()));
     flow.step("renew", String.class, it -> cards.charge(it.idempotencyKey(), it.data().cents()))
         .onlyIf(it -> it.find(cancelled).isEmpty())
-        .compensatedBy((it, paid) -> cards.refund(it.idempotencyKey(), it.stepId(), paid));
+        .reversedBy((it, paid) -> cards.refund(it.idempotencyKey(), paid));
     flow.repeatFrom(cancelled, it -> it.find(cancelled).isEmpty());
     flow.step("end", it -> mailer.send(it.idempotencyKey(), "Goodbye " + it.data().id())).asPivot();
     return flow;

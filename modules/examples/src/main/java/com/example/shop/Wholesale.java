@@ -28,8 +28,9 @@ final class Wholesale {
     var payment =
         flow.step(
                 "charge", String.class, it -> cards.charge(it.idempotencyKey(), it.data().cents()))
-            .compensatedBy((it, paid) -> cards.refund(it.idempotencyKey(), it.stepId(), paid));
-    var approval = flow.await(APPROVAL, Duration.ofDays(30)).onlyIf(it -> it.data().cents() > 2000);
+            .reversedBy((it, paid) -> cards.refund(it.idempotencyKey(), paid));
+    var approval = flow.await(APPROVAL, Duration.ofDays(30)).leavingNothing();
+    approval.onlyIf(it -> it.data().cents() > 2000);
     flow.check("approved", it -> it.find(approval).orElse(true));
     flow.step("ship", it -> mailer.send(it.idempotencyKey(), "Ship " + it.data().id())).asPivot();
     receipt = flow.returns(Receipt.class, it -> new Receipt(it.data().id(), it.get(payment)));

@@ -22,8 +22,8 @@ public class BookingApplication {
   Sagas<Booking> bookings(Transactions transactions, BookingStore store, Cards cards) {
     var flow = new SagaFlow<>("booking", 1, Booking.class);
     flow.step("hold", it -> store.hold(it.idempotencyKey(), it.data()))
-        .compensatedBy((it, none) -> store.release(it.idempotencyKey(), it.stepId(), it.data()));
-    flow.await(CONFIRMED, Duration.ofDays(7));
+        .reversedBy((it, none) -> store.release(it.idempotencyKey(), it.data()));
+    flow.await(CONFIRMED, Duration.ofDays(7)).leavingNothing();
     flow.step("charge", it -> cards.charge(it.idempotencyKey(), it.data().cents())).asPivot();
     flow.step("sell", it -> store.sell(it.idempotencyKey(), it.data()));
     return transactions.sagas(flow);

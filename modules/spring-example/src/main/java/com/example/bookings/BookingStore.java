@@ -25,9 +25,8 @@ class BookingStore {
     }
   }
 
-  void release(String key, String keyOfHold, Booking booking) {
-    // If the hold's key is new, the hold has not committed. Adding the key ensures it never does.
-    if (isNew(key) && !isNew(keyOfHold)) {
+  void release(String key, Booking booking) {
+    if (isNew(key)) {
       change(booking, "released");
     }
   }

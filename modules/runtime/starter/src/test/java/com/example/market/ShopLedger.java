@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -57,15 +56,8 @@ final class ShopLedger {
       }
 
       @Override
-      public void refund(String key, String chargeKey, Optional<String> payment)
-          throws IOException, InterruptedException {
-        send(
-            node,
-            key,
-            () ->
-                payment
-                    .map(payments::refund)
-                    .orElseGet(() -> payments.refundByReference(chargeKey, true)));
+      public void refund(String key, String payment) throws IOException, InterruptedException {
+        send(node, key, () -> payments.refund(payment));
       }
     };
   }

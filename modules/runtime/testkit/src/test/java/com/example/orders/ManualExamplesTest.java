@@ -142,10 +142,10 @@ class ManualExamplesTest {
     var flow = new SagaFlow<>("trip", 1, Order.class);
     var flight =
         flow.step("flight", it -> flights.book(it.idempotencyKey()))
-            .compensatedBy((it, result) -> flights.cancel(it.stepId()));
+            .reversedBy((it, none) -> flights.cancel(it.stepId()));
     var hotel =
         flow.step("hotel", it -> hotels.book(it.idempotencyKey()))
-            .compensatedBy((it, result) -> hotels.cancel(it.stepId()));
+            .reversedBy((it, none) -> hotels.cancel(it.stepId()));
     flow.together(flight, hotel);
     flow.step("charge", it -> cards.charge(it.idempotencyKey(), it.data().cents())).asPivot();
 
@@ -253,6 +253,6 @@ class ManualExamplesTest {
     public void charge(String key, long cents) {}
 
     @Override
-    public void refund(String chargeKey) {}
+    public void refund(String key, long cents) {}
   }
 }

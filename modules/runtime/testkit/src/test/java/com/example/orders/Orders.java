@@ -14,8 +14,7 @@ final class Orders {
   interface Cards {
     void charge(String key, long cents) throws IOException;
 
-    /** Refunds the charge with this key, or blocks it if it has not arrived. */
-    void refund(String chargeKey) throws IOException;
+    void refund(String key, long cents) throws IOException;
   }
 
   interface Parcels {
@@ -27,7 +26,7 @@ final class Orders {
   static Sagas<Order> sagas(ActorSystem<?> system, Cards cards, Parcels parcels) {
     var flow = new SagaFlow<>("order", 1, Order.class);
     flow.step("charge", it -> cards.charge(it.idempotencyKey(), it.data().cents()))
-        .compensatedBy((it, result) -> cards.refund(it.stepId()));
+        .reversedBy((it, none) -> cards.refund(it.idempotencyKey(), it.data().cents()));
     flow.step("ship", it -> parcels.ship(it.idempotencyKey(), it.data().address())).asPivot();
     return Transactions.get(system).sagas(flow);
   }

@@ -8,8 +8,6 @@ import dev.troupe.testkit.TroupeExtension;
 import dev.troupe.testkit.TroupeTestKit;
 import dev.troupe.transactions.saga.SagaStatus;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -33,17 +31,15 @@ class OrdersTest {
 
   private static final class FakeCards implements Orders.Cards {
     final List<String> calls = new CopyOnWriteArrayList<>();
-    private final Map<String, Long> charges = new ConcurrentHashMap<>();
 
     @Override
     public void charge(String key, long cents) {
-      charges.put(key, cents);
       calls.add("charge " + cents);
     }
 
     @Override
-    public void refund(String chargeKey) {
-      calls.add("refund " + charges.get(chargeKey));
+    public void refund(String key, long cents) {
+      calls.add("refund " + cents);
     }
   }
 }

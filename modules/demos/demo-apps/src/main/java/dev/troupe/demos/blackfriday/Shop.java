@@ -36,9 +36,9 @@ public final class Shop {
   private static SagaFlow<Order> checkout(Providers providers) {
     var flow = new SagaFlow<>("checkout", 1, Order.class);
     flow.step("reserve", it -> providers.reserve(it.idempotencyKey(), it.data()))
-        .compensatedBy((it, result) -> providers.release(it.idempotencyKey(), it.data()));
+        .reversedBy((it, none) -> providers.release(it.idempotencyKey(), it.data()));
     flow.step("charge", it -> providers.charge(it.idempotencyKey(), it.data()))
-        .compensatedBy((it, result) -> providers.refund(it.idempotencyKey(), it.data()));
+        .reversedBy((it, none) -> providers.refund(it.idempotencyKey(), it.data()));
     flow.sleep("pack", PACKING);
     flow.step("ship", it -> providers.ship(it.idempotencyKey(), it.data())).asPivot();
     return flow;

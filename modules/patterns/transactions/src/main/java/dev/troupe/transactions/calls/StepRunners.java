@@ -105,9 +105,12 @@ final class StepRunners {
   }
 
   private synchronized Runner runnerOfStep(String definition, Step step) {
-    var limit = settings.limit(((LocalStep.Call) step.action().request()).concurrency());
+    // A wait has a runner only for its reversal.
+    boolean isCall = step.action().request() instanceof LocalStep.Call;
+    Step.Action action = isCall ? step.action() : step.undo().orElseThrow();
+    var limit = settings.limit(((LocalStep.Call) action.request()).concurrency());
     return steps.computeIfAbsent(
-        new StepKey(definition + "/" + step.action().what(), limit),
+        new StepKey(definition + "/" + action.what(), limit),
         it -> new Runner(system, "saga", it.name(), limit));
   }
 

@@ -28,8 +28,8 @@ import java.util.function.DoubleSupplier;
  * </ol>
  *
  * <p>It is given up after the last attempt of its policy, or instead of a further attempt if its
- * saga is compensated anyway. Its outcome is then unknown, unless it was never called. The planner
- * decides what follows.
+ * saga is compensated whatever its outcome. That outcome is then unknown, unless it was never
+ * called. The planner decides what follows. Too many {@link Crashes} during a call park its saga.
  */
 final class Attempts {
   private static final Duration RESEND_DELAY = Duration.ofSeconds(2);
@@ -37,11 +37,15 @@ final class Attempts {
   /** Limits a shard to 100 resends a second, however many sagas wait for a deploy. */
   private static final Duration RESEND_SPACING = Duration.ofMillis(10);
 
+  /** Spreads the calls after repeated crashes, so that they do not die with the one to blame. */
+  private static final Duration CRASH_SPREAD = Duration.ofSeconds(30);
+
   private record LastReply(long sequence, Instant at) {}
 
   private final SagaState state;
   private final ShardEnvironment environment;
   private final AttemptRows rows;
+  private final Crashes crashes;
   private final DoubleSupplier jitter;
 
   private final Map<String, LastReply> byParticipant = new TreeMap<>();
@@ -50,6 +54,7 @@ final class Attempts {
     this.state = state;
     this.environment = state.environment();
     this.rows = rows;
+    this.crashes = new Crashes(environment);
     this.jitter = jitter;
   }
 
@@ -84,6 +89,7 @@ final class Attempts {
         isActive
             && !attempt.isResent()
             && state.isCompensatedAnyway(pending)
+            && !(state.needsOutcome(pending) && mayHaveRun(pending, attempt))
             && state.isCall(pending.request());
     if (!isActive || (isNeedless && attempt.phase() == Phase.CALLED)) {
       out.perform(new Action.Withdraw(attempt.request()));
@@ -115,6 +121,10 @@ final class Attempts {
     }
     if (pending.isPostponed()) {
       out.persist(List.of(pending.nextAttempt(out.now())));
+    } else if (attempt.isResent()
+        && state.isCall(pending.request())
+        && !mayCallAgain(pending, attempt, out)) {
+      return;
     }
     Receiver receiver = environment.receiverOf(pending.request());
     out.perform(
@@ -123,6 +133,30 @@ final class Attempts {
       rows.put(pending.id(), attempt.in(Phase.CALLED), out);
     } else {
       awaitReply(pending, attempt, state.actionOf(pending).timeout(), out);
+    }
+  }
+
+  private boolean mayCallAgain(PendingRequest pending, Attempt attempt, Output out) {
+    if (crashes.hasTooMany(pending)) {
+      out.persist(crashes.park(pending, out.now()));
+      return false;
+    } else if (crashes.count(pending) > 2 && rows.find(pending.id(), attempt.request()).isEmpty()) {
+      long millis = 1 + (long) (jitter.getAsDouble() * CRASH_SPREAD.toMillis());
+      rows.put(pending.id(), attempt.in(Phase.AWAITING_RESEND), Duration.ofMillis(millis), out);
+      return false;
+    }
+    out.persist(crashes.beforeResend(pending, out.now()));
+    return true;
+  }
+
+  /** Withdraws every request, and stores that the interruption which follows is no crash. */
+  void drain(Output out) {
+    for (Attempt row : rows.all().toList()) {
+      out.perform(new Action.Withdraw(row.request()));
+      state
+          .table()
+          .asked(row.request())
+          .ifPresent(it -> out.persist(crashes.handOver(it, out.now())));
     }
   }
 
@@ -153,7 +187,12 @@ final class Attempts {
       case DONE -> end(pending, attempt, pending.done(outcome.result(), out.now()), out);
       case REFUSED -> end(pending, attempt, refusal(pending, attempt, outcome, out.now()), out);
       case EXPIRED -> end(pending, attempt, pending.expired(out.now()), out);
-      case UNSTORABLE -> end(pending, attempt, pending.unstorable(reason, out.now()), out);
+      case UNSTORABLE ->
+          end(
+              pending,
+              attempt,
+              pending.unstorable(reason, state.needsOutcome(pending), out.now()),
+              out);
       case OPEN -> note(pending, new Setback(Setback.Kind.FAILED, reason));
       case FAILED ->
           setBack(pending, attempt.delivered(), new Setback(Setback.Kind.FAILED, reason), out);
@@ -187,7 +226,8 @@ final class Attempts {
     boolean isInDoubt =
         !outcome.isConclusive() && mayHaveRun(pending, attempt) && state.mayLeaveEffect(pending);
     return isInDoubt
-        ? pending.refusedInDoubt(outcome.reason(), state.isPivot(pending), now)
+        ? pending.refusedInDoubt(
+            outcome.reason(), state.isPivot(pending) || state.needsOutcome(pending), now)
         : pending.refused(outcome.reason(), now);
   }
 
@@ -221,7 +261,14 @@ final class Attempts {
     RetryPolicy policy = state.actionOf(pending).policy();
     int attempts = pending.step().attempts();
     var next = new Attempt(pending.request().key(), Phase.BACKING_OFF, false);
-    if (attempts < policy.maxAttempts() && !state.isCompensatedAnyway(pending)) {
+    // A step that needs its outcome outlasts the deadline, which is the limit of unlimited
+    // attempts.
+    boolean isUnlimited = policy.maxAttempts() == Integer.MAX_VALUE;
+    int limit =
+        isUnlimited && pending.saga().pastDeadline()
+            ? environment.defaultAttempts()
+            : policy.maxAttempts();
+    if (attempts < limit && !state.isOutcomeIrrelevant(pending)) {
       rows.put(pending.id(), next, policy.delay(attempts, jitter.getAsDouble()), out);
     } else {
       giveUp(pending, next, out);
@@ -267,7 +314,7 @@ final class Attempts {
   }
 
   private void retry(PendingRequest pending, Attempt attempt, Output out) {
-    if (state.isCompensatedAnyway(pending)) {
+    if (state.isOutcomeIrrelevant(pending)) {
       giveUp(pending, attempt, out);
     } else {
       out.persist(List.of(pending.nextAttempt(out.now())));

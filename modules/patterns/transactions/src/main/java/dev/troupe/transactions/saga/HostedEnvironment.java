@@ -1,10 +1,17 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.core.actor.PerSystem;
+import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.runner.Pause;
 import java.util.Optional;
 
 /** The environment of a shard of the {@code Transactions} extension. */
 record HostedEnvironment(SagaHost host, SagaSettings settings) implements ShardEnvironment {
+
+  private static final PerSystem<String> INCARNATION =
+      new PerSystem<>(
+          it -> Long.toHexString(Troupe.get(it).node().random("saga-incarnation").nextLong()));
 
   @Override
   public Receiver receiverOf(Request request) {
@@ -62,6 +69,17 @@ record HostedEnvironment(SagaHost host, SagaSettings settings) implements ShardE
   @Override
   public boolean isPausedCopy() {
     return Pause.of(host.placement().system()).isOn(Pause.Reason.COPY);
+  }
+
+  @Override
+  public String incarnation() {
+    return INCARNATION.in(host.placement().system());
+  }
+
+  @Override
+  public boolean shareShard(RequestKey saga, RequestKey other) {
+    return host.partitions().layout().stream()
+        .allMatch(it -> SagaOrchestrator.shard(saga, it) == SagaOrchestrator.shard(other, it));
   }
 
   @Override

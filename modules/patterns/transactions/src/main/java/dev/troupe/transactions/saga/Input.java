@@ -39,7 +39,7 @@ sealed interface Input {
   /** It is the turn of a recovered saga to continue. */
   record Recover(RequestKey saga) implements Input {}
 
-  // From the shard. These lead to no event.
+  // From the shard. Only a drain can lead to events.
 
   /** The state is recovered, and requests may be sent. */
   record Open() implements Input {}

@@ -44,7 +44,8 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
 
   private Decision<Reply> cancel(Progress saga, String reason) {
     if (saga.turned() || (saga.status() != SagaStatus.RUNNING && !StopNotes.isStopped(saga))) {
-      return only(acceptedIf(saga.turned() && saga.status() != SagaStatus.ABANDONED));
+      boolean isStuck = saga.status() == SagaStatus.PARKED && !StopNotes.isStopped(saga);
+      return only(acceptedIf(saga.turned() && saga.status() != SagaStatus.ABANDONED && !isStuck));
     }
     Optional<Plan> plan = state.definition(saga);
     var turned = new Saga.SagaTurned(saga.id(), Saga.cut("cancelled: " + reason), now);
@@ -158,14 +159,14 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
   }
 
   /** A wait needs its signal, and a condition, a time or a list can only be computed. */
-  private static boolean mayBeDone(Progress saga, Plan plan, StepProgress step) {
+  private boolean mayBeDone(Progress saga, Plan plan, StepProgress step) {
     boolean isWork =
         switch (plan.step(step.name()).action().request()) {
           case LocalStep.Wait it -> false;
           case LocalStep.Call it -> !it.isCondition();
           default -> true;
         };
-    return isWork && isUnsettled(saga, step);
+    return isWork && (isUnsettled(saga, step) || mayBeRetried(saga, plan, step));
   }
 
   private static boolean mayBeUndone(Progress saga, Plan plan, StepProgress step) {
@@ -185,6 +186,11 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
 
   private static boolean isUnsettled(Progress saga, StepProgress step) {
     return step.status() == StepStatus.DOING || (!saga.turned() && step.failed());
+  }
+
+  /** A request whose key no longer lives may have been followed by a compensation. */
+  private boolean mayBeRetried(Progress saga, Plan plan, StepProgress step) {
+    return step.keyLives() && state.doubts(plan).isUndecided(saga, step);
   }
 
   Decision<OperatorReply> resume(Saga.Resume command) {
@@ -207,9 +213,10 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
         saga.steps().stream()
             .filter(
                 it ->
-                    saga.turned()
-                        ? it.status() == StepStatus.COMPENSATION_FAILED
-                        : it.failed() && plan.place(it.name()) >= 0)
+                    mayBeRetried(saga, plan, it)
+                        || (saga.turned()
+                            ? it.status() == StepStatus.COMPENSATION_FAILED
+                            : it.failed() && plan.place(it.name()) >= 0))
             .map(StepProgress::name)
             .toList();
     var events = new ArrayList<Event>(List.of(new Saga.SagaResumed(saga.id(), by, again, now)));

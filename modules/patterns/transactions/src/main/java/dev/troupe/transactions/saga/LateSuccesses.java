@@ -306,7 +306,9 @@ record LateSuccesses(SagaState state, Instant now) {
     }
     List<String> names = late.stream().map(StepProgress::name).toList();
     if (late.getFirst().note().equals(StepProgress.SAGA_IS_GONE)) {
-      return reasonOfDeadLetter(names);
+      return names.getFirst().startsWith(LocalStep.SIGNAL)
+          ? UnusedSignals.reason(names.getFirst(), late.getFirst().results())
+          : reasonOfDeadLetter(names);
     }
     String remedy =
         "If the effect remains, undo it by hand. Then settle the step as undone, and resume";

@@ -61,9 +61,20 @@ public sealed interface LocalStep extends Function<Known, Facts> {
   /**
    * @param isCondition whether the next step is skipped if this one has the result {@link #SKIPPED}
    * @param result the class of the application's result, or {@code Void}
+   * @param isReversal whether this is a compensation that may run only after a known success
    */
-  record Call(Code code, boolean isCondition, OptionalInt concurrency, Class<?> result)
-      implements LocalStep {}
+  record Call(
+      Code code, boolean isCondition, OptionalInt concurrency, Class<?> result, boolean isReversal)
+      implements LocalStep {
+
+    public Call(Code code, boolean isCondition, OptionalInt concurrency, Class<?> result) {
+      this(code, isCondition, concurrency, result, false);
+    }
+
+    public Call asReversal() {
+      return new Call(code, isCondition, concurrency, result, true);
+    }
+  }
 
   /**
    * Ends with a signal, or when its time has passed.
@@ -71,8 +82,14 @@ public sealed interface LocalStep extends Function<Known, Facts> {
    * @param time empty if the previous step computes it
    * @param isRequired whether the step is refused in the second case
    * @param result the class of the signal's value, or {@code Void}
+   * @param mayDropSignal whether a signal that the saga does not use needs no dead letter
    */
-  record Wait(Optional<Duration> time, boolean isRequired, Class<?> result) implements LocalStep {
+  record Wait(Optional<Duration> time, boolean isRequired, Class<?> result, boolean mayDropSignal)
+      implements LocalStep {
+
+    public Wait(Optional<Duration> time, boolean isRequired, Class<?> result) {
+      this(time, isRequired, result, false);
+    }
 
     /** Returns the result of a step that computes the time of the next. */
     public static Facts lasting(Duration time) {

@@ -27,8 +27,16 @@ final class Output {
 
   /** Adds events, and applies them at once, so that the next decision sees them. */
   void persist(List<? extends Saga.Event> decided) {
-    decided.forEach(state::apply);
-    events.addAll(decided);
+    var unused = new UnusedSignals(state);
+    for (Saga.Event event : decided) {
+      unused.reportLosses(event, now, this::add);
+      add(event);
+    }
+  }
+
+  private void add(Saga.Event event) {
+    state.apply(event);
+    events.add(event);
   }
 
   void perform(Action action) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 record PendingRequest(Progress saga, StepProgress step) {
 
   static final String OVERDUE = "no answer before the deadline";
+  static final String NOT_CALLED = " before it was called";
 
   RequestKey id() {
     return saga.id();
@@ -67,10 +68,10 @@ record PendingRequest(Progress saga, StepProgress step) {
             id(), name(), reason.isEmpty() ? "refused" : Saga.cut(reason), false, now);
   }
 
-  Event refusedInDoubt(String reason, boolean isPivot, Instant now) {
+  Event refusedInDoubt(String reason, boolean parks, Instant now) {
     // It precedes the reason, which may be truncated.
     String remedy =
-        isPivot
+        parks
             ? " (settle it as done or undone; a callee that deduplicates can use RejectedException.conclusive)"
             : "";
     return lost(
@@ -84,13 +85,14 @@ record PendingRequest(Progress saga, StepProgress step) {
   /** The saga is compensated before the first attempt has started. */
   Event neverCalled(Instant now) {
     String other = saga.turned() ? "the saga was cancelled" : "a parallel step failed";
-    return refused(
-        (saga.pastDeadline() ? "the deadline passed" : other) + " before it was called", now);
+    return refused((saga.pastDeadline() ? "the deadline passed" : other) + NOT_CALLED, now);
   }
 
-  /** A saga that is compensated does not need the result. */
-  Event unstorable(String reason, Instant now) {
-    return saga.turned() ? lost(reason, false, now) : new Saga.SagaParked(id(), reason, now);
+  /** A saga that is compensated does not need the result, except for a reversal. */
+  Event unstorable(String reason, boolean hasReversal, Instant now) {
+    return saga.turned() && !hasReversal
+        ? lost(reason, false, now)
+        : new Saga.SagaParked(id(), reason, now);
   }
 
   /** The reply has expired, and the request can no longer take effect. */

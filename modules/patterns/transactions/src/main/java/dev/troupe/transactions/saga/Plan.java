@@ -17,6 +17,7 @@ final class Plan {
 
   private final List<Stage> stages;
   private final int pivot;
+  private final boolean hasReversal;
   private final Map<String, Position> positions = new LinkedHashMap<>();
 
   private Plan(List<Stage> stages) {
@@ -27,6 +28,7 @@ final class Plan {
         positions.put(step.name(), new Position(step, i, positions.size()));
       }
     }
+    this.hasReversal = positions.values().stream().anyMatch(it -> it.step().hasReversal());
   }
 
   /** Returns the plan of a new saga. */
@@ -128,6 +130,10 @@ final class Plan {
    */
   int place(String step) {
     return position(step).stage() - pivot;
+  }
+
+  boolean hasReversal() {
+    return hasReversal;
   }
 
   Step step(String name) {

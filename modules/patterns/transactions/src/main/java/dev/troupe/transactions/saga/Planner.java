@@ -23,18 +23,19 @@ import java.util.stream.Collectors;
  * Decides the next events of a saga from its state and its definition alone, so the same state
  * leads to the same decisions after a crash.
  *
- * <p><b>A saga turns back</b> if a step before its pivot is refused or has an unknown outcome, if
- * its pivot is refused, or if its deadline passes before the pivot is requested. {@link
- * Interventions} can turn it too. If the pivot's outcome is unknown, or a later step fails, it is
- * parked instead.
+ * <p><b>A saga turns back</b> if a step before its pivot is refused or is given up, if its pivot is
+ * refused, or if its deadline passes before the pivot is requested. {@link Interventions} can turn
+ * it too. It is parked instead if the failure leaves {@link Doubts}, if the pivot's outcome is
+ * unknown, or if a later step fails.
  *
  * <p><b>A step is compensated</b> once its saga has turned back, if it has a compensation, and has
- * succeeded or may have. Stages are compensated in reverse order, after the open attempts have
- * ended.
+ * succeeded or may have. A reversal runs only if it has. Stages are compensated in reverse order,
+ * after the open attempts have ended.
  */
 final class Planner {
 
   private final Plan definition;
+  private final Doubts doubts;
   private final String client;
   private final Predicate<Request> isCall;
   private final SagaSize sizes;
@@ -47,7 +48,7 @@ final class Planner {
    * @param isCall whether a request goes to {@link StepCalls}, and so is certain to end
    */
   Planner(
-      Plan definition,
+      Doubts doubts,
       String client,
       long sequence,
       Predicate<Request> isCall,
@@ -55,7 +56,8 @@ final class Planner {
       Instant now) {
     this.sizes = sizes;
     this.isCall = isCall;
-    this.definition = definition;
+    this.definition = doubts.plan();
+    this.doubts = doubts;
     this.client = client;
     this.sequence = sequence;
     this.now = now;
@@ -114,7 +116,9 @@ final class Planner {
     }
     if (!failed.isEmpty()) {
       boolean cannotCompensate =
-          place > 0 || place == 0 && having(failed, StepStatus.REFUSED).isEmpty();
+          place > 0
+              || (place == 0 && having(failed, StepStatus.REFUSED).isEmpty())
+              || (place < 0 && !saga.pastDeadline() && !doubts.hasDecidingFailure(saga));
       return !doing.isEmpty()
           ? List.of()
           : List.of(cannotCompensate ? parked(saga, failed) : turned(saga, reason(failed)));
@@ -139,16 +143,19 @@ final class Planner {
       List<StepProgress> steps =
           definition.progress(saga, stage).stream()
               .filter(step -> definition.step(step.name()).undo().isPresent())
-              .filter(step -> !isSkipped(saga, step) && !step.isLate())
+              .filter(step -> !isSkipped(saga, step) && !step.isLate() && !isEmptyWait(step))
               .toList();
-      List<StepProgress> left = having(steps, StepStatus.DONE, StepStatus.UNKNOWN);
+      List<StepProgress> left =
+          having(steps, StepStatus.DONE, StepStatus.UNKNOWN).stream()
+              .filter(it -> !doubts.isUndecided(saga, it))
+              .toList();
       if (!left.isEmpty()) {
         return all(left, step -> undo(saga, step));
       }
       if (!having(steps, StepStatus.COMPENSATING).isEmpty()) {
         return List.of();
       }
-      List<StepProgress> failed = having(steps, StepStatus.COMPENSATION_FAILED);
+      List<StepProgress> failed = having(steps, StepStatus.COMPENSATION_FAILED, StepStatus.UNKNOWN);
       if (!failed.isEmpty()) {
         return List.of(parked(saga, failed));
       }
@@ -165,7 +172,12 @@ final class Planner {
    */
   private boolean isAwaited(Progress saga, StepProgress step) {
     return definition.step(step.name()).undo().isPresent()
+        && !definition.step(step.name()).waits()
         && (!saga.pastDeadline() || isCall.test(step.request().orElseThrow()));
+  }
+
+  private boolean isEmptyWait(StepProgress step) {
+    return definition.step(step.name()).waits() && !step.results().has(LocalStep.JSON);
   }
 
   private boolean isSkipped(Progress saga, StepProgress step) {
@@ -185,6 +197,7 @@ final class Planner {
     return request(
         saga,
         asked,
+        asked.participant(),
         asked.action(),
         StepDecided::new,
         reason -> new StepRefused(saga.id(), step.name(), reason, now));
@@ -195,6 +208,7 @@ final class Planner {
     return request(
         saga,
         asked,
+        asked.compensator(),
         asked.undo().orElseThrow(),
         CompensationDecided::new,
         reason -> new CompensationFailed(saga.id(), step.name(), reason, false, now));
@@ -207,6 +221,7 @@ final class Planner {
   private Event request(
       Progress saga,
       Step step,
+      String participant,
       Step.Action action,
       Decided decided,
       Function<String, Event> onFailure) {
@@ -226,7 +241,7 @@ final class Planner {
             throw new IllegalArgumentException(problem.get());
           }
           var key = new RequestKey(client, ++sequence);
-          var request = new Request(key, step.participant(), action.what(), facts);
+          var request = new Request(key, participant, action.what(), facts);
           return decided.of(saga.id(), step.name(), request, now);
         },
         e ->

@@ -63,6 +63,7 @@ public record Progress(
     Instant at = event.at();
     return switch (event) {
       case SagaStarted e -> of(e);
+      case StepDone e when Memos.isMemo(e) -> with(stepsAfter(e), pastDeadline);
       case StepEvent e when turned -> withStep(e.step(), s -> s.applyBackward(e));
       case StepDone e when changesSteps(e) -> with(stepsAfter(e), pastDeadline);
       case StepEvent e -> withStep(e.step(), s -> s.apply(e));

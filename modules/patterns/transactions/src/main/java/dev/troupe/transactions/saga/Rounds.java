@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -22,7 +23,7 @@ public final class Rounds {
   private static final String ENTRY = "troupe:repeats";
   private static final String FINGERPRINTS = "fingerprints";
   private static final int MAX_FINGERPRINTS = 100;
-  private static final String NEXT = "next:";
+  static final String NEXT = "next:";
   static final String PREVIOUS = "previous:";
 
   private static final String KEPT_RESULT = PREVIOUS + LocalStep.SIGNAL + "#";
@@ -38,11 +39,16 @@ public final class Rounds {
     return event.step().startsWith(LocalStep.REPEAT) && event.results().has(ENTRY);
   }
 
+  /** Returns whether another round follows the one that this event ends. */
+  static boolean isRepeatedBy(StepDone end) {
+    return end.results().equals(result(true));
+  }
+
   static boolean keepsSignal(StepDone event) {
     return event.step().startsWith(NEXT + LocalStep.SIGNAL) || listsFingerprints(event);
   }
 
-  /** Returns whether the event serves only to recognize retries. */
+  /** Returns whether the event serves only to recognize retries, or is one of the {@link Memos}. */
   public static boolean listsFingerprints(Saga.Event event) {
     return event instanceof StepDone it && it.step().startsWith(PREVIOUS + LocalStep.SIGNAL);
   }
@@ -85,6 +91,48 @@ public final class Rounds {
         .isPresent();
   }
 
+  static boolean hasEndedLoop(Progress saga, String wait) {
+    return isRepeated(saga.stepNames(), wait) && !mayWaitAgain(saga, wait);
+  }
+
+  /** Returns whether the condition of a wait has not held, in the current round. */
+  static boolean wasSkipped(Progress saga, String wait) {
+    return StepNames.find(LocalStep.CONDITION + wait, saga.stepNames())
+        .filter(it -> saga.step(it).results().equals(LocalStep.SKIPPED))
+        .isPresent();
+  }
+
+  /** Returns the steps of the round that this event ends. */
+  static List<StepProgress> stepsOf(Progress saga, StepDone end) {
+    List<String> names = saga.stepNames();
+    return saga.steps().subList(names.indexOf(firstOfRound(end.step())), names.indexOf(end.step()));
+  }
+
+  /**
+   * Returns the events that must precede the end of a round. They clear the values that it must not
+   * pass on: those of a skipped wait, and after the last round one that a reversal would refund
+   * although it is a dead letter.
+   */
+  static List<Saga.Event> discardsBefore(
+      Progress saga, StepDone end, Predicate<String> hasReversal) {
+    var events = new ArrayList<Saga.Event>();
+    for (StepProgress step : stepsOf(saga, end)) {
+      String wait = step.name();
+      if (!wait.startsWith(LocalStep.SIGNAL)) {
+        continue;
+      }
+      boolean isSkipped = wasSkipped(saga, wait);
+      if (isSkipped && step.results().has(LocalStep.JSON)) {
+        events.add(new StepDone(saga.id(), wait, LocalStep.SKIPPED, end.at()));
+      }
+      if (keptValue(saga, wait).isPresent()
+          && (isSkipped || (!isRepeatedBy(end) && hasReversal.test(wait)))) {
+        events.add(keep(saga, wait, Facts.NONE, end.at()));
+      }
+    }
+    return events;
+  }
+
   /** Returns whether a step is among the repeated ones of a saga that has these steps. */
   public static boolean isRepeated(List<String> steps, String step) {
     return endOfRound(steps, step).isPresent();
@@ -122,7 +170,7 @@ public final class Rounds {
     return keptValue(saga, wait)
         .map(
             it ->
-                List.of(keep(saga, wait, Facts.NONE, now), new StepDone(saga.id(), wait, it, now)))
+                List.of(new StepDone(saga.id(), wait, it, now), keep(saga, wait, Facts.NONE, now)))
         .orElse(List.of());
   }
 
@@ -168,7 +216,7 @@ public final class Rounds {
     var names = steps.stream().map(StepProgress::name).toList();
     int from = names.indexOf(firstOfRound(end.step()));
     int to = names.indexOf(end.step()) + 1;
-    boolean repeats = end.results().equals(result(true));
+    boolean repeats = isRepeatedBy(end);
     var all = new ArrayList<>(steps.subList(0, from));
     var rest = new ArrayList<>(steps.subList(to, steps.size()));
     rest.removeIf(it -> it.name().startsWith(KEPT_RESULT));
@@ -187,7 +235,7 @@ public final class Rounds {
       }
       if (step.name().startsWith(LocalStep.SIGNAL)) {
 
-        // A value that no step has seen stays for the next round.
+        // Up to 0.6.0, the value of a skipped wait stayed. Its events must be replayed like that.
         boolean keepsValue = isUnseen || (hasValue && !repeats);
         all.add(keepsValue ? step : waitAfterRound(step, repeats, rest, end.at()));
       } else if (!repeats) {

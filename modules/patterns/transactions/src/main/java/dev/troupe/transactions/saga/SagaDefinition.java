@@ -72,7 +72,7 @@ public record SagaDefinition(
         before && step.undo().isEmpty() && !step.leavesNothing(),
         "%s: '%s' may have to be compensated: add compensatedBy (on a Step, undoneBy) or"
             + " leavingNothing, or make it the pivot. In compensatedBy, await any stage with"
-            + " toCompletableFuture().get()",
+            + " toCompletableFuture().get(). Unless the callee can cancel by key, use reversedBy instead",
         name,
         step.name());
     refuse(

@@ -211,7 +211,7 @@ final class SagaMachine {
   /** Leaves only the open calls, which the shard's successor adopts. */
   private void drain(Output out) {
     mode = Mode.DRAINING;
-    rows.all().forEach(it -> out.perform(new Action.Withdraw(it.request())));
+    attempts.drain(out);
   }
 
   private void continueWaiting(Progress saga, Output out) {

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The state of a shard. The deciding methods change nothing; {@link #apply} does, so an instance
@@ -276,7 +277,22 @@ final class SagaState {
   }
 
   boolean isOverdue(PendingRequest asked) {
-    return asked.saga().pastDeadline() && isCompensatedAnyway(asked);
+    return asked.saga().pastDeadline() && isOutcomeIrrelevant(asked);
+  }
+
+  /** Returns whether this is an action whose reversal depends on its outcome. */
+  boolean needsOutcome(PendingRequest asked) {
+    return asked.isAction()
+        && definition(asked.saga()).filter(it -> doubts(it).needsOutcome(asked.name())).isPresent();
+  }
+
+  /** Returns whether a further attempt could not change what its saga does. */
+  boolean isOutcomeIrrelevant(PendingRequest asked) {
+    return isCompensatedAnyway(asked) && !needsOutcome(asked);
+  }
+
+  Doubts doubts(Plan plan) {
+    return new Doubts(plan, environment.defaultAttempts());
   }
 
   /** Returns whether the request goes to a function or a service of this node. */
@@ -289,11 +305,13 @@ final class SagaState {
    * reply: it was cancelled, is overdue, or a parallel step has failed.
    */
   boolean isCompensatedAnyway(PendingRequest asked) {
+    Progress saga = asked.saga();
     return asked.isAction()
-        && (asked.saga().turned()
-            || asked.saga().pastDeadline()
-            || asked.saga().steps().stream().anyMatch(StepProgress::failed))
-        && definition(asked.saga()).filter(d -> d.place(asked.name()) < 0).isPresent();
+        && definition(saga)
+            .filter(it -> it.place(asked.name()) < 0)
+            .filter(
+                it -> saga.turned() || saga.pastDeadline() || doubts(it).hasDecidingFailure(saga))
+            .isPresent();
   }
 
   /**
@@ -346,6 +364,14 @@ final class SagaState {
   /** Returns the events and their consequences. A parked saga only records them. */
   List<Event> followed(List<Event> decided, Progress before, Instant now) {
     var events = new ArrayList<>(decided);
+    if (decided.getLast() instanceof Saga.StepDone end
+        && Rounds.isEndedBy(end)
+        && !before.turned()) {
+      Predicate<String> hasReversal =
+          wait -> definition(before).filter(it -> it.step(wait).hasReversal()).isPresent();
+      events.addAll(0, Rounds.discardsBefore(before, end, hasReversal));
+      events.addAll(IdleRounds.after(before, end, now));
+    }
     events.addAll(new Signals(this, now).afterComputedTime(before, decided.getLast()));
     Progress after = before;
     for (Event event : events) {
@@ -376,7 +402,7 @@ final class SagaState {
   }
 
   private Planner planner(Plan definition, Instant now) {
-    return new Planner(definition, client, table.sequence(), this::isCall, sizes(), now);
+    return new Planner(doubts(definition), client, table.sequence(), this::isCall, sizes(), now);
   }
 
   Optional<Plan> definition(Progress saga) {
@@ -389,6 +415,11 @@ final class SagaState {
         .find(evicted.definition(), evicted.version())
         .filter(it -> !LocalStep.changesSteps(it))
         .map(Plan::of);
+  }
+
+  /** Returns the steps with which a saga of this version starts. */
+  Optional<List<String>> declaredSteps(Progress saga) {
+    return definitions.find(saga.definition(), saga.version()).map(SagaDefinition::steps);
   }
 
   Optional<SagaDefinition> definitionWithStep(String name, String step) {
@@ -428,6 +459,7 @@ final class SagaState {
     return step.name().equals(progress.name())
         && (step.undo().isPresent() || !needsUndo)
         && (asked.equals(step.participant())
+            || (step.hasReversal() && asked.equals(step.compensator()))
             || settings.homes().containsKey(asked)
                 && !LocalStep.isLocal(asked)
                 && !LocalStep.isLocal(step.participant()));

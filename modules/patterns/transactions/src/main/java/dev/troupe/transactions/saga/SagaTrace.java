@@ -33,6 +33,7 @@ record SagaTrace(Trace trace) {
       case StepDecided e -> step("step-decided", e, "key", e.request().key().toString());
       case StepRetried e when e.attempt() < 2 -> {} // A postponed call is no retry.
       case StepRetried e -> step("step-retried", e, "attempt", e.attempt());
+      case StepDone e when Memos.isMemo(e) -> {}
       case StepDone e ->
           step("step-done", e, "results", Saga.cut(e.results().entries().toString()));
       case StepRefused e -> step("step-refused", e, "reason", e.reason());

@@ -32,6 +32,7 @@ final class Setbacks {
   void apply(Saga.Event event, Progress saga) {
     boolean remains =
         event instanceof Saga.StepRetried
+            || Memos.isMemo(event)
             || of(saga.id()).filter(it -> it.kind() == Setback.Kind.NO_DEFINITION).isPresent();
     if (!remains || saga.status().ended()) {
       latest.remove(saga.id());

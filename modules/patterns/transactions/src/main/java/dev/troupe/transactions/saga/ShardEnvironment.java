@@ -1,5 +1,7 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.core.idempotent.RequestKey;
 import java.util.Optional;
 
 /**
@@ -28,6 +30,26 @@ interface ShardEnvironment {
 
   default boolean isShuttingDown() {
     return false;
+  }
+
+  /** Returns a name of this node's process that is new at every start. */
+  default String incarnation() {
+    return "";
+  }
+
+  /** Returns whether the commands for the second saga find the shard that has the first. */
+  default boolean shareShard(RequestKey saga, RequestKey other) {
+    return true;
+  }
+
+  /** The exhaustive check needs a smaller number. */
+  default int defaultAttempts() {
+    return RetryPolicy.DEFAULT.maxAttempts();
+  }
+
+  /** Returns how many crashes during one attempt park a saga. */
+  default int maxCrashes() {
+    return 5;
   }
 
   /** Returns whether the shard can no longer move to a node of version 0.5. */

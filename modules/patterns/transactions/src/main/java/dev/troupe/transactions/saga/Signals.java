@@ -177,7 +177,7 @@ record Signals(SagaState state, Instant now) {
       return List.of(emptied, new Saga.StepRefused(saga.id(), wait.name(), reason, now));
     }
     return Rounds.mayWaitAgain(saga, wait.name())
-        ? List.of(emptied, Rounds.keep(saga, wait.name(), wait.results(), wait.since()))
+        ? List.of(Rounds.keep(saga, wait.name(), wait.results(), wait.since()), emptied)
         : List.of(emptied);
   }
 

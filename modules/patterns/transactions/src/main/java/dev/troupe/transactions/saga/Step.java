@@ -170,10 +170,26 @@ public record Step(
       return own;
     }
     RetryPolicy policy = action.policy();
-    if (policy.maxAttempts() == Retry.UNTIL_DEADLINE) { // A compensation has no deadline.
+    // A compensation has no deadline. A limit that ends a step is no reason to leave it unreversed.
+    if (policy.maxAttempts() == Retry.UNTIL_DEADLINE || hasReversal()) {
       policy = policy.withMaxAttempts(RetryPolicy.DEFAULT.maxAttempts());
     }
     return new Action(own.what(), own.request(), policy, action.timeout());
+  }
+
+  /** Returns whether its compensation may run only after a known success. */
+  boolean hasReversal() {
+    return undo.filter(it -> it.request() instanceof LocalStep.Call call && call.isReversal())
+        .isPresent();
+  }
+
+  boolean waits() {
+    return action.request() instanceof LocalStep.Wait;
+  }
+
+  /** Returns who performs the compensation. That of a wait is a function. */
+  String compensator() {
+    return waits() ? LocalStep.CALLS : participant;
   }
 
   /** Returns this step, declared to need no compensation. */

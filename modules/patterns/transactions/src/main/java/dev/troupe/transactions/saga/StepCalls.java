@@ -42,6 +42,12 @@ public interface StepCalls {
       return attempt == 1 && !isResent;
     }
 
+    /** Returns whether the step had succeeded when its compensation was requested. */
+    public boolean isSuccessKnown() {
+      StepProgress progress = saga.step(step.name());
+      return !progress.lacksSuccess() && !progress.isLateWhileCompensating();
+    }
+
     public String stepId() {
       return saga.id() + "/" + step.name();
     }

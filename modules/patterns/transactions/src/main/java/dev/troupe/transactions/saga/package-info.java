@@ -26,7 +26,8 @@
  * outcome leaves that outcome unknown. If the pivot's outcome is unknown, neither direction is
  * safe, and the saga is parked. So it is when a step after the pivot, or a compensation, fails. The
  * steps of one stage run in parallel; if one fails, the saga waits for the current attempts of the
- * others but does not retry them.
+ * others but does not retry them. {@code Doubts} has the exceptions, in which the saga is parked: a
+ * reversal needs a known success, and an outage alone ends no loop or flow that has one.
  *
  * <p><b>Not guaranteed.</b> Isolation: others see stock that is reserved for an order that will be
  * compensated. Exact reversal: an e-mail can only be followed by an apology. Anything at all,

@@ -75,8 +75,37 @@ public final class FlowStep<T, R> {
   }
 
   /**
-   * Sets the compensation of a function. It has the step's retry policy and timeout, and starts
-   * only when the step's call has ended. It must await any stage that it gets, with {@code
+   * Sets how a success of this function is undone, or how a signal that this wait has received is
+   * answered, for example with a refund. The reversal runs only after a success that Troupe has
+   * stored. It must await any stage that it gets, with {@code toCompletableFuture().get()}.
+   *
+   * <p>So the step is retried until it succeeds or is refused, even after a cancellation or the
+   * deadline. If its outcome stays unknown, the saga is parked. In a flow that uses this method,
+   * any other step parks the saga too when it has used up the default number of attempts.
+   *
+   * @param reversal receives the step's result, or null for a step that declares none. It has the
+   *     step's delays and timeout, but the default number of attempts
+   */
+  public FlowStep<T, R> reversedBy(Procedure2<SagaContext<T>, R> reversal) {
+    require(
+        step.participant().equals(LocalStep.CALLS) || name().startsWith(LocalStep.SIGNAL),
+        "is neither a function nor a wait for a signal: use Step.undoneBy for a participant");
+    SagaFlow.Code<T> code =
+        it -> {
+          reversal.apply(it, it.resultToReverse(type));
+          return CompletableFuture.completedStage(CallOutcome.done(Facts.NONE));
+        };
+    if (waits()) {
+      step = new Step(name(), step.participant(), step.action(), Optional.empty(), false);
+    }
+    step = step.undoneBy("undo " + name(), flow.calling(reversal, code, Void.class).asReversal());
+    return this;
+  }
+
+  /**
+   * Sets the compensation of a function whose callee can cancel a request by its key. For any other
+   * callee, use {@link #reversedBy}. The compensation has the step's retry policy and timeout, and
+   * starts only when the step's call has ended. It must await any stage that it gets, with {@code
    * toCompletableFuture().get()}.
    *
    * @param compensation receives the step's result. That is empty if the step has none, or if its
@@ -110,8 +139,16 @@ public final class FlowStep<T, R> {
     return this;
   }
 
-  /** Declares that the step needs no compensation. */
+  /**
+   * Declares that the step needs no compensation. For a wait, it declares that a signal which the
+   * saga does not use needs no attention, as an approval does not. Otherwise that is a dead letter.
+   */
   public FlowStep<T, R> leavingNothing() {
+    if (step.action().request() instanceof LocalStep.Wait it) {
+      var wait = new LocalStep.Wait(it.time(), it.isRequired(), it.result(), true);
+      var action = new Step.Action(step.action().what(), wait, step.action().retry());
+      step = new Step(name(), step.participant(), action, step.undo(), step.leavesNothing());
+    }
     step = step.leavingNothing();
     return this;
   }
@@ -135,7 +172,7 @@ public final class FlowStep<T, R> {
 
   /** Gives the compensation a retry policy and a timeout of its own, instead of the step's. */
   public FlowStep<T, R> compensationRetried(RetryPolicy policy, Duration timeout) {
-    require(step.undo().isPresent(), "has no compensation: call compensatedBy first");
+    require(step.undo().isPresent(), "has no compensation: call reversedBy or compensatedBy first");
     step = step.undoneBy(step.undo().get().what(), step.undo().get().request(), policy, timeout);
     return this;
   }

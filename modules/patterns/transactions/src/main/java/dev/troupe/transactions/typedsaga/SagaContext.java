@@ -149,6 +149,21 @@ public final class SagaContext<T> {
     return results().named(invocation.step().name(), type);
   }
 
+  /**
+   * Returns null for a step that declares no result.
+   *
+   * @throws RejectedException if a build with another kind of compensation has requested this one
+   *     for a step whose success is not known
+   */
+  <R> R resultToReverse(Class<R> type) {
+    Optional<R> result = ownResult(type);
+    if (!invocation.isSuccessKnown() || (result.isEmpty() && type != Void.class)) {
+      throw RejectedException.conclusive(
+          "it has no stored success to reverse: look it up, undo it by hand, and settle it as undone");
+    }
+    return result.orElse(null);
+  }
+
   private StepResults results() {
     return new StepResults(system, invocation.stepNames(), invocation::resultOf);
   }

@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ExhaustiveSagaTest {
   private static final Signal<Boolean> PAID = new Signal<>("paid", Boolean.class);
-  private static final RetryPolicy TWICE = RetryPolicy.DEFAULT.withMaxAttempts(2);
+  private static final RetryPolicy TWICE =
+      RetryPolicy.DEFAULT.withMaxAttempts(WorldEnvironment.ATTEMPTS);
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final Duration DAY = Duration.ofDays(1);
 
@@ -49,6 +50,82 @@ class ExhaustiveSagaTest {
   }
 
   static Stream<CheckedFlow> flows() {
+    return Stream.of(flowsWithLimits(), flowsWithReversals(), flowsWithConditionalWaits())
+        .flatMap(it -> it);
+  }
+
+  private static Stream<CheckedFlow> flowsWithReversals() {
+    return Stream.of(
+        flow(
+            "reversal",
+            List.of("debit", "ship"),
+            it -> {
+              reversed(it.deadline(DAY), "debit");
+              function(it, "ship").asPivot();
+            }),
+        flow(
+                "both-kinds-in-parallel",
+                List.of("flight", "hotel"),
+                it -> it.together(reversed(it, "flight"), compensated(it, "hotel")))
+            .withDefaultAttempts(),
+        withSignals(
+                "reversed-wait",
+                1,
+                Optional.of(CheckedFlow.DUE),
+                List.of("reserve", "book"),
+                it -> {
+                  reversed(it, "reserve");
+                  refunded(it.awaitUntil(PAID, any -> CheckedFlow.DUE));
+                  reversed(it, "book");
+                })
+            .withDefaultAttempts(),
+        withSignals(
+            "wait-without-reversal",
+            1,
+            Optional.empty(),
+            List.of("book"),
+            it -> {
+              it.await(PAID, DAY);
+              reversed(it, "book");
+            }),
+        withSignals(
+                "reversed-loop",
+                2,
+                Optional.empty(),
+                List.of("book", "book#2"),
+                it -> {
+                  var paid = refunded(it.awaitOptional(PAID, DAY));
+                  reversed(it, "book");
+                  it.repeatFrom(paid, any -> true);
+                })
+            .withDefaultAttempts());
+  }
+
+  private static Stream<CheckedFlow> flowsWithConditionalWaits() {
+    return Stream.of(
+        withSignals(
+            "skipped-wait",
+            1,
+            Optional.empty(),
+            List.of("book"),
+            it -> {
+              it.await(PAID, DAY).onlyIf(any -> false);
+              compensated(it, "book");
+            }),
+        withSignals(
+                "loop-with-skipped-wait",
+                2,
+                Optional.empty(),
+                List.of("book", "book#2"),
+                it -> {
+                  var paid = it.awaitOptional(PAID, DAY).onlyIf(context -> context.round() == 2);
+                  compensated(it, "book");
+                  it.repeatFrom(paid, any -> true);
+                })
+            .withDefaultAttempts());
+  }
+
+  private static Stream<CheckedFlow> flowsWithLimits() {
     return Stream.of(
         flow(
             "functions",
@@ -148,7 +225,7 @@ class ExhaustiveSagaTest {
       Consumer<SagaFlow<String>> steps) {
     var flow = new SagaFlow<>(name, 1, String.class);
     steps.accept(flow);
-    return new CheckedFlow(flow.build(), effects, signals, due);
+    return new CheckedFlow(flow.build(), effects, signals, due, false);
   }
 
   private static FlowStep<String, Integer> function(SagaFlow<String> flow, String name) {
@@ -157,6 +234,14 @@ class ExhaustiveSagaTest {
 
   private static FlowStep<String, Integer> compensated(SagaFlow<String> flow, String name) {
     return function(flow, name).compensatedBy((it, result) -> {});
+  }
+
+  private static FlowStep<String, Integer> reversed(SagaFlow<String> flow, String name) {
+    return function(flow, name).reversedBy((it, result) -> {}).compensationRetried(TWICE, TIMEOUT);
+  }
+
+  private static FlowStep<String, Boolean> refunded(FlowStep<String, Boolean> wait) {
+    return wait.reversedBy((it, payment) -> {}).compensationRetried(TWICE, TIMEOUT);
   }
 
   private static void reserve(SagaFlow<String> flow, String receiver) {

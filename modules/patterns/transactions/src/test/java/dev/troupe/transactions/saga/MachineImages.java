@@ -25,7 +25,7 @@ final class MachineImages {
 
   record Result(int image, List<Saga.Event> events, List<Action> actions) {}
 
-  private record Cause(int image, Input input, Instant now, long timerNumber) {}
+  private record Cause(int image, Input input, Instant now, long timerNumber, int process) {}
 
   private record View(int image, Instant now) {}
 
@@ -40,17 +40,19 @@ final class MachineImages {
   private final Map<Cause, Result> results = new LinkedHashMap<>();
   private final Map<View, Remedies> remedies = new LinkedHashMap<>();
   private final Map<Integer, Integer> recovered = new LinkedHashMap<>();
+  private final List<Long> deadLetters = new ArrayList<>();
   private long timerNumber;
+  private int process;
 
   /** Creates the machine, whose empty state has the image 0. */
-  MachineImages(SagaDefinition definition, ShardEnvironment environment) {
+  MachineImages(CheckedFlow flow) {
     state =
         new SagaState(
             ShardDriver.settings(""),
-            Definitions.of(definition),
+            Definitions.of(flow.definition()),
             "shard",
             Optional.empty(),
-            environment);
+            new WorldEnvironment(flow, () -> process));
     machine =
         new SagaMachine(
             state,
@@ -65,12 +67,13 @@ final class MachineImages {
    * Handles an input. New timers get the given number instead of a count, so that equal states are
    * equal.
    */
-  Result handle(int image, Input input, Instant now, long numberOfNewTimers) {
+  Result handle(int image, Input input, Instant now, long numberOfNewTimers, int inProcess) {
     return results.computeIfAbsent(
-        new Cause(image, input, now, numberOfNewTimers),
+        new Cause(image, input, now, numberOfNewTimers, inProcess),
         cause -> {
           load(image);
           timerNumber = numberOfNewTimers;
+          process = inProcess;
           Output output = machine.handle(input, now);
           return new Result(save(), output.events(), output.actions());
         });
@@ -91,6 +94,11 @@ final class MachineImages {
 
   Progress saga(int image) {
     return sagas.get(image).orElseThrow();
+  }
+
+  /** Returns the number of dead letters besides the saga. */
+  long deadLetters(int image) {
+    return deadLetters.get(image);
   }
 
   Remedies remedies(int image, Instant now) {
@@ -129,6 +137,10 @@ final class MachineImages {
     int image = images.of(slots.stream().map(it -> values.of(copy(read(it)))).toList());
     if (image == sagas.size()) {
       sagas.add(state.table().find(SAGA));
+      deadLetters.add(
+          state.table().all().stream()
+              .filter(it -> !it.id().equals(SAGA) && state.table().setbacks().isDeadLetter(it.id()))
+              .count());
     }
     return image;
   }

@@ -23,11 +23,7 @@ final class StateSpace {
 
   /** Explores all runs with up to this many faults, and throws at the first violation. */
   StateSpace(CheckedFlow flow, int faults) {
-    setup =
-        new World.Setup(
-            flow,
-            new MachineImages(flow.definition(), WorldReceivers.ENVIRONMENT),
-            new Numbering<>());
+    setup = new World.Setup(flow, new MachineImages(flow), new Numbering<>());
     parents.add(states.of(World.started(setup, faults)));
     for (int state = 0; state < states.size(); state++) {
       expand(state);

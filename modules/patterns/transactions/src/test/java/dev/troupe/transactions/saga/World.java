@@ -71,6 +71,9 @@ final class World {
 
   private record Draining() {}
 
+  /** The process that runs the shard, unless it has the number 0. */
+  private record Process(int number) {}
+
   final CheckedFlow flow;
   private final Setup setup;
   private final SortedSet<Integer> records;
@@ -102,7 +105,7 @@ final class World {
   State after(Move move) {
     faultsLeft -= move.cost() == Cost.FAULT ? 1 : 0;
     move.change().accept(this);
-    WorldReceivers.audit(this);
+    WorldLedger.audit(this);
     WorldCallers.audit(this);
     return state();
   }
@@ -127,12 +130,7 @@ final class World {
       moves.add(
           new Move("the shard", "restarts on another node", Cost.TIME, it -> it.restart(false)));
     } else if (!saga().status().ended()) {
-      moves.add(
-          new Move(
-              "the shard",
-              "is drained",
-              Cost.FAULT,
-              it -> it.add(new Draining()).handle(new Input.Drain())));
+      moves.add(new Move("the shard", "is drained", Cost.FAULT, World::drain));
     }
     moves.add(new Move("the node", "crashes", Cost.FAULT, it -> it.restart(true)));
     WorldReceivers.addMoves(this, moves);
@@ -180,7 +178,21 @@ final class World {
                         "the clock reaches",
                         due,
                         isSleeping ? Cost.TIME : Cost.FAULT,
-                        it -> it.now = due)));
+                        it -> it.reach(due, isSleeping))));
+  }
+
+  /** Any time but the end of a sleep or of an optional wait may turn the saga back. */
+  private void reach(Instant due, boolean isSleeping) {
+    now = due;
+    boolean isDeadline = saga().deadline().filter(due::equals).isPresent();
+    if (isDeadline || (!isSleeping && flow.requiresSignal())) {
+      add(new WorldLedger.Decided());
+    }
+  }
+
+  private void drain() {
+    WorldReceivers.forgetCrashes(this, any -> true);
+    add(new Draining()).handle(new Input.Drain());
   }
 
   private World elapse(Running timer) {
@@ -199,12 +211,26 @@ final class World {
     WorldReceivers.shardRestarted(this, isCrash);
     WorldCallers.shardRestarted(this);
     image = setup.machine().recovered(image);
+    changeProcess();
     handle(new Input.Open());
+  }
+
+  /** Takes the lowest number that the saga has not stored, so that equal states are equal. */
+  private void changeProcess() {
+    all(Process.class).forEach(this::remove);
+    int number = 0;
+    while (saga().toString().contains(WorldEnvironment.nameOf(number))) {
+      number++;
+    }
+    if (number > 0) {
+      add(new Process(number));
+    }
   }
 
   /** Does what the shard does with an input, and returns the events. */
   List<Saga.Event> handle(Input input) {
-    MachineImages.Result result = setup.machine().handle(image, input, now, timersStashed);
+    int process = all(Process.class).stream().mapToInt(Process::number).sum();
+    MachineImages.Result result = setup.machine().handle(image, input, now, timersStashed, process);
     image = result.image();
     result.actions().forEach(this::perform);
     for (Recent it : all(Recent.class)) {
@@ -213,6 +239,11 @@ final class World {
         remove(it);
       }
     }
+    WorldReceivers.forgetCrashes(
+        this,
+        request ->
+            saga().inFlight().stream()
+                .noneMatch(it -> it.request().orElseThrow().key().equals(request)));
     return result.events();
   }
 
@@ -249,6 +280,10 @@ final class World {
 
   Progress saga() {
     return setup.machine().saga(image);
+  }
+
+  long deadLetters() {
+    return setup.machine().deadLetters(image);
   }
 
   Remedies remedies() {

@@ -16,9 +16,13 @@ final class WorldCallers {
   /** This step has read a signal. */
   record Seen(String step) {}
 
+  /** In a flow without reversals, the step that refuses a signal is responsible for it. */
+  record Declined(String step) {}
+
   private record Unanswered(long signal) {}
 
-  private record Answered(long signal, Verdict verdict, boolean isInTime) {}
+  private record Answered(
+      long signal, Verdict verdict, boolean isInTime, boolean isForSkippedWait) {}
 
   private record Cancelled() {}
 
@@ -102,6 +106,7 @@ final class WorldCallers {
   private static void resume(World world, Remedies offered) {
     var resume = new Saga.Resume(SAGA, "", null);
     world.remove(new Stopped()).allowResends();
+    WorldReceivers.forgetCrashes(world, any -> true);
     var events = world.handle(new Input.Resume(resume, new World.Caller<>(resume)));
     require(
         !offered.resume()
@@ -132,7 +137,7 @@ final class WorldCallers {
       return;
     }
     if (command instanceof Intervention.Cancel && verdict == Verdict.ACCEPTED) {
-      world.add(new Cancelled());
+      world.add(new Cancelled()).add(new WorldLedger.Decided());
     } else if (command instanceof Intervention.Signal signal) {
       long id = signal.fingerprint();
       Optional<Answered> earlier = answerTo(world.remove(new Unanswered(id)), id);
@@ -143,7 +148,10 @@ final class WorldCallers {
       if (earlier.isEmpty() && verdict != Verdict.TOO_EARLY) {
         world.add(
             new Answered(
-                id, verdict, world.flow.signalDue().map(world.now()::isBefore).orElse(true)));
+                id,
+                verdict,
+                world.flow.signalDue().map(world.now()::isBefore).orElse(true),
+                CheckedFlow.isWaitSkipped(world.saga())));
       }
     }
   }
@@ -159,25 +167,48 @@ final class WorldCallers {
 
   static void audit(World world) {
     Progress saga = world.saga();
-    long accepted =
-        world.all(Answered.class).stream()
-            .filter(it -> it.verdict() == Verdict.ACCEPTED && it.isInTime())
-            .count();
-    int seen = world.all(Seen.class).size();
-    require(seen <= accepted, "a signal counts twice, or although it was not accepted in time");
     require(
         !saga.isActive() || !world.has(new Stopped()),
         "a saga that was stopped continues by itself");
     require(
         !saga.status().ended() || world.all(Unanswered.class).isEmpty(), "a signal gets no reply");
-    if (saga.status() == SagaStatus.COMPLETED) {
-      // One that came after the last round's wait is there for the steps that follow.
-      boolean isLeftOver =
-          saga.findStep(CheckedFlow.BOOK + "#2").isPresent()
-              && !world.has(new Seen(CheckedFlow.BOOK + "#2"))
-              && saga.step(CheckedFlow.SIGNAL).results().equals(VALUE);
-      require(seen + (isLeftOver ? 1 : 0) == accepted, "a signal was accepted, but not seen");
-      require(!world.has(new Cancelled()), "a saga that was cancelled has completed");
+    require(
+        saga.status() != SagaStatus.COMPLETED || !world.has(new Cancelled()),
+        "a saga that was cancelled has completed");
+    auditPayments(world);
+  }
+
+  /** Each accepted signal is a payment, which must be booked, refunded, or a dead letter. */
+  private static void auditPayments(World world) {
+    SagaStatus status = world.saga().status();
+    var accepted =
+        world.all(Answered.class).stream().filter(it -> it.verdict() == Verdict.ACCEPTED).toList();
+    List<Seen> seen = world.all(Seen.class);
+    require(
+        seen.size()
+            <= accepted.stream().filter(it -> it.isInTime() && !it.isForSkippedWait()).count(),
+        "a signal counts twice, or although it was late or its wait was skipped");
+
+    // If the wait has no reversal, the compensation of the step that books a payment refunds it.
+    long booked =
+        seen.stream()
+            .filter(
+                it ->
+                    !world.flow.isReversed(CheckedFlow.SIGNAL)
+                        || WorldLedger.balance(world, it.step()) == 1)
+            .count();
+    long handled = booked - WorldLedger.balance(world, CheckedFlow.SIGNAL);
+    if (status == SagaStatus.COMPLETED || status == SagaStatus.COMPENSATED) {
+      require(handled <= accepted.size(), "a payment is both booked and refunded");
+      long declined =
+          world.all(Declined.class).stream().filter(it -> !world.has(new Seen(it.step()))).count();
+      require(
+          handled + declined + world.deadLetters() >= accepted.size(),
+          "an accepted payment has vanished");
+      // A saga cannot know what a cancellation by key, or an operator, has done with a payment.
+      long known =
+          status == SagaStatus.COMPLETED || world.flow.isReversed(CheckedFlow.SIGNAL) ? handled : 0;
+      require(known + world.deadLetters() <= accepted.size(), "a dead letter repeats a payment");
     }
   }
 }

@@ -8,38 +8,15 @@ import dev.troupe.transactions.saga.World.Cost;
 import dev.troupe.transactions.saga.World.Move;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The receivers of a {@link World}, and their provider's ledger. They do no more than the manual
- * asks: they deduplicate by key, and block a step that was compensated. A function or service
+ * The receivers of a {@link World}, which post to its {@link WorldLedger}. A function or service
  * checks before it acts, and so may refuse a step that it has performed.
  */
 final class WorldReceivers {
   static final Facts RESULT = Facts.of(LocalStep.JSON, "1");
-
-  static final ShardEnvironment ENVIRONMENT =
-      new ShardEnvironment() {
-        @Override
-        public Receiver receiverOf(Request request) {
-          return switch (request.participant()) {
-            case LocalStep.CALLS -> Receiver.LOCAL_CALL;
-            case "service" -> Receiver.REMOTE_SERVICE;
-            default -> Receiver.EXTERNAL_PARTICIPANT;
-          };
-        }
-
-        @Override
-        public Optional<Setback> obstacleTo(Request request) {
-          return Optional.of(new Setback(Setback.Kind.DRAINING, "lost"))
-              .filter(any -> receiverOf(request) == Receiver.REMOTE_SERVICE);
-        }
-
-        @Override
-        public boolean hasLevel5() {
-          return true;
-        }
-      };
 
   /** A request, with the key by which the provider deduplicates it. */
   private record Work(
@@ -71,10 +48,11 @@ final class WorldReceivers {
   /** An outcome that a tracker keeps until it is confirmed, or a participant permanently. */
   private record Kept(Work work, CallOutcome outcome) {}
 
-  /** An entry of the ledger. */
-  private record Effect(String step, String key) {}
+  /** The latest attempt of a request on this node. */
+  private record Attempted(RequestKey request, int attempt) {}
 
-  private record Blocked(String step) {}
+  /** A crash has ended a call of that attempt for the nth time. */
+  private record Killed(RequestKey request, int nth) {}
 
   private WorldReceivers() {}
 
@@ -92,15 +70,41 @@ final class WorldReceivers {
             it.isCompensation(),
             key,
             readsSignal(it.saga(), it.step().name()));
+    require(it.attempt() <= world.flow.attemptsOf(it), "a step has too many attempts");
+    if (it.attempt() == WorldEnvironment.ATTEMPTS && world.flow.givesUpAfterItsAttempts(it)) {
+      world.add(new WorldLedger.Decided());
+    }
     if (send.receiver() == Receiver.LOCAL_CALL) {
+      countCrashes(world, request, it.attempt());
       receive(world, work, it.isFirst());
     } else {
       world.add(new Message(work, it.isFirst() && send.receiver() == Receiver.REMOTE_SERVICE));
     }
   }
 
+  private static void countCrashes(World world, RequestKey request, int attempt) {
+    if (!world.has(new Attempted(request, attempt))) {
+      forgetCrashes(world, request::equals);
+    }
+    require(
+        !world.has(new Killed(request, WorldEnvironment.MAX_CRASHES)),
+        "a step is called again although it has crashed its node too often");
+    world.add(new Attempted(request, attempt));
+  }
+
+  /** Only the crashes in a row count. */
+  static void forgetCrashes(World world, Predicate<RequestKey> requests) {
+    world.all(Attempted.class).stream()
+        .filter(it -> requests.test(it.request()))
+        .forEach(world::remove);
+    world.all(Killed.class).stream()
+        .filter(it -> requests.test(it.request()))
+        .forEach(world::remove);
+  }
+
   private static boolean readsSignal(Progress saga, String step) {
     return step.startsWith(CheckedFlow.BOOK)
+        && !CheckedFlow.isWaitSkipped(saga)
         && saga.step(CheckedFlow.SIGNAL).results().has(LocalStep.JSON);
   }
 
@@ -191,7 +195,22 @@ final class WorldReceivers {
             "is refused:",
             work,
             Cost.FAULT,
-            it -> end(it, call, CallOutcome.of(Kind.REFUSED, "no"))));
+            it -> end(decided(it, work), call, CallOutcome.of(Kind.REFUSED, "no"))));
+    if (now.flow.isReversed(work.step())
+        && !work.undoes()
+        && !call.isFirst()
+        && !WorldLedger.hasPosted(now, work.step())) {
+      var conclusive = CallOutcome.of(Kind.REFUSED, "no").asConclusive();
+      moves.add(
+          new Move(
+              "is refused conclusively:",
+              work,
+              Cost.FAULT,
+              it -> {
+                WorldLedger.block(it, work.step());
+                end(decided(it, work), call, conclusive);
+              }));
+    }
     moves.add(new Move("fails:", work, Cost.FAULT, it -> end(it, call, failed)));
     if (work.receiver() != Receiver.EXTERNAL_PARTICIPANT) {
       moves.add(
@@ -212,7 +231,7 @@ final class WorldReceivers {
     }
     if (work.receiver() == Receiver.LOCAL_CALL
         && !work.undoes()
-        && !now.has(new Blocked(work.step()))) {
+        && !WorldLedger.isBlocked(now, work.step())) {
       moves.add(
           new Move(
               "has a result that cannot be stored:",
@@ -225,41 +244,37 @@ final class WorldReceivers {
     }
   }
 
+  private static World decided(World world, Work refused) {
+    if (refused.hasSignal() && !refused.undoes() && !world.flow.hasReversal()) {
+      world.add(new WorldCallers.Declined(refused.step()));
+    }
+    return refused.undoes() ? world : world.add(new WorldLedger.Decided());
+  }
+
   private static CallOutcome perform(World world, Work work) {
     Optional<Facts> computed = CheckedFlow.computed(work.step());
     if (computed.isPresent()) {
       return CallOutcome.done(computed.get());
-    } else if (work.undoes()) {
-      undo(world, work.step());
+    } else if (work.undoes() && world.flow.isReversed(work.step())) {
+      WorldLedger.reverse(world, work.step(), work.key());
       return CallOutcome.done(Facts.NONE);
-    } else if (world.has(new Blocked(work.step()))) {
+    } else if (work.undoes()) {
+      WorldLedger.cancel(world, work.step());
+      return CallOutcome.done(Facts.NONE);
+    } else if (WorldLedger.isBlocked(world, work.step())) {
       return CallOutcome.of(Kind.REFUSED, "blocked");
     }
-    book(world, new Effect(work.step(), work.key()), work.hasSignal());
+    WorldLedger.post(world, work.step(), work.key());
+    if (work.hasSignal()) {
+      world.add(new WorldCallers.Seen(work.step()));
+    }
     return CallOutcome.done(work.receiver() == Receiver.REMOTE_SERVICE ? Facts.NONE : RESULT);
   }
 
-  private static void book(World world, Effect effect, boolean hasSignal) {
-    world.add(effect);
-    if (hasSignal) {
-      world.add(new WorldCallers.Seen(effect.step()));
-    }
-  }
-
-  private static void undo(World world, String step) {
-    world.add(new Blocked(step)).all(Effect.class).stream()
-        .filter(it -> it.step().equals(step))
-        .forEach(world::remove);
-  }
-
-  /**
-   * An operator makes the provider agree with what the saga is about to be told, and blocks further
-   * attempts.
-   */
   static void repairByHand(World world, String step, boolean isDone) {
-    undo(world, step);
-    if (isDone) {
-      book(world, new Effect(step, "by hand"), readsSignal(world.saga(), step));
+    WorldLedger.repair(world, step, isDone);
+    if (isDone && readsSignal(world.saga(), step)) {
+      world.add(new WorldCallers.Seen(step));
     }
   }
 
@@ -343,6 +358,12 @@ final class WorldReceivers {
     world.all(Listening.class).forEach(world::remove);
     world.all(Withdrawn.class).forEach(world::remove);
     if (isCrash) {
+      for (Call it : world.all(Call.class)) {
+        RequestKey request = it.work().request();
+        if (world.all(Attempted.class).stream().anyMatch(one -> one.request().equals(request))) {
+          world.add(new Killed(request, world.has(new Killed(request, 1)) ? 2 : 1));
+        }
+      }
       world.all(Call.class).stream()
           .filter(it -> it.work().receiver() == Receiver.LOCAL_CALL)
           .forEach(world::remove);
@@ -350,24 +371,5 @@ final class WorldReceivers {
           .filter(it -> it.work().receiver() == Receiver.LOCAL_CALL)
           .forEach(world::remove);
     }
-  }
-
-  /** Compares the saga's status with the ledger. */
-  static void audit(World world) {
-    Progress saga = world.saga();
-    if (saga.status() == SagaStatus.COMPLETED) {
-      require(
-          ledger(world).equals(world.flow.effects().stream().sorted().toList()),
-          "COMPLETED, but not every effect stands once");
-    } else if (saga.status() == SagaStatus.COMPENSATED) {
-      // The steps of finished rounds are no longer among the saga's.
-      require(
-          ledger(world).stream().allMatch(it -> saga.findStep(it).isEmpty()),
-          "COMPENSATED, but an effect stands");
-    }
-  }
-
-  private static List<String> ledger(World world) {
-    return world.all(Effect.class).stream().map(Effect::step).sorted().toList();
   }
 }

@@ -1,0 +1,161 @@
+package dev.troupe.transactions.saga;
+
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.text.Texts;
+import dev.troupe.transactions.saga.Saga.Event;
+import dev.troupe.transactions.saga.Saga.StepDone;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Turns each accepted signal that its saga will never use into a dead letter. Every event passes
+ * here before it is applied, so no way of losing a value is overlooked.
+ *
+ * <p>A signal is used when its saga completes or its round ends, unless its wait was skipped. In a
+ * saga that is compensated, it is used if its wait was reversed, a later step has succeeded, or a
+ * later step without an effect has refused, as a check does. A flow without any reversal may
+ * predate these dead letters, and cannot have said whether its signal is money. There any refusal
+ * counts.
+ *
+ * <p>The dead letter is a parked saga of its own, like that of a {@link LateSuccess}. It has an id
+ * that belongs to the same shard, so one write stores it together with the loss.
+ */
+record UnusedSignals(SagaState state) {
+
+  /** A late success can reopen a saga, which then ends a second time. */
+  private static final String ENDED = "signals-reported";
+
+  /** Stores a dead letter for each value that the event is about to make useless. */
+  void reportLosses(Event event, Instant now, Consumer<Event> store) {
+    Progress saga = state.table().find(event.saga()).orElse(null);
+    List<StepProgress> lost =
+        saga == null
+            ? List.of()
+            : lostBy(event, saga).stream().filter(it -> !mayDrop(saga, it)).toList();
+    lost.forEach(it -> deadLetter(saga, it, now).forEach(store));
+    if (!lost.isEmpty() && event instanceof Saga.SagaEnded) {
+      store.accept(Memos.put(saga, ENDED, Facts.of("count", lost.size()), now));
+    }
+  }
+
+  private boolean mayDrop(Progress saga, StepProgress value) {
+    return state
+        .definition(saga)
+        .map(it -> it.step(waitOf(value.name())).action().request())
+        .filter(it -> it instanceof LocalStep.Wait wait && wait.mayDropSignal())
+        .isPresent();
+  }
+
+  private List<StepProgress> lostBy(Event event, Progress saga) {
+    if (event instanceof Saga.SagaEnded end && Memos.get(saga, ENDED).equals(Facts.NONE)) {
+      return values(saga).filter(it -> !isUsed(saga, it, end.outcome())).toList();
+    }
+    return event instanceof StepDone done && !saga.turned() ? lostByResult(done, saga) : List.of();
+  }
+
+  private static List<StepProgress> lostByResult(StepDone done, Progress saga) {
+    if (Rounds.isEndedBy(done)) {
+      return Rounds.isRepeatedBy(done)
+          ? List.of()
+          : values(saga).filter(Rounds::isKeptSignal).toList();
+    } else if (!isSlot(done.step()) || done.results().has(LocalStep.JSON)) {
+      return List.of();
+    }
+    // A value that moves between a wait and its next round is first copied, and then cleared.
+    var copies = values(saga).filter(it -> waitOf(it.name()).equals(waitOf(done.step()))).toList();
+    return copies.size() == 1 && copies.getFirst().name().equals(done.step()) ? copies : List.of();
+  }
+
+  private static Stream<StepProgress> values(Progress saga) {
+    return saga.steps().stream()
+        .filter(it -> isSlot(it.name()) && it.status() == StepStatus.DONE && !it.isLate())
+        .filter(it -> it.results().has(LocalStep.JSON));
+  }
+
+  private static boolean isSlot(String step) {
+    return step.startsWith(LocalStep.SIGNAL) || step.startsWith(Rounds.NEXT + LocalStep.SIGNAL);
+  }
+
+  private static String waitOf(String slot) {
+    return slot.substring(slot.indexOf(LocalStep.SIGNAL));
+  }
+
+  private boolean isUsed(Progress saga, StepProgress value, SagaStatus outcome) {
+    if (Rounds.isKeptSignal(value) || Rounds.wasSkipped(saga, value.name())) {
+      return false;
+    } else if (Rounds.hasEndedLoop(saga, value.name())) {
+      return true; // The end of its last round has reported any loss.
+    }
+    return outcome == SagaStatus.COMPLETED
+        || state.definition(saga).filter(it -> hasReader(saga, it, value.name())).isPresent();
+  }
+
+  private static boolean hasReader(Progress saga, Plan plan, String wait) {
+    return plan.steps().stream()
+        .skip(plan.indexOf(wait) + 1L)
+        .anyMatch(it -> hasAnswered(plan, plan.step(it), saga.steps().get(plan.indexOf(it))));
+  }
+
+  private static boolean hasAnswered(Plan plan, Step step, StepProgress progress) {
+    if (step.waits()
+        || (step.action().request() instanceof LocalStep.Call it && it.isCondition())
+        || progress.results().equals(LocalStep.SKIPPED)) {
+      return false;
+    }
+    return switch (progress.status()) {
+      case PENDING -> false;
+      case REFUSED ->
+          (step.leavesNothing() || !plan.hasReversal())
+              && !progress.note().endsWith(PendingRequest.NOT_CALLED)
+              && !StopNotes.isOfOperator(progress.note());
+      default -> !progress.lacksSuccess();
+    };
+  }
+
+  /**
+   * Returns the events that park a saga with nothing but this value. It runs nothing if resumed.
+   */
+  private List<Event> deadLetter(Progress saga, StepProgress value, Instant now) {
+    RequestKey id = freeId(saga.id(), now);
+    String wait = waitOf(value.name());
+    var steps = new ArrayList<>(state.declaredSteps(saga).orElse(List.of()));
+    if (!steps.contains(wait)) {
+      steps.add(wait);
+    }
+    return List.of(
+        new Saga.SagaStarted(
+            id,
+            saga.definition(),
+            saga.version(),
+            saga.facts(),
+            List.copyOf(steps),
+            Optional.empty(),
+            now),
+        new Saga.SagaTurned(id, "unused", now),
+        new Saga.StepUnknown(id, wait, StepProgress.SAGA_IS_GONE, false, now),
+        new StepDone(id, wait, value.results(), value.since()),
+        new Saga.SagaParked(id, reason(wait, value.results()), now));
+  }
+
+  static String reason(String wait, Facts value) {
+    return Saga.cut(
+        "the %s was accepted, but its saga has not used it. Handle it by hand, and then abandon this entry. Its value: %s"
+            .formatted(LocalStep.label(wait), SagaLabels.result(value).orElse("")));
+  }
+
+  private RequestKey freeId(RequestKey saga, Instant now) {
+    for (long number = now.toEpochMilli(); ; number++) {
+      String suffix = "/signal-" + number;
+      var id =
+          RequestKey.of(Texts.cut(saga.client(), Saga.LONGEST_CLIENT - suffix.length()) + suffix);
+      if (state.environment().shareShard(saga, id)
+          && state.table().get(id) instanceof Saga.NoSuchSaga) {
+        return id;
+      }
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package dev.troupe.transactions.typedsaga;
+
+import static dev.troupe.transactions.saga.SagaStatus.COMPENSATED;
+import static dev.troupe.transactions.saga.SagaStatus.COMPLETED;
+import static dev.troupe.transactions.typedsaga.SagasTest.call;
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.core.extension.DeadLetters;
+import dev.troupe.core.extension.RejectedException;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An accepted payment is booked, refunded, or a dead letter. */
+class UnusedSignalsTest extends OneNodeOfSagas {
+  private static final Signal<Long> PAID = new Signal<>("paid", Long.class);
+
+  private void book(FlowStep<Integer, Long> payment) {
+    flow.step("book", it -> it.find(payment).ifPresent(cents -> calls.add("book " + cents)))
+        .compensatedBy((it, none) -> {});
+  }
+
+  private void pay(int saga, long cents) {
+    assertThat(call(sim, it -> sagas.signal("" + saga, PAID, cents)))
+        .isEqualTo(Signal.Delivery.ACCEPTED);
+  }
+
+  private List<DeadLetters.Entry> deadLetters() {
+    return ((List<?>) call(sim, it -> sagas.deadLetterQueue().list(100)))
+        .stream().map(DeadLetters.Entry.class::cast).toList();
+  }
+
+  private void assertIsDeadLetter(long cents) {
+    assertThat(deadLetters())
+        .singleElement()
+        .asString()
+        .contains("0/signal-", "paid signal", "Its value: " + cents);
+    assertThat(calls).isEmpty();
+  }
+
+  private void soldOut() {
+    flow.sleep("delay", ofMinutes(1));
+    flow.check("in stock", it -> false);
+  }
+
+  @Test
+  void paymentsOfRefusedOrdersAreDeadLettersThatOutlastARestartAndCanBeDropped() {
+    soldOut();
+    book(flow.await(PAID, ofDays(1)));
+    start(20);
+    for (int saga = 0; saga < 20; saga++) {
+      pay(saga, 500);
+    }
+    assertThat(after(ofMinutes(2), 0).status()).isEqualTo(COMPENSATED);
+    SagaFlowTest.restartAfter(sim, ofSeconds(1));
+    sim.runFor(ofSeconds(10));
+
+    call(sim, it -> sagas.deadLetterQueue().retryAll());
+
+    assertThat(deadLetters()).hasSize(20).allMatch(it -> it.toString().contains("Its value: 500"));
+    for (DeadLetters.Entry entry : deadLetters()) {
+      assertThat(call(sim, it -> sagas.deadLetterQueue().drop(entry.id()))).isEqualTo(true);
+    }
+    assertThat(deadLetters()).isEmpty();
+    assertThat(calls).isEmpty();
+  }
+
+  @Test
+  void reversalOfAWaitRefundsOnlyAPaymentThatHasArrived() {
+    soldOut();
+    book(flow.await(PAID, ofDays(1)).reversedBy((it, cents) -> calls.add("refund " + cents)));
+    start(2);
+    pay(0, 500);
+
+    assertThat(after(ofMinutes(2), 0).status()).isEqualTo(COMPENSATED);
+    assertThat(after(ofSeconds(1), 1).status()).isEqualTo(COMPENSATED);
+    assertThat(calls).containsExactly("refund 500");
+    assertThat(deadLetters()).isEmpty();
+  }
+
+  @Test
+  void signalThatACheckHasRefusedIsNoDeadLetter() {
+    var payment = flow.await(PAID, ofDays(1));
+    flow.check("is enough", it -> it.get(payment) > 500);
+    start(1);
+    pay(0, 500);
+
+    assertThat(after(ofSeconds(5), 0).status()).isEqualTo(COMPENSATED);
+    assertThat(deadLetters()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false, 1", "true, true, 0", "false, false, 0"})
+  void signalBeforeARefusedPivotIsADeadLetterOnlyInAFlowWithAReversal(
+      boolean hasReversal, boolean leavesNothing, int expected) {
+    var hold = flow.step("hold", it -> {});
+    var wait = flow.await(PAID, ofDays(1));
+    flow.step(
+            "ship",
+            it -> {
+              throw new RejectedException("no carrier");
+            })
+        .asPivot();
+    if (hasReversal) {
+      hold.reversedBy((it, none) -> {});
+    } else {
+      hold.compensatedBy((it, none) -> {});
+    }
+    if (leavesNothing) {
+      wait.leavingNothing();
+    }
+    start(1);
+    pay(0, 500);
+
+    assertThat(after(ofSeconds(5), 0).status()).isEqualTo(COMPENSATED);
+    assertThat(deadLetters()).hasSize(expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 70})
+  void skippedWaitPassesNothingToALaterRound(int secondsBeforeTheSignal) {
+    var first = flow.sleep("before", ofMinutes(1));
+    book(flow.awaitOptional(PAID, ofSeconds(5)).onlyIf(it -> it.round() == 2));
+    flow.sleep("after", ofMinutes(1));
+    flow.repeatFrom(first, it -> it.round() < 2);
+    start(1);
+    sim.runFor(ofSeconds(secondsBeforeTheSignal));
+    pay(0, 500);
+
+    assertThat(after(ofMinutes(5), 0).status()).isEqualTo(COMPLETED);
+    assertIsDeadLetter(500);
+  }
+
+  @Test
+  void paymentAfterTheLastWaitIsADeadLetter() {
+    var payment = flow.awaitOptional(PAID, ofSeconds(5));
+    book(payment);
+    flow.sleep("grace", ofMinutes(1));
+    flow.repeatFrom(payment, it -> false);
+    start(1);
+    sim.runFor(ofSeconds(10));
+    pay(0, 500);
+
+    assertThat(after(ofMinutes(2), 0).status()).isEqualTo(COMPLETED);
+    assertIsDeadLetter(500);
+  }
+
+  @Test
+  void paymentThatTurnsOutToBeLateIsADeadLetter() {
+    flow.sleep("cooling off", ofMinutes(1));
+    book(flow.awaitUntil(PAID, it -> Instant.EPOCH));
+    start(1);
+    pay(0, 500);
+
+    assertThat(after(ofMinutes(2), 0).status()).isEqualTo(COMPENSATED);
+    assertIsDeadLetter(500);
+  }
+}
