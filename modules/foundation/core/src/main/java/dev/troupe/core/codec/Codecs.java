@@ -45,7 +45,7 @@ public final class Codecs {
 
   /** Returns a copy of that mapper for values that go to other systems. */
   public ObjectMapper plainMapper() {
-    return applicationMapper().copy().registerModule(Jackson3Trees.module());
+    return applicationMapper().copy().registerModules(SqlDates.module(), Jackson3Trees.module());
   }
 
   /** Returns that mapper without the defaults that change values. Copy it to modify it. */

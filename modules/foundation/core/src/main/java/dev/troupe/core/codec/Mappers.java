@@ -60,7 +60,10 @@ public final class Mappers {
    */
   @SuppressWarnings("deprecation") // the builder would lose the settings of a copied factory
   static ObjectMapper forScala(ObjectMapper original) {
-    var copy = original.copy().registerModules(Timestamps.module(), Jackson3Trees.module());
+    var copy =
+        original
+            .copy()
+            .registerModules(Timestamps.module(), SqlDates.module(), Jackson3Trees.module());
     // Each call of the user's code has a new thread, which would allocate its own buffers.
     copy.getFactory().setRecyclerPool(JsonRecyclerPools.sharedBoundedPool());
     // Users' text is in map keys, and the table of field names rejects many collisions.

@@ -105,6 +105,11 @@ final class RoundTrip {
       if (!one.toInstant().equals(((Date) read).toInstant()) && !isFormatted()) {
         differs("would lose its digits below the millisecond: declare a Timestamp or an Instant");
       }
+    } else if (written instanceof java.sql.Date one && read.getClass() == one.getClass()) {
+      if (!one.equals(read)
+          && (!isFormatted() || SqlDates.isMovedByZone(one, (java.sql.Date) read))) {
+        differs("has a java.sql.Date that reads back with another value: declare a LocalDate");
+      }
     } else if (written instanceof Optional<?> one && read instanceof Optional<?> other) {
       compare(one.orElse(null), other.orElse(null));
     } else if (written instanceof Object[] one && read instanceof Object[] other) {
