@@ -151,7 +151,8 @@ public final class JournalAdmin implements Extension {
    * and after a release adds or removes one, so the {@link #status} counts it for neither {@code
    * problems} nor {@code toleratedFailures}. It also names the data that a node cannot read, while
    * a deploy may be about to replace that node, and what the backup or a restore omits, such as the
-   * replicated store. It needs no quorum, and does not fail.
+   * replicated store. It repeats each node's warnings about stored values, such as a number that
+   * may have been renamed. It needs no quorum, and does not fail.
    */
   public CompletionStage<List<String>> notices() {
     return StoppedNode.guard(system, () -> groups.survey().thenApply(StatusReport::notices));

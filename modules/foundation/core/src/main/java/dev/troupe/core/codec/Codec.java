@@ -29,7 +29,12 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record Codec<T>(
-    ObjectMapper mapper, JavaType type, Use use, Migrations migrations, Optional<T> initial) {
+    ObjectMapper mapper,
+    JavaType type,
+    Use use,
+    Migrations migrations,
+    Optional<T> initial,
+    Consumer<ValueWarnings.Warning> warnings) {
 
   static final String METADATA = "@troupe";
 
@@ -65,6 +70,11 @@ public record Codec<T>(
     IncompatibleException(String message, Throwable cause) {
       super(message, cause);
     }
+  }
+
+  /** Creates a codec that reports no warnings. */
+  Codec(ObjectMapper mapper, JavaType type, Use use, Migrations migrations, Optional<T> initial) {
+    this(mapper, type, use, migrations, initial, warning -> {});
   }
 
   /** The version that this build writes, unless a subtype has its own. */
@@ -209,7 +219,9 @@ public record Codec<T>(
    */
   public Decoded<T> decode(String json) {
     try {
-      return read(json);
+      Decoded<T> read = read(json);
+      read.mismatch().ifPresent(it -> it.missingNumbers.forEach(warnings));
+      return read;
     } catch (IncompatibleException e) {
       throw e;
     } catch (Exception | LinkageError | AssertionError e) { // also those of the migration

@@ -65,7 +65,13 @@ public final class Codecs {
     if (use != Codec.Use.PLAIN && checkedTypes.add(type.toCanonical())) {
       all.reportUnapplied(system.settings().config(), Monitoring.get(system));
     }
-    return new Codec<>(with, type, use, all, initial);
+    return new Codec<>(
+        with,
+        type,
+        use,
+        all,
+        initial,
+        it -> ValueWarnings.of(system).report(type.toCanonical(), it));
   }
 
   /** Adds a class that only Pekko's serializer stores to the types that are {@link #used}. */

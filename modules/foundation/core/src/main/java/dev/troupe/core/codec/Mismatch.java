@@ -18,6 +18,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -37,6 +41,9 @@ final class Mismatch {
 
   /** The unknown top-level fields that hold numbers. */
   final List<String> unknownNumbers = new ArrayList<>();
+
+  /** The fields that may hold numbers and are missing beside an unknown number. */
+  final Set<ValueWarnings.Warning> missingNumbers = new LinkedHashSet<>();
 
   /** Why the JSON may be of another type: an object has unknown fields, and lacks others. */
   Optional<String> doubt = Optional.empty();
@@ -208,6 +215,16 @@ final class Mismatch {
         throw new IllegalArgumentException(
             label + " would get a value that was never stored; a new field must be optional");
       }
+      if (isAbsent && codec.use() != Codec.Use.PLAIN) {
+        numbers.stream()
+            .filter(it -> mayHold(field.type(), stored.get(it)))
+            .filter(it -> !stored.get(it).equals(seen.get(field.name())))
+            .findFirst()
+            .ifPresent(
+                it ->
+                    missingNumbers.add(
+                        ValueWarnings.Warning.numberMissing(label, Texts.cut(it, 100))));
+      }
     }
     stored.forEachEntry(
         (name, value) -> {
@@ -256,6 +273,25 @@ final class Mismatch {
     return (absent.type().isPrimitive() && !absent.type().hasRawClass(boolean.class))
         || hasNumber(supplied)
         || (supplied.getNodeType() == amounts.getNodeType() && !holdsTexts(absent.type()));
+  }
+
+  /** Whether a type fits a number, or an object or list that contains one. */
+  private static boolean mayHold(JavaType type, JsonNode amounts) {
+    if (type.isReferenceType() && !isNumber(type)) {
+      return mayHold(type.getReferencedType(), amounts);
+    } else if (amounts.isNumber()) {
+      return isNumber(type);
+    } else if (amounts.isArray()) {
+      return (type.isCollectionLikeType() || type.isArrayType()) && !holdsTexts(type);
+    }
+    return type.isMapLikeType()
+        || (Fields.isOfApplication(type.getRawClass()) && !type.isEnumType());
+  }
+
+  private static boolean isNumber(JavaType type) {
+    return type.isTypeOrSubTypeOf(Number.class)
+        || List.of(OptionalInt.class, OptionalLong.class, OptionalDouble.class)
+            .contains(type.getRawClass());
   }
 
   private static boolean holdsTexts(JavaType type) {

@@ -236,7 +236,8 @@ public final class StatusReport {
             .flatMap(it -> unreadable(it, "If a deploy has yet to replace that node, continue it"));
     var omitted = survey.nodes().values().stream().flatMap(StatusReport::omitted);
     var parts = PartSurvey.all(survey).stream().flatMap(PartSurvey::notices);
-    return Stream.of(partial, parts, unused, outdated, omitted, outsideBackup(survey))
+    var values = survey.nodes().values().stream().flatMap(StatusReport::valueWarnings);
+    return Stream.of(partial, parts, unused, outdated, omitted, values, outsideBackup(survey))
         .flatMap(it -> it)
         .toList();
   }
@@ -275,6 +276,10 @@ public final class StatusReport {
             it ->
                 "%s leaves out %s. If that key has another type, give it another prefix"
                     .formatted(info.node(), it));
+  }
+
+  private static Stream<String> valueWarnings(NodeInfo info) {
+    return info.valueWarnings().stream().map(it -> info.node() + " warns that " + it);
   }
 
   private String whyAbsent(GroupSurvey group) {

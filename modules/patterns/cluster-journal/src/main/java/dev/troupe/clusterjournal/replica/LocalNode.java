@@ -6,6 +6,7 @@ import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.consensus.extension.MovableGroups;
 import dev.troupe.core.actor.OwnThreads;
+import dev.troupe.core.codec.ValueWarnings;
 import dev.troupe.core.extension.ReplicatedParts;
 import dev.troupe.core.extension.ReplicatedParts.Part;
 import dev.troupe.core.extension.UnreadableData;
@@ -199,6 +200,7 @@ public final class LocalNode {
         UnreadableData.of(system).list(),
         UnreadableData.omitted(system).list(),
         Duration.ofNanos(node.monotonic().nanos() - startedAt).toMillis(),
-        Optional.of(parts));
+        Optional.of(parts),
+        ValueWarnings.of(system).list());
   }
 }

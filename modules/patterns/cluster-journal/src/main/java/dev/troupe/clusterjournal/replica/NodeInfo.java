@@ -30,6 +30,7 @@ import org.apiguardian.api.API;
  * @param omitted the data of another type that its watches leave out
  * @param uptime in milliseconds; 0 from version 0.5
  * @param parts the replicated parts that the journal does not operate; empty from version 0.6
+ * @param valueWarnings the values that it has accepted, and that may not come back as given
  */
 @API(status = API.Status.INTERNAL)
 public record NodeInfo(
@@ -53,7 +54,8 @@ public record NodeInfo(
     List<String> unreadable,
     List<String> omitted,
     long uptime,
-    Optional<List<Part>> parts)
+    Optional<List<Part>> parts,
+    List<String> valueWarnings)
     implements Wire {
 
   public NodeInfo {
@@ -61,6 +63,7 @@ public record NodeInfo(
     dormant = dormant == null ? List.of() : dormant;
     unreadable = unreadable == null ? List.of() : unreadable; // absent from version 0.5
     omitted = omitted == null ? List.of() : omitted;
+    valueWarnings = valueWarnings == null ? List.of() : valueWarnings; // absent from version 0.6
   }
 
   /**
