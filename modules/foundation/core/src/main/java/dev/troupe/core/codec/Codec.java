@@ -181,6 +181,7 @@ public record Codec<T>(
       if (isExact && trip.difference.isPresent()) {
         throw new IllegalArgumentException(trip.difference.get());
       }
+      trip.unread.forEach(field -> warnings.accept(ValueWarnings.Warning.fieldNotRead(field)));
       return new Decoded<>(this, json, versions.current(), copy, Optional.empty());
     } catch (IOException | ReflectiveOperationException | RuntimeException e) {
       throw unwritable(Jackson3Trees.explained(e));

@@ -51,6 +51,7 @@ final class Fields {
 
   /**
    * @param ignored the names that the class drops on purpose
+   * @param written the names that it writes. It may ignore some of them when it reads
    * @param derived the names of its helper methods, whose results earlier releases have stored
    * @param jsonNames by the names of members
    * @param ignoresUnknown whether it is declared to need no field that it lacks
@@ -58,6 +59,7 @@ final class Fields {
   record OfClass(
       List<Field> all,
       SortedSet<String> ignored,
+      SortedSet<String> written,
       SortedSet<String> derived,
       SortedMap<String, String> jsonNames,
       boolean ignoresUnknown) {
@@ -81,8 +83,15 @@ final class Fields {
       var names = new TreeSet<>(ignored);
       names.addAll(ignorals.getIgnored());
       var read = all.stream().filter(it -> !names.contains(it.name())).toList();
+      var stillWritten = new TreeSet<>(written);
+      stillWritten.removeAll(ignorals.findIgnoredForSerialization());
       return new OfClass(
-          read, names, derived, jsonNames, ignoresUnknown || ignorals.getIgnoreUnknown());
+          read,
+          names,
+          stillWritten,
+          derived,
+          jsonNames,
+          ignoresUnknown || ignorals.getIgnoreUnknown());
     }
 
     Optional<Field> named(String name) {
@@ -143,6 +152,7 @@ final class Fields {
             new ArrayList<>(),
             new TreeSet<>(ignorals.getIgnored()),
             new TreeSet<>(),
+            new TreeSet<>(),
             new TreeMap<>(),
             ignorals.getIgnoreUnknown());
     own.ignored.addAll(bean.getIgnoredPropertyNames());
@@ -153,6 +163,9 @@ final class Fields {
               && included.getIncluded() != null
               && !included.getIncluded().contains(name)) {
             own.ignored.add(name);
+          } else if (property.couldSerialize()
+              && !ignorals.findIgnoredForSerialization().contains(name)) {
+            own.written.add(name);
           }
           if (properties.stream()
               .noneMatch(it -> it.getName().equals(name) && it.couldDeserialize())) {

@@ -21,6 +21,7 @@ import java.util.Date;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +38,14 @@ import java.util.stream.Stream;
 /** Compares a value with the copy that was read back from its JSON. */
 final class RoundTrip {
   /** A field of a record or bean, with the class of the object that has it. */
-  private record Member(Class<?> owner, Field field) {}
+  private record Member(Class<?> owner, Field field) {
+    String label() {
+      return owner.getSimpleName() + "." + field.getName();
+    }
+  }
+
+  /** A member that Jackson skips when it reads. */
+  private record Ignored(Member member, boolean isWritten) {}
 
   private record Key(Object key) {}
 
@@ -64,6 +72,12 @@ final class RoundTrip {
 
   /** Describes one difference, if there are any. */
   Optional<String> difference = Optional.empty();
+
+  /** The read-only fields that come back as null, which is no {@link #difference}. */
+  final Set<String> unread = new LinkedHashSet<>();
+
+  /** The read-only member in which the current comparison has found a difference. */
+  private Optional<Member> differingReadOnly = Optional.empty();
 
   private final Codec<?> codec;
   private final Fields fields;
@@ -183,10 +197,32 @@ final class RoundTrip {
       if (value != null || isEmpty(copy) || !isHiddenByGetter(member, written, read)) {
         compare(member, value, copy);
       }
+      if (differingReadOnly.filter(member::equals).isPresent()) {
+        differingReadOnly = Optional.empty();
+        if (!isHiddenByGetter(member, written, read)) {
+          losesReadOnly(member, value, copy);
+        }
+      }
     }
   }
 
-  /** Whether the program sees the same in both, because a getter replaces the field's null. */
+  /**
+   * Programs of 0.6.0 store classes whose read-only id or timestamp they never read. Such a null
+   * cannot pass for the value that was given, as 0 or a default can.
+   */
+  private void losesReadOnly(Member member, Object value, Object copy) {
+    if (copy == null && !(value instanceof Number)) {
+      unread.add(member.label());
+    } else if (difference.isEmpty()) {
+      difference =
+          Optional.of(
+              member.label()
+                  + " "
+                  + ValueWarnings.Warning.NOT_READ.formatted("with another value"));
+    }
+  }
+
+  /** Whether the program sees the same in both, because a getter replaces or computes the field. */
   private boolean isHiddenByGetter(Member member, Object written, Object read) {
     var bean =
         codec
@@ -237,21 +273,23 @@ final class RoundTrip {
         && members().flatMap(it -> declared(it).stream()).anyMatch(it -> !it.format().isEmpty());
   }
 
-  /** Whether the application has declared that the current value is not stored. */
-  private boolean isIgnored() {
+  /** Returns the outermost member around the current value that the application has excluded. */
+  private Optional<Ignored> ignored() {
     var ignorals = JsonIgnoreProperties.Value.empty();
     for (Member member : members().toList()) {
       var owner = fields.of(member.owner()).in(ignorals);
       JsonProperty property = member.field().getAnnotation(JsonProperty.class);
-      if (owner.ignored().contains(owner.jsonName(member.field().getName()))
-          || member.field().getType().isAnnotationPresent(JsonIgnoreType.class)
+      String name = owner.jsonName(member.field().getName());
+      if (member.field().getType().isAnnotationPresent(JsonIgnoreType.class)
           || (property != null && property.access() == JsonProperty.Access.WRITE_ONLY)) {
-        return true;
+        return Optional.of(new Ignored(member, false));
+      } else if (owner.ignored().contains(name)) {
+        return Optional.of(new Ignored(member, owner.written().contains(name)));
       }
       ignorals =
           declared(member).map(Fields.Field::ignorals).orElse(JsonIgnoreProperties.Value.empty());
     }
-    return false;
+    return Optional.empty();
   }
 
   private Stream<Member> members() {
@@ -331,23 +369,26 @@ final class RoundTrip {
   }
 
   private void addHint(String hint) {
-    if (!isIgnored()) {
+    if (ignored().isEmpty()) {
       hints.put(pointer(), hint);
     }
   }
 
   private void differs(String how) {
-    if (difference.isEmpty() && !isIgnored()) {
+    if (difference.isPresent()) {
+      return;
+    }
+    Optional<Ignored> ignored = ignored();
+    if (ignored.isEmpty()) {
       difference = Optional.of(field() + " " + how);
+    } else if (ignored.get().isWritten()) {
+      differingReadOnly = Optional.of(ignored.get().member());
     }
   }
 
   /** Names no map key, which may be personal data. */
   private String field() {
-    return members()
-        .reduce((outer, inner) -> inner)
-        .map(it -> it.owner().getSimpleName() + "." + it.field().getName())
-        .orElse("the value");
+    return members().reduce((outer, inner) -> inner).map(Member::label).orElse("the value");
   }
 
   private String pointer() {

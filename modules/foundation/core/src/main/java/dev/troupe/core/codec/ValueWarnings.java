@@ -24,6 +24,13 @@ public final class ValueWarnings {
    * @param text continues the subject
    */
   record Warning(String event, String subject, String text) {
+    static final String NOT_READ =
+        "is written but not read, so it comes back %s. Remove its READ_ONLY or allowGetters, or store another class. If you do not need it, add @JsonIgnore to the field";
+
+    static Warning fieldNotRead(String field) {
+      return new Warning("field-not-read", field, NOT_READ.formatted("as null"));
+    }
+
     static Warning numberMissing(String field, String unknown) {
       return new Warning(
           "number-missing",
