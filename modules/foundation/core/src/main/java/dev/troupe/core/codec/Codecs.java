@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.serialization.jackson.JacksonObjectMapperProvider;
 import org.apiguardian.api.API;
@@ -62,16 +63,14 @@ public final class Codecs {
     var all = use == Codec.Use.PLAIN ? Migrations.NONE : migrations(type);
     // A check of compatibility must not rely on a migration that the stored values do not get.
     register(new Codec<>(with, type, use, all.applied(), initial));
+    Consumer<ValueWarnings.Warning> warnings =
+        it -> ValueWarnings.of(system).report(type.toCanonical(), it);
+    var codec = new Codec<>(with, type, use, all, initial, warnings);
     if (use != Codec.Use.PLAIN && checkedTypes.add(type.toCanonical())) {
       all.reportUnapplied(system.settings().config(), Monitoring.get(system));
+      NestedMigrations.warnings(codec, system.settings().config()).forEach(warnings);
     }
-    return new Codec<>(
-        with,
-        type,
-        use,
-        all,
-        initial,
-        it -> ValueWarnings.of(system).report(type.toCanonical(), it));
+    return codec;
   }
 
   /** Adds a class that only Pekko's serializer stores to the types that are {@link #used}. */

@@ -118,6 +118,10 @@ public final class Migrations {
         .toList();
   }
 
+  static boolean areRegistered(Config config) {
+    return sections(config).anyMatch(it -> !config.getObject(it).isEmpty());
+  }
+
   /** Pekko reads the common section, and that of each serializer's binding. */
   private static Stream<String> sections(Config config) {
     Stream<String> ofBindings =

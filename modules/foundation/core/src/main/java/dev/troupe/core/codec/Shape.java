@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +47,13 @@ public final class Shape {
    */
   private static final int MAX_REPEATED_PATHS = 5_000;
 
+  /**
+   * A class inside a value.
+   *
+   * @param whole the class of that value: the declared one, or its subtype
+   */
+  public record Part(String path, Class<?> type, Class<?> whole) {}
+
   private final ObjectMapper mapper;
   private final Fields fields;
   private final String rootKind;
@@ -53,6 +62,8 @@ public final class Shape {
   private final SortedSet<String> constants = new TreeSet<>();
   private final Map<String, Supplier<Optional<Boolean>>> nullChecks = new TreeMap<>();
   private final Set<JavaType> enclosing = new LinkedHashSet<>();
+  private final List<Part> parts = new ArrayList<>();
+  private Class<?> whole;
 
   /**
    * @throws IllegalArgumentException if Jackson rejects the definition of a class
@@ -61,6 +72,7 @@ public final class Shape {
     this.mapper = codec.mapper();
     this.fields = new Fields(mapper);
     this.migrations = codec.migrations();
+    this.whole = codec.type().getRawClass();
     try {
       describe("", codec.type());
     } catch (IOException e) {
@@ -79,6 +91,11 @@ public final class Shape {
     return rootKind;
   }
 
+  /** Returns the declared classes and subtypes of all fields, elements and keys. */
+  public List<Part> parts() {
+    return List.copyOf(parts);
+  }
+
   /** Returns the enum constants and the names of subtypes, as JSON. */
   public SortedSet<String> constants() {
     return Collections.unmodifiableSortedSet(constants);
@@ -90,6 +107,9 @@ public final class Shape {
   }
 
   private void describe(String path, JavaType type) throws IOException {
+    if (!path.isEmpty()) {
+      parts.add(new Part(path, type.getRawClass(), whole));
+    }
     if (type.isReferenceType()) {
       describe(path, type.getReferencedType());
     } else if (type.isContainerType()) {
@@ -136,6 +156,11 @@ public final class Shape {
         int version = path.isEmpty() ? migrations.ofClass(subtype).current() : 1;
         boolean hasOwnVersion = path.isEmpty() && version != migrations.declared().current();
         paths.put(variant, SUBTYPE + (hasOwnVersion ? " " + version : ""));
+        if (path.isEmpty()) {
+          whole = subtype;
+        } else {
+          parts.add(new Part(variant, subtype, whole));
+        }
         describeFields(variant, mapper.constructType(subtype));
       }
     }

@@ -31,6 +31,13 @@ public final class ValueWarnings {
       return new Warning("field-not-read", field, NOT_READ.formatted("as null"));
     }
 
+    static Warning nestedMigration(String part) {
+      return new Warning(
+          "nested-migration",
+          part,
+          "is read without its migration, because a migration applies only to a whole value. Register one for the enclosing class that converts this part too. If no stored value has the older form, register one of version 1");
+    }
+
     static Warning numberMissing(String field, String unknown) {
       return new Warning(
           "number-missing",

@@ -69,6 +69,7 @@ public final class Compatibility {
       listed.addTo(uses);
       problems.addAll(listed.problems(system.settings().config()));
       boolean hasChanged = !uses.equals(fieldsOf(recorded.remove(RecordedUses.SECTION)));
+      var nested = new NestedMigrationCheck(recorded, codecs.used());
       for (Codec<?> codec : codecs.used()) {
         String type = codec.type().toCanonical();
         if (type.matches("(java\\.[\\w.]+[<,>]*)+")) {
@@ -78,6 +79,7 @@ public final class Compatibility {
         var shape = withStoredHelpers(new Shape(codec).paths(), before);
         hasChanged |= !shape.equals(before);
         if (before != null) {
+          nested.problems(before, codec).forEach(problem -> problems.add(type + problem));
           var migration = new MigrationCheck(before, shape, codec);
           migration.problems.forEach(problem -> problems.add(type + problem));
           migration.unchecked.forEach(path -> system.log().warn(UNCHECKED_MIGRATION, type + path));

@@ -46,7 +46,7 @@ final class MigrationCheck {
   }
 
   /** A top-level subtype may have a version of its own. */
-  private static int version(SortedMap<String, String> shape, String path) {
+  static int version(SortedMap<String, String> shape, String path) {
     return Math.max(
         Integer.parseInt(shape.getOrDefault("", "").replaceAll("\\D", "")),
         Compatibility.subtypeVersion(shape.get(path.replaceFirst("\\..*", ""))));
