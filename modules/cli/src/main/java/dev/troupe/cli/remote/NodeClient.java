@@ -78,6 +78,17 @@ public final class NodeClient {
     return send(path, HttpRequest.newBuilder().POST(content));
   }
 
+  /**
+   * Sends a POST with the header {@code Idempotency-Key}.
+   *
+   * @param key printable ASCII
+   */
+  public Reply post(String path, JsonNode body, String key) {
+    String quoted = '"' + key.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    var content = BodyPublishers.ofString(body.toString());
+    return send(path, HttpRequest.newBuilder().header("Idempotency-Key", quoted).POST(content));
+  }
+
   public Reply put(String path, JsonNode body) {
     return send(path, HttpRequest.newBuilder().PUT(BodyPublishers.ofString(body.toString())));
   }

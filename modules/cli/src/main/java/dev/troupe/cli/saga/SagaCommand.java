@@ -8,6 +8,7 @@ import dev.troupe.cli.remote.NodeClient;
 import dev.troupe.cli.remote.RemoteCommands;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -103,19 +104,45 @@ public final class SagaCommand extends RemoteCommands {
   int signal(
       @Parameters(paramLabel = ID) String saga,
       @Parameters(paramLabel = "SIGNAL") String signal,
-      @Parameters(paramLabel = "JSON", description = "its value") String value) {
+      @Parameters(paramLabel = "JSON", description = "its value") String value,
+      @Option(
+              names = "--id",
+              paramLabel = "TEXT",
+              description =
+                  "by which a loop recognizes a duplicate, such as the id of the webhook's event; default a new one")
+          Optional<String> given) {
+    String signalId = given.orElseGet(() -> UUID.randomUUID().toString());
+    if (!signalId.matches("[ -~]+")) {
+      throw new ParameterException(
+          spec.subcommands().get("signal"),
+          "--id: '%s' is invalid. Use printable ASCII characters".formatted(signalId));
+    }
     return print(
-        node.client()
-            .within(NodeClient.CHANGE_TIMEOUT)
-            .post(
-                "/sagas/%s/signals/%s".formatted(id(saga), encoded(signal)),
-                JsonNodeFactory.instance.objectNode().put("value", value)),
+        postSignal("/sagas/%s/signals/%s".formatted(id(saga), encoded(signal)), value, signalId),
         it ->
             switch (it.path("delivery").asText()) {
               case "accepted" -> "accepted\n";
               case "ignored" -> "ignored: the wait has ended, or has another value\n";
               default -> "ignored: the saga has finished\n";
             });
+  }
+
+  private NodeClient.Reply postSignal(String path, String value, String signalId) {
+    var client = node.client().within(NodeClient.CHANGE_TIMEOUT);
+    boolean isOutcomeKnown = false;
+    try {
+      var reply = client.post(path, object(Map.of("value", value)), signalId);
+      isOutcomeKnown = reply.status() < 500;
+      return reply;
+    } finally {
+      if (!isOutcomeKnown) {
+        spec.commandLine()
+            .getErr()
+            .println(
+                "troupe: the signal may have arrived. So that it counts once, retry with --id "
+                    + signalId);
+      }
+    }
   }
 
   @Command(name = "stop", description = "Parks an unfinished one, so that nothing more is sent.")

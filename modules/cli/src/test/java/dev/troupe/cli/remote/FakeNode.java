@@ -20,6 +20,7 @@ public final class FakeNode implements AutoCloseable {
   private final HttpServer server;
   private final Object command;
   private final List<String> asked = new ArrayList<>();
+  private final List<String> idempotencyKeys = new ArrayList<>();
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
   private final Map<String, Said> answers = new TreeMap<>();
@@ -42,6 +43,7 @@ public final class FakeNode implements AutoCloseable {
     var body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
     String method = exchange.getRequestMethod();
     asked.add((method + " " + exchange.getRequestURI() + " " + body).strip());
+    idempotencyKeys.addAll(exchange.getRequestHeaders().getOrDefault("Idempotency-Key", List.of()));
     Said said = answers.getOrDefault(method, answers.get(""));
     byte[] bytes = said.answer().getBytes(StandardCharsets.UTF_8);
     exchange.sendResponseHeaders(said.status(), bytes.length);
@@ -62,6 +64,11 @@ public final class FakeNode implements AutoCloseable {
   /** What it was asked: method, path and body. */
   public List<String> asked() {
     return asked;
+  }
+
+  /** Returns the values of the header {@code Idempotency-Key}, as they were sent. */
+  public List<String> idempotencyKeys() {
+    return idempotencyKeys;
   }
 
   public String out() {

@@ -118,6 +118,27 @@ class SagaCommandTest {
   }
 
   @Test
+  void signalSendsItsIdAsTheIdempotencyKey() {
+    node.answers(200, "{\"delivery\":\"accepted\"}");
+    assertThat(node.run("signal", "order:a", "paid", "50", "--id", "evt \"1\"")).isZero();
+    assertThat(node.run("signal", "order:a", "paid", "50", "--id", "")).isEqualTo(2);
+    assertThat(node.idempotencyKeys()).containsExactly("\"evt \\\"1\\\"\"");
+  }
+
+  @Test
+  void signalWithAnUnknownOutcomeNamesTheIdForItsRetry() {
+    node.answers(504, "{\"error\":\"no reply\"}");
+    assertThat(node.run("signal", "order:a", "paid", "50")).isEqualTo(1);
+    node.answers(200, "no JSON");
+    assertThat(node.run("signal", "order:a", "paid", "50")).isEqualTo(2);
+
+    assertThat(node.idempotencyKeys())
+        .hasSize(2)
+        .doesNotHaveDuplicates()
+        .allMatch(it -> node.err().contains("--id " + it.replace("\"", "")));
+  }
+
+  @Test
   void rejectedRequestExitsWithOne() {
     node.answers(409, "{\"error\":\"shop/7 is completed: only what is parked can be resumed\"}");
     assertThat(node.run("resume", "shop/7")).isEqualTo(1);

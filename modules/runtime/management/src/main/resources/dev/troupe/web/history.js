@@ -53,7 +53,21 @@ function historyOf({ facts = {}, history: { error, complete, events } }) {
   ];
 }
 
-const post = (id, verb, body) => request(`${pathOf(id)}/${verb}`, 'POST', body);
+const post = (id, verb, body, key) => request(`${pathOf(id)}/${verb}`, 'POST', body, key);
+
+/** The ids of signals whose request has failed. Such a signal may have arrived, so sending its value again reuses the id. */
+const unconfirmed = new Map();
+
+async function sendSignal(id, signal, value, given) {
+  if (/[^ -~]/.test(given)) throw new Error('Use only printable ASCII characters in the id.');
+  const subject = JSON.stringify([id, signal, value]);
+  // Unlike randomUUID, getRandomValues also works without HTTPS.
+  const signalId = given || unconfirmed.get(subject) || crypto.getRandomValues(new Uint32Array(4)).join('-');
+  unconfirmed.set(subject, signalId);
+  await post(id, path`signals/${signal}`, { value }, signalId);
+  unconfirmed.delete(subject);
+}
+
 const STOP = 'It stays parked until you resume it, and "Resume all" skips it. An attempt that is open may still succeed.';
 
 /** Returns the buttons of a saga's row. A signal is offered once the saga has reached its wait. */
@@ -62,7 +76,8 @@ function actions({ id, steps = [], remedies = {} }) {
   return [
     ...steps.filter(it => remedies.signals?.includes(it.signal) && ['waiting', 'refused'].includes(it.state)).map(({ signal }) =>
       action('Signal', `${signal} to ${id}`, 'The saga takes this value as if your application had sent it.',
-        value => post(id, path`signals/${signal}`, { value }), 'Value, as JSON: true, 17, "text" or {"field": 1}')),
+        (value, given) => sendSignal(id, signal, value, given.trim()), 'Value, as JSON: true, 17, "text" or {"field": 1}',
+        { ariaLabel: 'Id', placeholder: "Optional id, such as that of the webhook's event" })),
     remedies.cancel && action('Cancel', id, 'Its steps are compensated, unless it has reached its pivot.', withReason('cancel')),
     remedies.stop && action('Stop', id, STOP, withReason('stop')),
     remedies.resume && action('Resume', id, 'It continues, and tries its failed steps again. First open its row, and settle each step that you have done or undone by hand.', () => post(id, 'resume', { by })),

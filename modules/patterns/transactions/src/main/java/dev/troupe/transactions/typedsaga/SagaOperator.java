@@ -124,8 +124,14 @@ public final class SagaOperator {
     }
   }
 
-  /** Sends a signal whose value is given as JSON. Fails like {@link Sagas#signal}. */
-  public CompletionStage<Signal.Delivery> signal(String key, String signal, String json) {
+  /**
+   * Sends a signal whose value is given as JSON. Fails like {@link Sagas#signal}.
+   *
+   * @param id is ignored for a {@link Signal.Identified} value, which the application may send too,
+   *     under the value's own id
+   */
+  public CompletionStage<Signal.Delivery> signal(
+      String key, String signal, String json, Optional<String> id) {
     return completedStage(signal)
         .thenCompose(
             any -> {
@@ -135,13 +141,17 @@ public final class SagaOperator {
                     "The saga '%s' has the signals %s, but not '%s'"
                         .formatted(name, signals.keySet(), signal));
               }
-              return send(key, known, json);
+              return send(key, known, json, id);
             });
   }
 
-  private <V> CompletionStage<Signal.Delivery> send(String key, Signal<V> signal, String json) {
+  private <V> CompletionStage<Signal.Delivery> send(
+      String key, Signal<V> signal, String json, Optional<String> id) {
     String subject = "The signal '%s'".formatted(signal.name());
-    return sagas.signal(key, signal, parse(subject, signal.type(), json, JsonValues::read));
+    V value = parse(subject, signal.type(), json, JsonValues::read);
+    return id.isEmpty() || value instanceof Signal.Identified
+        ? sagas.signal(key, signal, value)
+        : sagas.signal(key, signal, value, id.get());
   }
 
   private <V> V parse(

@@ -107,7 +107,12 @@ public final class Endpoint<D> {
 
   /** Declares that the handler deduplicates by {@link RequestParams#idempotencyKey}. */
   public static <D> Endpoint<D> deduplicated(Endpoint<D> endpoint) {
-    return endpoint.with(new IdempotencyKey.ForHandler());
+    return endpoint.with(new IdempotencyKey.ForHandler(false));
+  }
+
+  /** Like {@link #deduplicated}, for an endpoint that accepted any header in an earlier release. */
+  public static <D> Endpoint<D> deduplicatedByAnyText(Endpoint<D> endpoint) {
+    return endpoint.with(new IdempotencyKey.ForHandler(true));
   }
 
   /** Declares that repeating a request does no harm. */
@@ -289,8 +294,7 @@ public final class Endpoint<D> {
       case IdempotencyKey.ForHandler handler ->
           reader.answer(
               endpoints,
-              new RequestParams(
-                  params.parts(), params.query(), header.map(IdempotencyKey::parseLeniently)),
+              new RequestParams(params.parts(), params.query(), header.flatMap(handler::keyIn)),
               json);
     };
   }

@@ -31,8 +31,18 @@ sealed interface IdempotencyKey {
    */
   record InBody(List<String> fields) implements IdempotencyKey {}
 
-  /** The handler gets the key from {@link RequestParams#idempotencyKey}. */
-  record ForHandler() implements IdempotencyKey {}
+  /**
+   * The handler gets the key from {@link RequestParams#idempotencyKey}.
+   *
+   * @param acceptsAnyText whether a malformed header is a key too, instead of an error
+   */
+  record ForHandler(boolean acceptsAnyText) implements IdempotencyKey {
+    Optional<String> keyIn(String header) {
+      return acceptsAnyText && !QUOTED.matcher(header.strip()).matches()
+          ? Optional.of(header.strip()).filter(it -> !it.isEmpty() && !it.equals("\"\""))
+          : Optional.of(parseLeniently(header));
+    }
+  }
 
   /**
    * Returns the key in a header.

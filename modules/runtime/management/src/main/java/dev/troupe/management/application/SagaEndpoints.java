@@ -70,7 +70,7 @@ public final class SagaEndpoints {
               Endpoint.post(
                   Resumed.class, "/sagas/resume?by=NAME&confirm=false", SagaEndpoints::resumeAll)),
           Endpoint.admin(
-              Endpoint.idempotent(
+              Endpoint.deduplicatedByAnyText(
                   Endpoint.post(
                       Signaled.class,
                       ONE + "/signals/{signal}",
@@ -289,7 +289,7 @@ public final class SagaEndpoints {
     return sagas
         .operators()
         .get(parts[0])
-        .signal(parts[1], params.part("signal"), value)
+        .signal(parts[1], params.part("signal"), value, params.idempotencyKey())
         .thenApply(it -> Response.ok(new Signaled(id.toString(), SagaLabels.name(it))));
   }
 
