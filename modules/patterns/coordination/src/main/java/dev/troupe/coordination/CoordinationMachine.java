@@ -150,9 +150,13 @@ final class CoordinationMachine extends PublishingMachine<CoordinationState> {
     return level >= FeatureLevel.LEVEL_4
         && switch (request) {
           case Propose it -> !isPrepared(it.command().array()) && takesOver(it);
-          case Read it -> !appliedState().stored().queues().isEmpty() && takesOver(it);
+          case Read it -> mayNeedRows(appliedState()) && takesOver(it);
           default -> false;
         };
+  }
+
+  private static boolean mayNeedRows(CoordinationState state) {
+    return !state.stored().queues().isEmpty() || state.stored().rows().hasDroppedChanges();
   }
 
   private boolean takesOver(Propose request) {
@@ -180,6 +184,13 @@ final class CoordinationMachine extends PublishingMachine<CoordinationState> {
 
   private boolean takesOver(Read request) {
     Object query = Callbacks.call(() -> CODEC.message(request.query().array()), invalid -> invalid);
+    if (query instanceof Requests.FindEnqueued(String key)) {
+      reply(request, findEnqueued(key));
+      return true;
+    } else if (appliedState().stored().queues().isEmpty()) {
+      return false;
+    }
+
     if (query instanceof Job.Browse browse) {
       reply(request, pages.page(browse));
     } else if (query instanceof Requests.FindJob(long job)) {
@@ -188,6 +199,12 @@ final class CoordinationMachine extends PublishingMachine<CoordinationState> {
           pages.find(job).thenApply(it -> Requests.JobQueue.of(it, latest.get().state().jobs())));
     }
     return query instanceof Job.Browse || query instanceof Requests.FindJob;
+  }
+
+  private CompletionStage<Requests.EnqueuedJob> findEnqueued(String key) {
+    var rowKeys = List.of(KeyStore.rowKey(key));
+    return rows.read(appliedState().stored().rows(), rowKeys)
+        .thenApply(found -> latest.get().state().keyStore().enqueuedJob(key, found.about(rowKeys)));
   }
 
   private void reply(Read request, CompletionStage<?> result) {

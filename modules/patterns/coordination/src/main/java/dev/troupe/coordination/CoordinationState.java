@@ -3,6 +3,7 @@ package dev.troupe.coordination;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.consensus.replicatedlog.Deferral;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.consensus.rows.Evidence;
 import dev.troupe.consensus.rows.RowLog;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Ask.Awaited;
@@ -338,6 +339,8 @@ public record CoordinationState(
       case Limit.Look it -> limits.answer(it);
       case Requests.ListQueues it -> Optional.of(Listings.queues(jobStore(), it));
       case Requests.ListLocks it -> Optional.of(Listings.locks(locks, it));
+      case Requests.FindEnqueued(String key) ->
+          Optional.of(keyStore().enqueuedJob(key, Evidence.NONE));
       case Requests.FindJob(long job) ->
           Optional.of(Requests.JobQueue.of(Optional.ofNullable(jobs.items().get(job)), jobs));
       default -> throw new IllegalArgumentException("not a coordination query: " + question);

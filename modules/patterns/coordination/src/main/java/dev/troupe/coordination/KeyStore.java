@@ -6,6 +6,7 @@ import dev.troupe.consensus.rows.RowStore;
 import dev.troupe.consensus.state.CborForm;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.coordination.IdempotencyKeys.Entry;
+import dev.troupe.coordination.jobs.Job;
 import dev.troupe.core.Bytes;
 import java.util.Optional;
 
@@ -53,6 +54,19 @@ record KeyStore(IdempotencyKeys heap, GroupRows rows, Quota quota) {
         .filter(it -> it.expiry() > time)
         .<Lookup>map(it -> new Used(it.entry()))
         .orElse(new Unused());
+  }
+
+  /** A query has no group time, so it also finds an expired row that has not been deleted yet. */
+  Requests.EnqueuedJob enqueuedJob(String key, Evidence evidence) {
+    return switch (find(key, 0, evidence)) {
+      case Unread unread ->
+          throw new IllegalStateException("the rows changed while they were read");
+      case Used(var first)
+          when CoordinationState.CODEC.message(first.reply().array())
+              instanceof Job.Enqueued(long job) ->
+          new Requests.EnqueuedJob(Optional.of(job));
+      default -> new Requests.EnqueuedJob(Optional.empty());
+    };
   }
 
   /** Returns whether the oldest keys should move from the heap to rows. */

@@ -186,6 +186,19 @@ public final class Requests {
     }
   }
 
+  /**
+   * Looks up the job that a {@link Once} with this key has added. A member of version 0.6.0 refuses
+   * this query.
+   */
+  public record FindEnqueued(String key) implements Ask<EnqueuedJob> {}
+
+  /**
+   * The reply to {@link FindEnqueued}.
+   *
+   * @param job empty if the key is unknown, or belongs to another kind of command
+   */
+  public record EnqueuedJob(Optional<Long> job) {}
+
   /** Lists the queues that have jobs, in the order of their names. */
   public record ListQueues(String after, int limit) implements Ask<QueuePage> {}
 

@@ -64,8 +64,7 @@ public final class Call<T extends @Nullable Object> {
     this.lane = lane;
     this.environment = runner.environment;
     this.attempt = attempt;
-    this.stages =
-        new StageTracker(attempt.item(), environment.rejectsDroppedStages, this::reportSkipped);
+    this.stages = new StageTracker(attempt, environment.rejectsDroppedStages, this::reportSkipped);
     this.isComputation = isComputation;
     this.code = code;
   }

@@ -27,6 +27,7 @@ public final class StageTracker {
   private static final ThreadLocal<@Nullable StageTracker> CURRENT = new ThreadLocal<>();
 
   private final String item;
+  private final OwnKey key;
 
   /** Whether the failure of a skipped stage fails the attempt too. */
   private final boolean isStrict;
@@ -39,9 +40,9 @@ public final class StageTracker {
   private volatile boolean hasReturned;
   private volatile boolean hasEnded;
 
-  StageTracker(String item, boolean isStrict, Consumer<Throwable> onSkippedFailure) {
-
-    this.item = item;
+  StageTracker(Attempt attempt, boolean isStrict, Consumer<Throwable> onSkippedFailure) {
+    this.item = attempt.item();
+    this.key = new OwnKey(attempt.idempotencyKey());
     this.isStrict = isStrict;
     this.onSkippedFailure = onSkippedFailure;
   }
@@ -53,6 +54,10 @@ public final class StageTracker {
   /** Returns the item of the attempt that this thread runs, if its stages are tracked. */
   public static Optional<String> currentItem() {
     return current().map(it -> it.item);
+  }
+
+  static Optional<OwnKey> currentKey() {
+    return current().map(it -> it.key);
   }
 
   /** Makes a function part of this thread's attempt, on whichever thread it is called. */

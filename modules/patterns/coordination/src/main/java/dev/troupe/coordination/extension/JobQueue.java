@@ -24,6 +24,7 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.runner.DroppedStageCheck;
+import dev.troupe.core.runner.OwnKey;
 import dev.troupe.core.runner.TransactionCheck;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.text.Texts;
@@ -153,12 +154,16 @@ public final class JobQueue<T> {
    * retry from any node returns the same id, even if the job is done. With another priority, delay
    * or due time it fails with {@link RejectedException}. So it does if a field that both payloads
    * have filled differs. Each queue has its own keys.
+   *
+   * <p>If a saga's step passes its own idempotency key, the first call of each attempt returns the
+   * job of an earlier attempt, whatever its payload and options.
    */
   public CompletionStage<Long> enqueue(String key, T payload) {
     checkTransaction();
+    var ownKey = OwnKey.of(key);
     return service.enqueues.run(
         call ->
-            enqueueOnce(key, payload, call)
+            enqueueOnce(key, ownKey, payload, call)
                 .thenCompose(
                     reply ->
                         reply instanceof Job.Enqueued
@@ -171,15 +176,33 @@ public final class JobQueue<T> {
                                     payloads.write(payload),
                                     timed(requestOf(payloads.asInEarlierReleases(payload)))),
                                 call))
-                .thenApply(
-                    reply -> {
-                      if (reply instanceof Job.Enqueued(long job)) {
-                        return job;
-                      }
-                      throw RejectedException.byTroupe(
-                          "A different job was already enqueued with the idempotency key '%s': use one key per job"
-                              .formatted(Texts.cut(key, 100)));
-                    }));
+                .thenCompose(
+                    reply ->
+                        reply instanceof Job.Enqueued(long job)
+                            ? CompletableFuture.completedStage(job)
+                            : earlierJob(key, ownKey, call)));
+  }
+
+  /** A member of version 0.6.0 refuses the query, so the enqueue fails as in that version. */
+  private CompletionStage<Long> earlierJob(String key, OwnKey ownKey, Future<?> call) {
+    if (!ownKey.adoptEarlier(scope())) {
+      throw differentJob(key);
+    }
+    return service
+        .ask(new Requests.FindEnqueued(storedKey(key)), call)
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedStage(
+                    Callbacks.cause(failure) instanceof RejectedException refusal
+                        ? differentJob(key).initCause(refusal)
+                        : failure))
+        .thenApply(found -> found.job().orElseThrow(() -> differentJob(key)));
+  }
+
+  private static RejectedException differentJob(String key) {
+    return RejectedException.byTroupe(
+        "A different job was already enqueued with the idempotency key '%s': use one key per job"
+            .formatted(Texts.cut(key, 100)));
   }
 
   /**
@@ -254,8 +277,12 @@ public final class JobQueue<T> {
     TransactionCheck.of(service.protocol().system()).check("JobQueue.enqueue", name);
   }
 
-  private CompletionStage<Object> enqueueOnce(String key, T payload, Future<?> call) {
+  private CompletionStage<Object> enqueueOnce(
+      String key, OwnKey ownKey, T payload, Future<?> call) {
     Job.Enqueue job = request(payload);
+    if (!ownKey.admit(scope(), timed(job))) {
+      throw differentJob(key);
+    }
     return traced(
         job,
         it -> service.openEnqueues.track(service.ask(once(key, payload, job.payload(), it), call)));
@@ -266,12 +293,7 @@ public final class JobQueue<T> {
       throw RejectedException.byTroupe("The queue's name or the idempotency key is missing");
     }
     try {
-      String scope = "job/" + name.length() + "/" + name;
-      return Requests.Once.of(
-              scope
-                  + "/"
-                  + SkippedTime.key(service.protocol().system(), scope, key, Keys::idempotencyTtl),
-              job)
+      return Requests.Once.of(storedKey(key), job)
           .identifiedBy(
               // The attempts do not count, since a deploy during an outage may raise them.
               timed(new Job.Enqueue(name, "", priority, TimeUnit.MILLISECONDS.convert(delay), 1)),
@@ -281,6 +303,15 @@ public final class JobQueue<T> {
     } catch (IllegalArgumentException unencodable) {
       throw RejectedException.byTroupe(unencodable.getMessage());
     }
+  }
+
+  private String scope() {
+    return "job/" + String.valueOf(name).length() + "/" + name;
+  }
+
+  private String storedKey(String key) {
+    var system = service.protocol().system();
+    return scope() + "/" + SkippedTime.key(system, scope(), key, Keys::idempotencyTtl);
   }
 
   private Ask.Change<Job.Enqueued> timed(Job.Enqueue job) {

@@ -34,6 +34,10 @@ public final class NodeCalls implements StepCalls {
   /** A service, with the conversion of its data. */
   public interface Service {
     CompletionStage<?> perform(String action, String stepId, Facts data);
+
+    static String idempotencyKey(String action, String stepId) {
+      return stepId + "/" + action;
+    }
   }
 
   private final Placement placement;

@@ -77,7 +77,10 @@ final class StepRunners {
     var call =
         it.action().request() instanceof LocalStep.Call function
             ? runnerOfStep(it.saga().definition(), it.step())
-                .callAction(it.action().what(), attempt, () -> function.code().call(system, it))
+                .callAction(
+                    it.action().what(),
+                    attempt.withIdempotencyKey(it.idempotencyKey()),
+                    () -> function.code().call(system, it))
             : callService(request, attempt);
     return logged(call, it.saga().id().toString(), request);
   }
@@ -97,7 +100,8 @@ final class StepRunners {
         .runner()
         .callAction(
             request.what(),
-            attempt,
+            attempt.withIdempotencyKey(
+                NodeCalls.Service.idempotencyKey(request.what(), attempt.item())),
             () ->
                 Callbacks.completion(
                         service.code().perform(request.what(), attempt.item(), request.facts()))

@@ -31,7 +31,7 @@ public interface SagaService<T> {
      * each step.
      */
     public String idempotencyKey() {
-      return stepId + "/" + action;
+      return NodeCalls.Service.idempotencyKey(action, stepId);
     }
   }
 

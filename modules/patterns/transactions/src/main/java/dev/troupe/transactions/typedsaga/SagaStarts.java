@@ -9,6 +9,7 @@ import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.monitoring.StoredContext;
+import dev.troupe.core.runner.OwnKey;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Choice;
@@ -44,6 +45,7 @@ final class SagaStarts<T> {
    */
   record Request<T>(
       String key,
+      OwnKey ownKey,
       T data,
       Optional<Choice.FirstSignal> signal,
       Duration timeout,
@@ -90,7 +92,12 @@ final class SagaStarts<T> {
   /** Encodes the data at once, because the caller may change it while the start waits. */
   private CompletionStage<Function<Resender, CompletionStage<Answer>>> prepare(
       Resender actor, RequestKey id, Request<T> request) {
-    Facts facts = withTrace(Sagas.facts(json, request.data()));
+    Facts data = Sagas.facts(json, request.data());
+    if (!request.ownKey().admit(scope(), data)) {
+      throw hasOtherData(request);
+    }
+
+    Facts facts = withTrace(data);
     return outlineBefore(request.deadline())
         .thenCompose(it -> whenReadable(actor, facts, request).thenApply(any -> it))
         .thenApply(it -> inTurn -> send(inTurn, request, id, facts, choice(it, request)));
@@ -178,9 +185,8 @@ final class SagaStarts<T> {
       case Saga.Conflict it
           when it.facts().find(Sagas.DATA).filter(first -> isSame(first, request)).isPresent() ->
           it;
-      case Saga.Conflict it ->
-          throw RejectedException.byTroupe(
-              Sagas.about(name, key, "exists with other data: use another key"));
+      case Saga.Conflict it when request.ownKey().adoptEarlier(scope()) -> it;
+      case Saga.Conflict it -> throw hasOtherData(request);
       case Saga.StartExpired it -> throw unknown(request, "finished too long ago to be known");
       case Saga.NoSuchDefinition it ->
           throw RejectedException.byTroupe(Sagas.about(name, key, "has no definition"));
@@ -190,6 +196,15 @@ final class SagaStarts<T> {
           throw new UnavailableException(
               Sagas.about(name, key, "was not started: reached " + it.limit()));
     };
+  }
+
+  private String scope() {
+    return "saga/" + name;
+  }
+
+  private RejectedException hasOtherData(Request<T> request) {
+    return RejectedException.byTroupe(
+        Sagas.about(name, request.key(), "exists with other data: use another key"));
   }
 
   private boolean isSame(String first, Request<T> request) {

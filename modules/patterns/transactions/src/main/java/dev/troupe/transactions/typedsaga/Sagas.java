@@ -9,6 +9,7 @@ import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.runner.OwnKey;
 import dev.troupe.core.runner.StageTracker;
 import dev.troupe.core.runner.TransactionCheck;
 import dev.troupe.resilience.deadline.Deadline;
@@ -100,7 +101,7 @@ public final class Sagas<T> {
     var deadline = Deadline.in(placement.system(), Resender.bounded(timeout));
     var request =
         new SagaStarts.Request<>(
-            key, data, Optional.empty(), timeout, deadline, needsOutcome, awaits);
+            key, OwnKey.of(key), data, Optional.empty(), timeout, deadline, needsOutcome, awaits);
     return StageTracker.trackUntilReleased(release -> run(request, release));
   }
 
@@ -119,7 +120,9 @@ public final class Sagas<T> {
   }
 
   /**
-   * Starts a saga unless its key is known.
+   * Starts a saga unless its key is known. If a step passes its own {@link
+   * SagaContext#idempotencyKey}, the first start of each attempt accepts the saga of an earlier
+   * attempt, even with other data.
    *
    * @return completes when the saga is persisted. Fails with {@link RejectedException} if key or
    *     data are invalid or the key belongs to other data, with {@link UnavailableException} if too
@@ -128,7 +131,9 @@ public final class Sagas<T> {
    */
   public CompletionStage<Done> start(String key, T data) {
     checkTransaction("Sagas.start");
-    return call(it -> start(it, key, data, Optional.empty()).thenApply(reply -> Done.done()));
+    var ownKey = OwnKey.of(key);
+    return call(
+        it -> start(it, key, ownKey, data, Optional.empty()).thenApply(reply -> Done.done()));
   }
 
   /**
@@ -155,21 +160,23 @@ public final class Sagas<T> {
   private <V> CompletionStage<Signal.Delivery> startAndSend(
       String key, T data, Signal<V> signal, V value, Optional<Signal.Identified> id) {
     checkTransaction("Sagas.startWithSignal");
+    var ownKey = OwnKey.of(key);
     return call(
         actor -> {
           var sender = sender(actor, key, signal, value, id);
           return sender.inTurn(
               () ->
-                  start(actor, key, data, Optional.of(sender.asFirstSignal()))
+                  start(actor, key, ownKey, data, Optional.of(sender.asFirstSignal()))
                       .thenCompose(reply -> sender.send()));
         });
   }
 
   private CompletionStage<Wire> start(
-      Resender actor, String key, T data, Optional<Choice.FirstSignal> signal) {
+      Resender actor, String key, OwnKey ownKey, T data, Optional<Choice.FirstSignal> signal) {
     var deadline = Deadline.in(placement.system(), Resender.TIMEOUT);
     var request =
-        new SagaStarts.Request<>(key, data, signal, Resender.TIMEOUT, deadline, false, false);
+        new SagaStarts.Request<>(
+            key, ownKey, data, signal, Resender.TIMEOUT, deadline, false, false);
     return OPEN_STARTS.in(placement.system()).track(starts.start(actor, request));
   }
 
