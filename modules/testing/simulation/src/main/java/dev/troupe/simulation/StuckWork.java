@@ -32,7 +32,7 @@ record StuckWork(Simulation sim, boolean allowsParkedSagas, Set<String> allowed)
           "step-unreadable",
           "a saga's step waits for a deploy: %s",
           "saga-version-refused",
-          "a saga cannot start: %s");
+          "a version of a saga cannot run: %s");
 
   /** The gauges of sagas that no running code can continue. Their events may be long past. */
   private static final List<String> STRANDED =

@@ -14,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -25,17 +26,34 @@ import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apiguardian.api.API;
 
-/** Records the steps of each version of one definition. The first record of a version is final. */
+/**
+ * Records the steps of each version of one definition, when its first saga is about to start. The
+ * first record of a version is final. Until then, the nodes that would start the version only offer
+ * its steps, for a node that starts sagas without having their code.
+ */
 @API(status = API.Status.INTERNAL)
 public final class DefinitionCatalog {
 
   /**
-   * Asks for the records of these versions.
+   * Asks for the records of these versions. Unless the request is {@link #tentative}, its sender is
+   * about to start a saga of the first version, or runs release 0.6.0 or earlier.
    *
-   * @param proposal is recorded first, unless its version has a record
+   * @param proposal is recorded first, unless its version has a record. Without one, the latest
+   *     offer for the first version is recorded
    */
   public record Consult(List<Integer> versions, Optional<Outline> proposal, ActorRef<Found> replyTo)
-      implements Wire {}
+      implements Wire {
+
+    /** No definition has this version. Unlike a new field, it is harmless to earlier releases. */
+    private static final int TENTATIVE = 0;
+
+    /** Returns a request that records no version. A catalog of 0.6.0 records the offer at once. */
+    public static Consult tentative(
+        List<Integer> versions, Optional<Outline> offer, ActorRef<Found> replyTo) {
+      return new Consult(
+          Stream.concat(versions.stream(), Stream.of(TENTATIVE)).toList(), offer, replyTo);
+    }
+  }
 
   /**
    * The records of those versions that have one.
@@ -92,6 +110,9 @@ public final class DefinitionCatalog {
     private final ActorSystem<?> system;
     private final TimerScheduler<Partitions.ForCatalog> timers;
 
+    /** Not persisted: a node repeats its offer until the version is recorded. */
+    private final NavigableMap<Integer, Outline> offers = new TreeMap<>();
+
     Actor(
         SagaHost host,
         ActorContext<Partitions.ForCatalog> context,
@@ -119,9 +140,16 @@ public final class DefinitionCatalog {
 
     private Effect<VersionRecorded, State> consult(State state, Consult query) {
       Optional<Instant> date = state.longKeysSince().isEmpty() ? dateOrPoll() : Optional.empty();
+      boolean isTentative = query.versions().contains(Consult.TENTATIVE);
+      if (isTentative) {
+        query.proposal().ifPresent(it -> offers.put(it.version(), it));
+      }
+
       var event =
           query
               .proposal()
+              .or(() -> query.versions().stream().findFirst().map(offers::get))
+              .filter(any -> !isTentative)
               .filter(it -> !state.outlines().containsKey(it.version()))
               .or(() -> date.flatMap(any -> state.outlines().values().stream().findFirst()))
               .map(it -> new VersionRecorded(it, date));

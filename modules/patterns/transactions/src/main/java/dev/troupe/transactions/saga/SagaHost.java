@@ -54,7 +54,7 @@ public interface SagaHost extends NodeContext {
 
   FailureReporter failures();
 
-  /** Returns whether this build is known to contradict a recorded version. */
+  /** Returns whether the version that this build starts is known to contradict its record. */
   boolean isRefused();
 
   /** Returns the versions of the definition that this build can run. */

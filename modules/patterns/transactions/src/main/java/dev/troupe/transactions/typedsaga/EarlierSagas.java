@@ -22,27 +22,29 @@ import java.util.stream.Stream;
  */
 record EarlierSagas(Resender actor, Outline own) {
 
-  CompletionStage<Outline> outline() {
+  /** Completes empty if no saga of the version is found. */
+  CompletionStage<Optional<Outline>> outline() {
     return search(Optional.empty(), Optional.empty());
   }
 
   /** Samples one saga of each page, so only a build that contradicts them reads all pages. */
-  private CompletionStage<Outline> search(
+  private CompletionStage<Optional<Outline>> search(
       Optional<RequestKey> after, Optional<Saga.Standing> latest) {
     return SurveyQuery.versions(actor, Resender.TIMEOUT)
         .thenCompose(
             counts ->
                 counts.stream().noneMatch(this::mayHaveOwnVersion)
-                    ? completedStage(own)
+                    ? completedStage(Optional.empty())
                     : pageAfter(after).thenCompose(page -> search(page, latest)));
   }
 
-  private CompletionStage<Outline> search(Saga.Page page, Optional<Saga.Standing> latest) {
+  private CompletionStage<Optional<Outline>> search(
+      Saga.Page page, Optional<Saga.Standing> latest) {
     return sample(page)
         .thenCompose(
             sample -> {
               if (sample.map(EarlierSagas::steps).filter(own.steps()::equals).isPresent()) {
-                return completedStage(own);
+                return completedStage(Optional.of(own));
               }
               var next =
                   Stream.concat(latest.stream(), sample.stream())
@@ -50,8 +52,7 @@ record EarlierSagas(Resender actor, Outline own) {
               return page.more()
                   ? search(Optional.of(page.sagas().getLast().id()), next)
                   : completedStage(
-                      next.map(it -> new Outline(own.version(), steps(it), own.deadline()))
-                          .orElse(own));
+                      next.map(it -> new Outline(own.version(), steps(it), own.deadline())));
             });
   }
 

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Finds the steps of a version in the journal, for a node that lacks its code. Thread-safe. */
+/**
+ * Finds the steps of a version in the journal, for a node that lacks its code. The request makes
+ * the catalog record a version that was only offered, so only a start may send it. Thread-safe.
+ */
 final class RecordedVersion implements SagaStarts.Version {
   private final Placement placement;
   private final String name;

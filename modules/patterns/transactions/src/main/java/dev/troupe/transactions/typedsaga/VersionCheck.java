@@ -1,5 +1,7 @@
 package dev.troupe.transactions.typedsaga;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.RecordedSteps;
 import dev.troupe.core.extension.Troupe;
@@ -11,16 +13,19 @@ import dev.troupe.transactions.saga.Outline;
 import dev.troupe.transactions.saga.SagaDefinition;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * Compares this build's versions of a definition with those in the journal, and records the one
- * that it starts. No saga starts before that. A record never changes, so one answer is enough.
- * Thread-safe.
+ * Compares this build's versions of a definition with those in the journal. The version that it
+ * starts is recorded before its first saga, so a build that has started none binds no later build.
+ * A record never changes, so the check ends once that version has one. Thread-safe.
  */
 final class VersionCheck implements SagaStarts.Version {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
@@ -30,10 +35,14 @@ final class VersionCheck implements SagaStarts.Version {
   private final String name;
   private final Outline started;
 
-  /** The differences from the records, by version; null until they are known. */
-  private volatile SortedMap<Integer, String> differences;
+  /** The differences from the records that are known so far, by version. */
+  private final Map<Integer, String> differences = new ConcurrentSkipListMap<>();
 
-  private CompletableFuture<Found> attempt;
+  /** Whether the started version has a record, which has been compared. */
+  private volatile boolean isRecorded;
+
+  private CompletableFuture<Done> firstCheck;
+  private CompletableFuture<Done> recording;
 
   /**
    * @param definitions first the one that this build starts
@@ -45,12 +54,17 @@ final class VersionCheck implements SagaStarts.Version {
     this.started = Outline.of(definitions.getFirst());
   }
 
-  /** Checks in the background, so that a contradiction is logged when the node starts. */
+  /**
+   * Checks in the background, so that a contradiction is logged when the node starts. Then offers
+   * the started version until it is recorded, because the catalog loses offers when it moves.
+   */
   void run() {
-    check()
+    firstCheck()
+        .thenCompose(
+            any -> unlessRecorded(actor -> consultTentatively(actor, Optional.of(started))))
         .whenComplete(
-            (found, failure) -> {
-              if (differences == null && !placement.isDraining()) {
+            (done, failure) -> {
+              if (!isRecorded && !placement.isDraining()) {
                 Actors.schedule(placement.system(), RETRY_INTERVAL, this::run);
               }
             });
@@ -58,20 +72,19 @@ final class VersionCheck implements SagaStarts.Version {
 
   @Override
   public CompletionStage<Optional<Outline>> outline() {
-    return check()
-        .handle((found, noReply) -> Optional.ofNullable(found))
-        .thenApply(found -> found.map(it -> unlessRefused(started)));
+    return recording()
+        .handle((done, noReply) -> Optional.ofNullable(done))
+        .thenApply(done -> done.map(it -> unlessRefused(started)));
   }
 
+  /** Returns whether the version that this build starts contradicts its record. */
   boolean isRefused() {
-    return differences != null && !differences.isEmpty();
+    return differences.containsKey(started.version());
   }
 
   /** Returns the versions that this build has, unless they contradict their records. */
   List<Integer> runnableVersions() {
-    return versions().stream()
-        .filter(it -> differences == null || !differences.containsKey(it))
-        .toList();
+    return versions().stream().filter(it -> !differences.containsKey(it)).toList();
   }
 
   private List<Integer> versions() {
@@ -81,50 +94,76 @@ final class VersionCheck implements SagaStarts.Version {
   private Outline unlessRefused(Outline outline) {
     if (isRefused()) {
       throw new UnavailableException(
-          "This build starts no saga '%s': %s"
-              .formatted(name, differences.firstEntry().getValue()));
+          "This build starts no saga '%s': %s".formatted(name, differences.get(started.version())));
     }
     return outline;
   }
 
-  private synchronized CompletionStage<Found> check() {
-    if (attempt == null || (attempt.isDone() && differences == null)) {
-      attempt =
-          Resender.call(placement, "saga-" + name, this::consultAndRecord)
-              .thenApply(this::compare)
+  private synchronized CompletionStage<Done> recording() {
+    if (recording == null || recording.isCompletedExceptionally()) {
+      recording =
+          firstCheck()
+              .thenCompose(any -> unlessRecorded(actor -> propose(actor, started)))
               .toCompletableFuture();
     }
-    return attempt;
+    return recording;
   }
 
-  private CompletionStage<Found> consultAndRecord(Resender actor) {
-    return consult(actor, Optional.empty())
+  private synchronized CompletionStage<Done> firstCheck() {
+    if (firstCheck == null || firstCheck.isCompletedExceptionally()) {
+      firstCheck =
+          unlessRecorded(actor -> consultTentatively(actor, Optional.empty()))
+              .thenCompose(any -> unlessRecorded(this::recordEarlierSagas))
+              .toCompletableFuture();
+    }
+    return firstCheck;
+  }
+
+  private CompletionStage<Done> unlessRecorded(Function<Resender, CompletionStage<Done>> requests) {
+    return isRecorded
+        ? completedStage(Done.done())
+        : Resender.call(placement, "saga-" + name, requests);
+  }
+
+  private CompletionStage<Done> recordEarlierSagas(Resender actor) {
+    return new EarlierSagas(actor, started)
+        .outline()
         .thenCompose(
-            found ->
-                found.version(started.version()).isEmpty()
-                    ? new EarlierSagas(actor, started)
-                        .outline()
-                        .thenCompose(it -> consult(actor, Optional.of(it)))
-                    : CompletableFuture.completedStage(found));
+            used -> used.isPresent() ? propose(actor, used.get()) : completedStage(Done.done()));
   }
 
-  private CompletionStage<Found> consult(Resender actor, Optional<Outline> proposal) {
-    return actor.ask(it -> new Consult(versions(), proposal, it), Resender.TIMEOUT, this::noReply);
+  private CompletionStage<Done> propose(Resender actor, Outline outline) {
+    return consult(actor, it -> new Consult(versions(), Optional.of(outline), it));
   }
 
-  private Found compare(Found found) {
-    var all = new TreeMap<Integer, String>();
+  private CompletionStage<Done> consultTentatively(Resender actor, Optional<Outline> offer) {
+    return consult(actor, it -> Consult.tentative(versions(), offer, it));
+  }
+
+  private CompletionStage<Done> consult(
+      Resender actor, Function<ActorRef<Found>, Consult> request) {
+    return actor.ask(request, Resender.TIMEOUT, this::noReply).thenApply(this::compare);
+  }
+
+  /** Replies can arrive out of order, so a reply only adds to what is known. */
+  private Done compare(Found found) {
     for (SagaDefinition own : definitions) {
       found
           .version(own.version())
           .flatMap(it -> RecordedSteps.difference(own.version(), it.steps(), own.steps()))
-          .ifPresent(it -> all.put(own.version(), it));
+          .ifPresent(it -> refuse(own.version(), it));
     }
-    differences = all;
-    var trace = Troupe.get(placement.system()).node().trace();
-    all.values()
-        .forEach(it -> trace.emit("saga-version-refused", "definition", name, "reason", it));
-    return found;
+    if (found.version(started.version()).isPresent()) {
+      isRecorded = true;
+    }
+    return Done.done();
+  }
+
+  private void refuse(int version, String reason) {
+    if (differences.putIfAbsent(version, reason) == null) {
+      var trace = Troupe.get(placement.system()).node().trace();
+      trace.emit("saga-version-refused", "definition", name, "reason", reason);
+    }
   }
 
   private UnavailableException noReply() {

@@ -252,7 +252,7 @@ class SagaVersionsTest {
         .hasMessageContaining(reason);
     assertThat(versions()).containsExactly(new ShardSurvey.Version(1, 3, 3, false));
     deploy("n1", it -> it.sagas(flow(2, true), flow(1, true).build()));
-    assertThatThrownBy(() -> place("n1", 3, 4)).hasMessageContaining(reason);
+    assertThat(versions()).contains(new ShardSurvey.Version(1, 3, 3, false));
     deploy("n1", it -> it.sagas(flow(2, true)));
     assertThatThrownBy(() -> Compatibility.check(systems.get("n1"), file))
         .hasMessageContaining("saga order: its version 1 is missing");
@@ -260,6 +260,78 @@ class SagaVersionsTest {
     Compatibility.check(systems.get("n1"), file);
     place("n1", 3, 4);
     assertThat(approve("n1", 0, 4)).allMatch(it -> it.status() == SagaStatus.COMPLETED);
+  }
+
+  @Test
+  void contradictedVersionBlocksNoOtherVersion() {
+    start(1, SagaVersionsTest::onlyFirst);
+    place("n1", 0, 1);
+    deploy("n1", it -> it.sagas(flow(2, true), flow(1, true).build()));
+
+    place("n1", 1, 2);
+    assertThat(approve("n1", 0, 2))
+        .map(Saga.Standing::status)
+        .containsExactly(SagaStatus.RUNNING, SagaStatus.COMPLETED);
+    assertThat(sim.log()).anyMatch(it -> it.contains("its version 1 has the new step 'thank'"));
+  }
+
+  @Test
+  void versionMayChangeUntilASagaHasUsedIt() {
+    start(1, SagaVersionsTest::forgetsTheNumber);
+    deploy("n1", SagaVersionsTest::onlyFirst);
+
+    place("n1", 0, 1);
+    assertThat(approve("n1", 0, 1)).allMatch(it -> it.status() == SagaStatus.COMPLETED);
+    deploy("n1", SagaVersionsTest::forgetsTheNumber);
+    assertThatThrownBy(() -> place("n1", 1, 2)).hasMessageContaining("has the new step 'thank'");
+  }
+
+  @Test
+  void ofTwoBuildsThatStartAnUnusedVersionAtOnceOnlyOneSucceeds() {
+    start(3, SagaVersionsTest::onlyFirst);
+    deploy("n3", SagaVersionsTest::forgetsTheNumber);
+    assertThat(sim.log()).noneMatch(it -> it.contains("its version 1"));
+
+    var starts = new TreeMap<String, CompletableFuture<?>>();
+    for (String node : List.of("n2", "n3")) {
+      sim.node(node)
+          .call(
+              "start",
+              any -> starts.put(node, handles.get(node).start(node, 0).toCompletableFuture()));
+    }
+    sim.runFor(ofSeconds(5));
+
+    assertThat(starts.values())
+        .allMatch(CompletableFuture::isDone)
+        .filteredOn(CompletableFuture::isCompletedExceptionally)
+        .singleElement()
+        .matches(it -> it.exceptionNow().getMessage().contains("its version 1"));
+  }
+
+  @Test
+  void nodeThatHasStartedNothingLearnsOfAContradiction() {
+    start(3, SagaVersionsTest::onlyFirst);
+    deploy("n3", SagaVersionsTest::forgetsTheNumber);
+
+    place("n3", 0, 1);
+    sim.runFor(ofSeconds(10));
+    assertThat(sim.log()).anyMatch(it -> it.contains("lacks the recorded step 'thank'"));
+    assertThatThrownBy(() -> place("n1", 1, 2)).hasCauseInstanceOf(UnavailableException.class);
+  }
+
+  @Test
+  void remoteStartRecordsAVersionThatOneNodeStartsEvenAfterTheCatalogHasMoved() {
+    start(3, SagaVersionsTest::knowsSecond);
+    deploy("n3", SagaVersionsTest::startsSecond);
+    deploy("n1", SagaVersionsTest::knowsSecond);
+    sim.addNode("n4", release(it -> it.remoteSagas("order", 2, Integer.class)), "");
+    awaitCluster();
+
+    place("n4", 0, 1);
+    assertThat(approve("n4", 0, 1))
+        .allMatch(it -> it.version() == 2 && it.status() == SagaStatus.COMPLETED);
+    deploy("n3", it -> it.sagas(flow(2, false)));
+    assertThatThrownBy(() -> place("n3", 1, 2)).hasMessageContaining("lacks the recorded step");
   }
 
   @Test
