@@ -23,6 +23,7 @@ public final class Subscriptions {
   public static SagaFlow<Subscription> flow(int version, Cards cards, Mailer mailer) {
     var flow = new SagaFlow<>("subscription", version, Subscription.class);
     var cancelled = flow.awaitOptionalUntil(CANCELLED, it -> it.data().dueAt(it.round()));
+    cancelled.leavingNothing();
     flow.step("renew", String.class, it -> cards.charge(it.idempotencyKey(), it.data().cents()))
         .onlyIf(it -> it.find(cancelled).isEmpty())
         .reversedBy((it, paid) -> cards.refund(it.idempotencyKey(), paid));

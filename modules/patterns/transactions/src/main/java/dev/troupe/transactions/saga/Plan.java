@@ -174,6 +174,11 @@ final class Plan {
     return step(step).action().request() instanceof LocalStep.Wait it && it.isRequired();
   }
 
+  /** Returns whether this is a wait whose signal needs no dead letter if it is not used. */
+  boolean mayDropSignal(String step) {
+    return step(step).action().request() instanceof LocalStep.Wait it && it.mayDropSignal();
+  }
+
   private Position position(String step) {
     Position found = positions.get(step);
     if (found == null) {

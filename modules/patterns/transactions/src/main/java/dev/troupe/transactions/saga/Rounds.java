@@ -79,6 +79,16 @@ public final class Rounds {
         new StepDone(saga.id(), PREVIOUS + wait, Facts.of(FINGERPRINTS, latest), now));
   }
 
+  /** Counts the accepted signals that the saga no longer has, as far as it remembers them. */
+  static long countEarlierSignals(Progress saga, String wait) {
+    long current =
+        Stream.of(wait, NEXT + wait)
+            .flatMap(it -> saga.findStep(it).stream())
+            .filter(it -> it.results().has(LocalStep.JSON))
+            .count();
+    return fingerprints(saga, wait).count() - current;
+  }
+
   private static Stream<String> fingerprints(Progress saga, String wait) {
     return saga.findStep(PREVIOUS + wait).stream()
         .flatMap(it -> Stream.of(it.results().text(FINGERPRINTS).split(" ", -1)));
@@ -110,11 +120,10 @@ public final class Rounds {
 
   /**
    * Returns the events that must precede the end of a round. They clear the values that it must not
-   * pass on: those of a skipped wait, and after the last round one that a reversal would refund
-   * although it is a dead letter.
+   * pass on: those of a skipped wait, and after the last round one that a later step or a reversal
+   * must not get, because it is a dead letter.
    */
-  static List<Saga.Event> discardsBefore(
-      Progress saga, StepDone end, Predicate<String> hasReversal) {
+  static List<Saga.Event> discardsBefore(Progress saga, StepDone end, Predicate<String> isStrict) {
     var events = new ArrayList<Saga.Event>();
     for (StepProgress step : stepsOf(saga, end)) {
       String wait = step.name();
@@ -126,7 +135,7 @@ public final class Rounds {
         events.add(new StepDone(saga.id(), wait, LocalStep.SKIPPED, end.at()));
       }
       if (keptValue(saga, wait).isPresent()
-          && (isSkipped || (!isRepeatedBy(end) && hasReversal.test(wait)))) {
+          && (isSkipped || (!isRepeatedBy(end) && isStrict.test(wait)))) {
         events.add(keep(saga, wait, Facts.NONE, end.at()));
       }
     }

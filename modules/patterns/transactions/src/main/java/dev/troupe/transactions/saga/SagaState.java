@@ -367,9 +367,12 @@ final class SagaState {
     if (decided.getLast() instanceof Saga.StepDone end
         && Rounds.isEndedBy(end)
         && !before.turned()) {
-      Predicate<String> hasReversal =
-          wait -> definition(before).filter(it -> it.step(wait).hasReversal()).isPresent();
-      events.addAll(0, Rounds.discardsBefore(before, end, hasReversal));
+      Predicate<String> isStrict =
+          wait ->
+              definition(before)
+                  .filter(it -> it.hasReversal() && !it.mayDropSignal(wait))
+                  .isPresent();
+      events.addAll(0, Rounds.discardsBefore(before, end, isStrict));
       events.addAll(IdleRounds.after(before, end, now));
     }
     events.addAll(new Signals(this, now).afterComputedTime(before, decided.getLast()));

@@ -16,10 +16,9 @@ import java.util.stream.Stream;
  * here before it is applied, so no way of losing a value is overlooked.
  *
  * <p>A signal is used when its saga completes or its round ends, unless its wait was skipped. In a
- * saga that is compensated, it is used if its wait was reversed, a later step has succeeded, or a
- * later step without an effect has refused, as a check does. A flow without any reversal may
- * predate these dead letters, and cannot have said whether its signal is money. There any refusal
- * counts.
+ * saga that is compensated, it must have been reversed. A flow without any reversal may predate
+ * that rule, and refund in the compensation of a later step. There it is enough that such a step
+ * has {@linkplain #hasUsed used} the signal.
  *
  * <p>The dead letter is a parked saga of its own, like that of a {@link LateSuccess}. It has an id
  * that belongs to the same shard, so one write stores it together with the loss.
@@ -28,6 +27,9 @@ record UnusedSignals(SagaState state) {
 
   /** A late success can reopen a saga, which then ends a second time. */
   private static final String ENDED = "signals-reported";
+
+  /** The entry that stands for the signals of earlier rounds, with their number. */
+  private static final String EARLIER = "earlier-rounds";
 
   /** Stores a dead letter for each value that the event is about to make useless. */
   void reportLosses(Event event, Instant now, Consumer<Event> store) {
@@ -43,16 +45,14 @@ record UnusedSignals(SagaState state) {
   }
 
   private boolean mayDrop(Progress saga, StepProgress value) {
-    return state
-        .definition(saga)
-        .map(it -> it.step(waitOf(value.name())).action().request())
-        .filter(it -> it instanceof LocalStep.Wait wait && wait.mayDropSignal())
-        .isPresent();
+    return state.definition(saga).filter(it -> it.mayDropSignal(waitOf(value.name()))).isPresent();
   }
 
   private List<StepProgress> lostBy(Event event, Progress saga) {
     if (event instanceof Saga.SagaEnded end && Memos.get(saga, ENDED).equals(Facts.NONE)) {
-      return values(saga).filter(it -> !isUsed(saga, it, end.outcome())).toList();
+      return Stream.concat(
+              values(saga).filter(it -> !isUsed(saga, it, end.outcome())), earlierRounds(saga))
+          .toList();
     }
     return event instanceof StepDone done && !saga.turned() ? lostByResult(done, saga) : List.of();
   }
@@ -87,20 +87,26 @@ record UnusedSignals(SagaState state) {
   private boolean isUsed(Progress saga, StepProgress value, SagaStatus outcome) {
     if (Rounds.isKeptSignal(value) || Rounds.wasSkipped(saga, value.name())) {
       return false;
-    } else if (Rounds.hasEndedLoop(saga, value.name())) {
-      return true; // The end of its last round has reported any loss.
+    } else if (outcome == SagaStatus.COMPLETED) {
+      return true;
     }
-    return outcome == SagaStatus.COMPLETED
-        || state.definition(saga).filter(it -> hasReader(saga, it, value.name())).isPresent();
+    return state
+        .definition(saga)
+        .filter(it -> !it.hasReversal())
+        // The end of a loop has reported a value that came too late for it.
+        .filter(it -> Rounds.hasEndedLoop(saga, value.name()) || hasReader(saga, it, value.name()))
+        .isPresent();
   }
 
   private static boolean hasReader(Progress saga, Plan plan, String wait) {
+    Class<?> type = ((LocalStep) plan.step(wait).action().request()).result();
     return plan.steps().stream()
         .skip(plan.indexOf(wait) + 1L)
-        .anyMatch(it -> hasAnswered(plan, plan.step(it), saga.steps().get(plan.indexOf(it))));
+        .anyMatch(it -> hasUsed(plan.step(it), saga.steps().get(plan.indexOf(it)), type));
   }
 
-  private static boolean hasAnswered(Plan plan, Step step, StepProgress progress) {
+  /** A refusal uses a signal only in a check, or if the signal is a yes or no, and so no money. */
+  private static boolean hasUsed(Step step, StepProgress progress, Class<?> signal) {
     if (step.waits()
         || (step.action().request() instanceof LocalStep.Call it && it.isCondition())
         || progress.results().equals(LocalStep.SKIPPED)) {
@@ -109,11 +115,25 @@ record UnusedSignals(SagaState state) {
     return switch (progress.status()) {
       case PENDING -> false;
       case REFUSED ->
-          (step.leavesNothing() || !plan.hasReversal())
+          (step.leavesNothing() || signal == Boolean.class)
               && !progress.note().endsWith(PendingRequest.NOT_CALLED)
               && !StopNotes.isOfOperator(progress.note());
       default -> !progress.lacksSuccess();
     };
+  }
+
+  /** A reversal reaches only the last round. Of the earlier signals, only their number is known. */
+  private Stream<StepProgress> earlierRounds(Progress saga) {
+    Optional<Plan> plan = state.definition(saga).filter(it -> saga.turned() && it.hasReversal());
+    return plan.stream()
+        .flatMap(it -> it.steps().stream().map(it::step))
+        .filter(it -> it.waits() && it.hasReversal())
+        .flatMap(
+            wait -> {
+              long count = Rounds.countEarlierSignals(saga, wait.name());
+              var value = StepProgress.done(wait.name(), Facts.of(EARLIER, count), saga.since());
+              return count > 0 ? Stream.of(value) : Stream.empty();
+            });
   }
 
   /**
@@ -142,6 +162,11 @@ record UnusedSignals(SagaState state) {
   }
 
   static String reason(String wait, Facts value) {
+    if (value.has(EARLIER)) {
+      return Saga.cut(
+          "its saga is compensated, but the %s of at least %d earlier rounds was not reversed. Look those up, handle them by hand, and then abandon this entry"
+              .formatted(LocalStep.label(wait), value.number(EARLIER)));
+    }
     return Saga.cut(
         "the %s was accepted, but its saga has not used it. Handle it by hand, and then abandon this entry. Its value: %s"
             .formatted(LocalStep.label(wait), SagaLabels.result(value).orElse("")));

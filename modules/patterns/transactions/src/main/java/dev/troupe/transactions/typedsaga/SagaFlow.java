@@ -231,9 +231,10 @@ public final class SagaFlow<T> {
    * of the previous one}, so <b>earlier rounds are never compensated</b>.
    *
    * <p>A wait takes one signal per round. One that arrives after the wait has timed out counts for
-   * the next round, or after the last for the steps that follow. A further one is not accepted
-   * before the next round, for which {@link Sagas#signal} waits up to a minute. Each call counts,
-   * unless its value is {@link Signal.Identified}, and has the id of one of the last 100.
+   * the next round, or after the last for the steps that follow, unless a flow with {@link
+   * FlowStep#reversedBy} makes it only a dead letter. A further one is not accepted before the next
+   * round, for which {@link Sagas#signal} waits up to a minute. Each call counts, unless its value
+   * is {@link Signal.Identified}, and has the id of one of the last 100.
    *
    * @param first an earlier step that is in no other repetition. The steps must include a sleep or
    *     a wait, and not the pivot

@@ -41,10 +41,6 @@ record CheckedFlow(
     return steps().anyMatch(it -> it.name().equals(StepNames.declared(step)) && it.hasReversal());
   }
 
-  boolean hasReversal() {
-    return steps().anyMatch(Step::hasReversal);
-  }
-
   boolean requiresSignal() {
     return steps()
         .anyMatch(it -> it.action().request() instanceof LocalStep.Wait wait && wait.isRequired());

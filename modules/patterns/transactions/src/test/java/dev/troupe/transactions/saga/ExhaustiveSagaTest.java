@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * kind of step. The bound is the number of faults in a run: see {@link World.Cost}.
  */
 class ExhaustiveSagaTest {
-  private static final Signal<Boolean> PAID = new Signal<>("paid", Boolean.class);
+  private static final Signal<Long> PAID = new Signal<>("paid", Long.class);
   private static final RetryPolicy TWICE =
       RetryPolicy.DEFAULT.withMaxAttempts(WorldEnvironment.ATTEMPTS);
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -240,7 +240,7 @@ class ExhaustiveSagaTest {
     return function(flow, name).reversedBy((it, result) -> {}).compensationRetried(TWICE, TIMEOUT);
   }
 
-  private static FlowStep<String, Boolean> refunded(FlowStep<String, Boolean> wait) {
+  private static FlowStep<String, Long> refunded(FlowStep<String, Long> wait) {
     return wait.reversedBy((it, payment) -> {}).compensationRetried(TWICE, TIMEOUT);
   }
 

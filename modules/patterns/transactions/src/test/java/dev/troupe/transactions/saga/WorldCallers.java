@@ -11,13 +11,10 @@ import java.util.Optional;
 
 /** The clients and the operator of a {@link World}, who hold the saga to each of its replies. */
 final class WorldCallers {
-  private static final Facts VALUE = Facts.of(LocalStep.JSON, "false");
+  private static final Facts VALUE = Facts.of(LocalStep.JSON, "50");
 
   /** This step has read a signal. */
   record Seen(String step) {}
-
-  /** In a flow without reversals, the step that refuses a signal is responsible for it. */
-  record Declined(String step) {}
 
   private record Unanswered(long signal) {}
 
@@ -200,15 +197,18 @@ final class WorldCallers {
     long handled = booked - WorldLedger.balance(world, CheckedFlow.SIGNAL);
     if (status == SagaStatus.COMPLETED || status == SagaStatus.COMPENSATED) {
       require(handled <= accepted.size(), "a payment is both booked and refunded");
-      long declined =
-          world.all(Declined.class).stream().filter(it -> !world.has(new Seen(it.step()))).count();
-      require(
-          handled + declined + world.deadLetters() >= accepted.size(),
-          "an accepted payment has vanished");
+      // One more dead letter says that the reversal has not reached the first round.
+      boolean hasEarlierRound =
+          status == SagaStatus.COMPENSATED
+              && world.flow.isReversed(CheckedFlow.SIGNAL)
+              && world.has(new Seen(CheckedFlow.BOOK))
+              && world.saga().findStep(CheckedFlow.BOOK).isEmpty();
+      long deadLetters = world.deadLetters() - (hasEarlierRound ? 1 : 0);
+      require(handled + deadLetters >= accepted.size(), "an accepted payment has vanished");
       // A saga cannot know what a cancellation by key, or an operator, has done with a payment.
       long known =
           status == SagaStatus.COMPLETED || world.flow.isReversed(CheckedFlow.SIGNAL) ? handled : 0;
-      require(known + world.deadLetters() <= accepted.size(), "a dead letter repeats a payment");
+      require(known + deadLetters <= accepted.size(), "a dead letter repeats a payment");
     }
   }
 }

@@ -245,9 +245,6 @@ final class WorldReceivers {
   }
 
   private static World decided(World world, Work refused) {
-    if (refused.hasSignal() && !refused.undoes() && !world.flow.hasReversal()) {
-      world.add(new WorldCallers.Declined(refused.step()));
-    }
     return refused.undoes() ? world : world.add(new WorldLedger.Decided());
   }
 

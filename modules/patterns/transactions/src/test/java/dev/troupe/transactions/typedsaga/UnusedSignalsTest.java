@@ -96,17 +96,12 @@ class UnusedSignalsTest extends OneNodeOfSagas {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, false, 1", "true, true, 0", "false, false, 0"})
-  void signalBeforeARefusedPivotIsADeadLetterOnlyInAFlowWithAReversal(
+  @CsvSource({"true, false, 1", "true, true, 0", "false, false, 1"})
+  void paymentBeforeARefusedPivotIsADeadLetterUnlessItsWaitLeavesNothing(
       boolean hasReversal, boolean leavesNothing, int expected) {
     var hold = flow.step("hold", it -> {});
     var wait = flow.await(PAID, ofDays(1));
-    flow.step(
-            "ship",
-            it -> {
-              throw new RejectedException("no carrier");
-            })
-        .asPivot();
+    refusedShipment();
     if (hasReversal) {
       hold.reversedBy((it, none) -> {});
     } else {
@@ -120,6 +115,59 @@ class UnusedSignalsTest extends OneNodeOfSagas {
 
     assertThat(after(ofSeconds(5), 0).status()).isEqualTo(COMPENSATED);
     assertThat(deadLetters()).hasSize(expected);
+  }
+
+  private void refusedShipment() {
+    flow.step(
+            "ship",
+            it -> {
+              throw new RejectedException("no carrier");
+            })
+        .asPivot();
+  }
+
+  @Test
+  void stepThatHasSucceededDoesNotExcuseAPaymentInAFlowWithAReversal() {
+    flow.await(PAID, ofDays(1));
+    flow.step("reserve", it -> {}).reversedBy((it, none) -> {});
+    refusedShipment();
+    start(1);
+    pay(0, 500);
+
+    assertThat(after(ofSeconds(5), 0).status()).isEqualTo(COMPENSATED);
+    assertIsDeadLetter(500);
+  }
+
+  @Test
+  void confirmationBeforeARefusedPivotIsNoDeadLetterInAnEarlierFlow() {
+    var confirmed = new Signal<>("confirmed", Boolean.class);
+    flow.await(confirmed, ofDays(1));
+    refusedShipment();
+    start(1);
+    call(sim, it -> sagas.signal("0", confirmed, true));
+
+    assertThat(after(ofSeconds(5), 0).status()).isEqualTo(COMPENSATED);
+    assertThat(deadLetters()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 2 earlier rounds", "false, Its value: 3"})
+  void instalmentsThatNoReversalReachesAreADeadLetter(boolean isRefunded, String reason) {
+    var payment = flow.await(PAID, ofDays(1));
+    if (isRefunded) {
+      payment.reversedBy((it, cents) -> calls.add("refund " + cents));
+    }
+    flow.step("book", it -> {}).reversedBy((it, none) -> {});
+    flow.repeatFrom(payment, it -> it.round() < 3);
+    refusedShipment();
+    start(1);
+    for (long cents = 1; cents <= 3; cents++) {
+      pay(0, cents);
+    }
+
+    assertThat(after(ofSeconds(5), 0).status()).isEqualTo(COMPENSATED);
+    assertThat(calls).isEqualTo(isRefunded ? List.of("refund 3") : List.of());
+    assertThat(deadLetters()).singleElement().asString().contains(reason);
   }
 
   @ParameterizedTest
