@@ -30,6 +30,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 final class VersionCheck implements SagaStarts.Version {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
+  /** How long the first saga waits for its version's record, whose node may have just crashed. */
+  private static final Duration RECORD_TIMEOUT = Duration.ofSeconds(1);
+
   private final Placement placement;
   private final List<SagaDefinition> definitions;
   private final String name;
@@ -40,6 +43,8 @@ final class VersionCheck implements SagaStarts.Version {
 
   /** Whether the started version has a record, which has been compared. */
   private volatile boolean isRecorded;
+
+  private volatile boolean isUsed;
 
   private CompletableFuture<Done> firstCheck;
   private CompletableFuture<Done> recording;
@@ -61,7 +66,12 @@ final class VersionCheck implements SagaStarts.Version {
   void run() {
     firstCheck()
         .thenCompose(
-            any -> unlessRecorded(actor -> consultTentatively(actor, Optional.of(started))))
+            any ->
+                unlessRecorded(
+                    actor ->
+                        isUsed
+                            ? propose(actor, started)
+                            : consultTentatively(actor, Optional.of(started))))
         .whenComplete(
             (done, failure) -> {
               if (!isRecorded && !placement.isDraining()) {
@@ -101,12 +111,23 @@ final class VersionCheck implements SagaStarts.Version {
 
   private synchronized CompletionStage<Done> recording() {
     if (recording == null || recording.isCompletedExceptionally()) {
-      recording =
-          firstCheck()
-              .thenCompose(any -> unlessRecorded(actor -> propose(actor, started)))
-              .toCompletableFuture();
+      recording = firstCheck().thenCompose(any -> record()).toCompletableFuture();
     }
     return recording;
+  }
+
+  /**
+   * The first check has found no contradiction, so sagas may start without the reply. If another
+   * build wins the record meanwhile, its nodes do not run them, because their steps differ.
+   */
+  private CompletionStage<Done> record() {
+    isUsed = true;
+    var recorded = new CompletableFuture<Done>();
+    unlessRecorded(actor -> propose(actor, started)).thenAccept(recorded::complete);
+    if (!recorded.isDone()) {
+      Actors.schedule(placement.system(), RECORD_TIMEOUT, () -> recorded.complete(Done.done()));
+    }
+    return recorded;
   }
 
   private synchronized CompletionStage<Done> firstCheck() {
