@@ -72,9 +72,8 @@ class ExhaustiveSagaTest {
                 "reversed-wait",
                 1,
                 Optional.of(CheckedFlow.DUE),
-                List.of("reserve", "book"),
+                List.of("book"),
                 it -> {
-                  reversed(it, "reserve");
                   refunded(it.awaitUntil(PAID, any -> CheckedFlow.DUE));
                   reversed(it, "book");
                 })

@@ -5,7 +5,6 @@ import static dev.troupe.transactions.saga.SagaStatus.COMPLETED;
 import static dev.troupe.transactions.saga.SagaStatus.PARKED;
 import static dev.troupe.transactions.saga.SagaStatus.RUNNING;
 import static dev.troupe.transactions.typedsaga.Signal.Delivery.ACCEPTED;
-import static dev.troupe.transactions.typedsaga.Signal.Delivery.IGNORED;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -157,7 +156,7 @@ class RepeatedStepsTest extends OneNodeOfSagas {
   }
 
   @Test
-  void signalOutlastsARoundThatSkipsItsWaitAndASecondOneInTheLastRoundIsIgnored() {
+  void signalOfARoundThatSkipsItsWaitGivesWayToTheNextOne() {
     var work = flow.step("work", it -> slowly(ofSeconds(10), "work")).leavingNothing();
     var paid = flow.awaitOptional(PAID, ofMinutes(10)).onlyIf(it -> it.round() > 1);
     flow.step("book", it -> slowly(ofSeconds(10), it.find(paid).map(Payment::id).orElse("nothing")))
@@ -165,8 +164,9 @@ class RepeatedStepsTest extends OneNodeOfSagas {
     flow.repeatFrom(work, it -> it.round() < 2);
     start(1);
 
-    assertThat(List.of(signal("a"), signal("b"))).containsExactly(ACCEPTED, IGNORED);
-    assertThat(calls).containsExactly("work", "nothing", "work", "a");
+    assertThat(List.of(signal("a"), signal("b"))).containsExactly(ACCEPTED, ACCEPTED);
+    assertThat(after(ofMinutes(1), 0).status()).isEqualTo(COMPLETED);
+    assertThat(calls).containsExactly("work", "nothing", "work", "b");
   }
 
   @Test
