@@ -67,9 +67,11 @@ final class Resends {
 
   private synchronized List<Runnable> takeDue() {
     isTicking = false;
+    long now = clock.nanos();
+    List<Runnable> due = unanswered.takeDue(now);
     if (!unanswered.isEmpty()) {
-      scheduleTick(TICK);
+      scheduleTick(Duration.ofNanos(Math.max(TICK.toNanos(), unanswered.earliestDue(now) - now)));
     }
-    return unanswered.takeDue(clock.nanos());
+    return due;
   }
 }

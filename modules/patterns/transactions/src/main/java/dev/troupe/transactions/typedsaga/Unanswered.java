@@ -99,6 +99,14 @@ final class Unanswered<R> {
     return due;
   }
 
+  /** Returns a time before which no request is due, not even one that is added later. */
+  long earliestDue(long now) {
+    return INTERVAL
+        + Stream.of(sentOnce, resent)
+            .flatMap(all -> all.values().stream().limit(1))
+            .reduce(now, Math::min);
+  }
+
   private long patience() {
     return Math.clamp(3 * replyTime, INTERVAL, 4 * INTERVAL);
   }

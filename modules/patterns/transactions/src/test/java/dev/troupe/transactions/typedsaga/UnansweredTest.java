@@ -37,6 +37,16 @@ class UnansweredTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void nothingIsDueBeforeTheEarliestTime(Reply reply) {
+    var requests = withHundredRequests(reply);
+    long earliest = requests.earliestDue(3 * TICK);
+
+    assertThat(requests.takeDue(earliest - 1)).isEmpty();
+    assertThat(requests.takeDue(earliest)).isNotEmpty();
+  }
+
   @Test
   void silentServerGetsOneProbeASecondAndTheRestOnceItAnswers() {
     var requests = withHundredRequests(Reply.PROMPT);

@@ -40,6 +40,7 @@ class SagaOverloadTest {
   private int sent;
   private int answered;
   private int unknown;
+  private long seed = 1;
 
   @AfterEach
   void rejectedCallsHadNoEffect() {
@@ -50,7 +51,7 @@ class SagaOverloadTest {
 
   private void start(int nodes) {
     flow.step("charge", it -> charged.add(it.data())).leavingNothing();
-    shop = new Shop(1, nodes, "shop.closed = on");
+    shop = new Shop(seed, nodes, "shop.closed = on");
     shop.sim.nodes().forEach(node -> node.call("start", it -> Transactions.get(it).sagas(flow)));
     orders = shop.await(it -> CompletableFuture.completedStage(Transactions.get(it).sagas(flow)));
     shop.await(it -> orders.run("first", -1, ofMinutes(1)));
@@ -178,8 +179,9 @@ class SagaOverloadTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"500, 0", "400, 10"})
-  void burstThatNeedsMostOfItsTimeoutCompletes(int calls, int laterCallsPerSecond) {
+  @CsvSource({"500, 0, 1", "500, 0, 2", "500, 0, 3", "400, 10, 1", "400, 10, 2", "400, 10, 3"})
+  void burstThatNeedsMostOfItsTimeoutCompletes(int calls, int laterCallsPerSecond, long seed) {
+    this.seed = seed;
     startWithSlowCpu();
 
     burst(calls, TIMEOUT);
