@@ -18,6 +18,8 @@ import org.apiguardian.api.API;
  * its queue. Each call that times out without being overtaken therefore takes a permit away, and
  * successes return the permits; see {@link Window}. A strict limit stays as it is.
  *
+ * <p>{@link Runner#callAction} applies the limit separately to first attempts and to retries.
+ *
  * <p>With one permit, nothing can overtake. The order is then kept, and a call is a straggler after
  * {@code stragglerAfter}.
  *

@@ -4,24 +4,20 @@ package dev.troupe.core.runner;
 final class Lane {
   final Permits<Call<?>> permits;
   final WaitingCalls<Call<?>> waiting;
-  private boolean wasLimitHalved;
 
-  Lane(CallLimit limit, long now) {
-    this.permits = new Permits<>(limit, now);
+  Lane(Permits<Call<?>> permits) {
+    this.permits = permits;
     this.waiting = new WaitingCalls<>(permits);
+  }
+
+  /** In a lane of retries, the second attempts get the preference that first ones get elsewhere. */
+  void add(Call<?> call) {
+    waiting.add(call, call.attempt().number() <= (permits.isForRetries() ? 2 : 1));
   }
 
   /** Removes a call, whether it is open or waits. */
   void release(Call<?> call, boolean hasSucceeded, long now) {
     permits.release(call, hasSucceeded, now);
-    wasLimitHalved &= permits.isHalved();
     waiting.remove(call, now);
-  }
-
-  /** Returns whether the limit has newly fallen to half. */
-  boolean hasLimitHalved() {
-    boolean was = wasLimitHalved;
-    wasLimitHalved = permits.isHalved();
-    return wasLimitHalved && !was;
   }
 }

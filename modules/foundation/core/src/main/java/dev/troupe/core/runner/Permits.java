@@ -6,30 +6,66 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 
-/** Applies a {@link CallLimit} to calls of type {@code C}. Times are monotonic nanoseconds. */
+/**
+ * Applies a {@link CallLimit} to calls of type {@code C}. Times are monotonic nanoseconds.
+ *
+ * <p>Retries can have permits of their own; see {@link #forRetries}.
+ */
 final class Permits<C> {
   private record Grant(long number, long time, long timeout, boolean isProbe) {}
 
+  /** What the calls of one dependency have shown, whichever permits they had. */
+  private static final class Dependency {
+    final Window ofFirstAttempts;
+    final Window ofRetries;
+    long grants;
+
+    /** The grants up to this number have been overtaken. */
+    long overtaken;
+
+    /** The number of the latest grant whose first attempt has succeeded. */
+    long latestSuccess;
+
+    boolean wasHalved;
+
+    Dependency(CallLimit limit) {
+      this.ofFirstAttempts = new Window(limit.permits());
+      this.ofRetries = new Window(limit.permits());
+    }
+  }
+
   private final CallLimit limit;
+  private final Dependency dependency;
+  private final boolean isForRetries;
   private final Window window;
   private final SequencedMap<C, Grant> holders = new LinkedHashMap<>();
   private final Map<C, Grant> stragglers = new LinkedHashMap<>();
-  private long grants;
   private long successes;
 
   /** The mean duration of about the last 64 successes. */
   private long callTime;
 
-  /** The grants up to this number have been overtaken. */
-  private long overtaken;
-
   /** The time of the last success or probe. */
   private long quietSince;
 
   Permits(CallLimit limit, long now) {
+    this(limit, new Dependency(limit), /* isForRetries= */ false, now);
+  }
+
+  private Permits(CallLimit limit, Dependency dependency, boolean isForRetries, long now) {
     this.limit = limit;
-    this.window = new Window(limit.permits());
+    this.dependency = dependency;
+    this.isForRetries = isForRetries;
+    this.window = isForRetries ? dependency.ofRetries : dependency.ofFirstAttempts;
     this.quietSince = now;
+  }
+
+  /**
+   * Returns separate permits for the retries of these calls. Their failures lower only their own
+   * limit, so items that fail in every attempt cost new items nothing.
+   */
+  Permits<C> forRetries(long now) {
+    return new Permits<>(limit, dependency, /* isForRetries= */ true, now);
   }
 
   /** Returns whether a call can start, if necessary with the permit of a straggler. */
@@ -54,7 +90,7 @@ final class Permits<C> {
     long age = now - holders.firstEntry().getValue().time();
     long left;
     if (isNextAProbe()) {
-      long openProbes = stragglers.values().stream().filter(it -> it.number() > overtaken).count();
+      long openProbes = stragglers.values().stream().filter(it -> !isOvertaken(it)).count();
       left = after * (1 + openProbes) - Math.min(age, now - quietSince);
     } else {
       left = (limit.permits() == 1 ? after : after / 10) - age;
@@ -66,7 +102,11 @@ final class Permits<C> {
   boolean isNextAProbe() {
     return limit.permits() > 1
         && holders.size() >= window.size()
-        && holders.firstEntry().getValue().number() > overtaken;
+        && !isOvertaken(holders.firstEntry().getValue());
+  }
+
+  private boolean isOvertaken(Grant grant) {
+    return grant.number() <= dependency.overtaken;
   }
 
   /** Grants a permit, which must be available. */
@@ -79,21 +119,40 @@ final class Permits<C> {
       var oldest = holders.pollFirstEntry();
       stragglers.put(oldest.getKey(), oldest.getValue());
     }
-    holders.put(call, new Grant(++grants, now, timeout, isProbe));
+    holders.put(call, new Grant(++dependency.grants, now, timeout, isProbe));
   }
 
   /** Takes a call's permit back, if it has one. */
   void release(C call, boolean hasSucceeded, long now) {
     Grant grant = holders.containsKey(call) ? holders.remove(call) : stragglers.remove(call);
     if (grant != null && hasSucceeded) {
-      boolean isProof = grant.isProbe() && now - grant.time() < limit.stragglerAfter().toNanos();
-      overtaken = Math.max(overtaken, grant.number() - (isProof ? 0 : 2L * limit.permits()));
-      quietSince = now;
-      callTime += (now - grant.time() - callTime) / Math.min(++successes, 64);
-      window.succeeded(now - grant.time(), grant.timeout());
-    } else if (grant != null && grant.number() > overtaken && !limit.isStrict()) {
-      window.failed(now - grant.time(), grant.timeout());
+      succeeded(grant, now);
+    } else if (grant != null && !limit.isStrict() && showsOverload(grant)) {
+      dependency.ofRetries.failed(now - grant.time(), grant.timeout());
+      if (!isForRetries) {
+        window.failed(now - grant.time(), grant.timeout());
+      }
     }
+  }
+
+  private void succeeded(Grant grant, long now) {
+    long duration = now - grant.time();
+    boolean isProof = grant.isProbe() && duration < limit.stragglerAfter().toNanos();
+    long passed = grant.number() - (isProof ? 0 : 2L * limit.permits());
+    dependency.overtaken = Math.max(dependency.overtaken, passed);
+    if (!isForRetries) {
+      dependency.latestSuccess = Math.max(dependency.latestSuccess, grant.number());
+    }
+    quietSince = now;
+    callTime += (duration - callTime) / Math.min(++successes, 64);
+    dependency.ofFirstAttempts.succeeded(duration, grant.timeout());
+    dependency.ofRetries.succeeded(duration, grant.timeout());
+    dependency.wasHalved &= isHalved(dependency.ofRetries);
+  }
+
+  /** If a retry fails although a later first attempt has succeeded, its item is the cause. */
+  private boolean showsOverload(Grant failed) {
+    return !isOvertaken(failed) && !(isForRetries && failed.number() < dependency.latestSuccess);
   }
 
   /** Takes back the permit of a call that was refused in time, which says nothing about load. */
@@ -102,13 +161,33 @@ final class Permits<C> {
     stragglers.remove(call);
   }
 
+  /** Returns whether the dependency's queue has lowered the limit, so more calls would harm it. */
+  boolean isOverloaded() {
+    return window.isLoweredByQueueing();
+  }
+
+  boolean isForRetries() {
+    return isForRetries;
+  }
+
   boolean isSingle() {
     return limit.permits() == 1;
   }
 
   /** Returns whether timeouts have taken half of the permits or more. */
   boolean isHalved() {
-    return 2 * window.size() <= limit.permits();
+    return isHalved(window);
+  }
+
+  private boolean isHalved(Window of) {
+    return 2 * of.size() <= limit.permits();
+  }
+
+  /** Returns whether a limit has newly fallen to half. That of the retries counts all failures. */
+  boolean hasNewlyHalved() {
+    boolean isNew = isHalved(dependency.ofRetries) && !dependency.wasHalved;
+    dependency.wasHalved |= isNew;
+    return isNew;
   }
 
   /** Returns whether this many calls are at least half of what the limit now allows. */

@@ -38,13 +38,15 @@ public final class Runner {
   /** These calls wait too, because a recovered transaction is committed or rolled back unasked. */
   private static final String RESOURCE = "resource";
 
+  private record LaneKey(String action, boolean isForRetries) {}
+
   final CallEnvironment environment;
   final String kind;
   final String name;
   final Turns turns;
   private final CallLimit limit;
   private final Lane defaultLane;
-  private final Map<String, Lane> lanes = new LinkedHashMap<>();
+  private final Map<LaneKey, Lane> lanes = new LinkedHashMap<>();
   private final Gauges.Part open;
   private final Gauges.Part waiting;
 
@@ -87,7 +89,19 @@ public final class Runner {
   }
 
   private synchronized Lane lane(String action) {
-    return lanes.computeIfAbsent(action, any -> new Lane(limit, environment.clock.nanos()));
+    return lanes.computeIfAbsent(
+        new LaneKey(action, false),
+        any -> new Lane(new Permits<>(limit, environment.clock.nanos())));
+  }
+
+  private synchronized Lane lane(String action, Attempt attempt) {
+    Lane first = limit.isStrict() ? defaultLane : lane(action);
+    if (limit.isStrict() || attempt.number() <= 1 || first.permits.isOverloaded()) {
+      return first;
+    }
+    return lanes.computeIfAbsent(
+        new LaneKey(action, true),
+        any -> new Lane(first.permits.forRetries(environment.clock.nanos())));
   }
 
   /** Returns a node's open and waiting calls of sagas, services, jobs and outboxes. */
@@ -145,12 +159,12 @@ public final class Runner {
 
   /**
    * Like {@link #callAsync}, for one of a few actions that can fail independently, such as charges
-   * and refunds. An adaptive limit applies to each action, and a strict one to all together.
+   * and refunds. An adaptive limit applies separately to the first attempts and to the retries of
+   * each action, unless its dependency is overloaded. A strict one applies to all calls together.
    */
   public <T extends @Nullable Object> Call<T> callAction(
       String action, Attempt attempt, Callable<? extends CompletionStage<T>> code) {
-    Lane lane = limit.isStrict() ? defaultLane : lane(action);
-    return submit(new Call<T>(this, lane, attempt, false, steps -> code.call()));
+    return submit(new Call<T>(this, lane(action, attempt), attempt, false, steps -> code.call()));
   }
 
   /**
@@ -183,7 +197,7 @@ public final class Runner {
   }
 
   private void awaitPermit(Call<?> call) {
-    call.lane.waiting.add(call, call.attempt().number() <= 1);
+    call.lane.add(call);
   }
 
   /** Returns the first attempts that wait for a permit of this action. */
@@ -253,7 +267,7 @@ public final class Runner {
 
   /** Returns whether the limit has newly fallen to half. */
   synchronized boolean hasLimitHalved(Lane lane) {
-    return lane.hasLimitHalved();
+    return lane.permits.hasNewlyHalved();
   }
 
   /** Starts the calls that can start. No other code runs while the lock is held. */

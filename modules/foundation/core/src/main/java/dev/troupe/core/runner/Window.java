@@ -46,6 +46,10 @@ final class Window {
     return size;
   }
 
+  boolean isLoweredByQueueing() {
+    return hasQueued && size < permits;
+  }
+
   void failed(long duration, long timeout) {
     if (duration < timeout && (duration < SLOW || ++slowFailures < IN_A_ROW)) {
       return;
