@@ -22,7 +22,8 @@ public final class EveryPattern implements Workload<EveryPattern.Node> {
   /**
    * @param services by the name of their row
    */
-  record Node(ActorSystem<?> system, Map<String, Row.Service> services) {}
+  record Node(
+      ActorSystem<?> system, Map<String, Row.Service> services, Optional<Invoicing> invoicing) {}
 
   /**
    * @param isOffered whether the node runs the row
@@ -45,7 +46,7 @@ public final class EveryPattern implements Workload<EveryPattern.Node> {
     for (Row row : Rows.all()) {
       row.start().apply(host).ifPresent(it -> services.put(row.name(), it));
     }
-    return new Node(guardian.getSystem(), services);
+    return new Node(guardian.getSystem(), services, Invoicing.start(host));
   }
 
   @Override
@@ -54,6 +55,7 @@ public final class EveryPattern implements Workload<EveryPattern.Node> {
     plan.allowFailure(SQLException.class); // an outage of the providers, or a stale token
     Rows.all().forEach(row -> define(plan, row));
     Operator.define(plan);
+    Invoicing.define(plan);
   }
 
   private static void define(Plan<Node> plan, Row row) {

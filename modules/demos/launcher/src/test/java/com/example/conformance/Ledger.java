@@ -76,6 +76,10 @@ record Ledger(String url, String broken) {
     return run("SELECT provider || ': ' || effect FROM calls ORDER BY position");
   }
 
+  int callsWith(String key) {
+    return run("SELECT effect FROM calls WHERE idempotency_key = ?", key).size();
+  }
+
   /** Leaves a task for whichever node polls this provider. */
   void addTask(String provider, String id) {
     run("INSERT INTO tasks VALUES (?, ?)", provider, id);
