@@ -4,6 +4,7 @@ import dev.troupe.core.sql.Sql;
 import dev.troupe.journal.query.AbstractReadJournal;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.journal.query.LogReadJournal;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,9 +20,6 @@ import java.util.concurrent.CompletionStage;
  * @param copy the suffix that the extension has chosen
  */
 record ConsumerNames(View view, String copy) {
-  private static final String TABLE =
-      "CREATE TABLE IF NOT EXISTS %s_readers (generation VARCHAR(60) PRIMARY KEY, consumer VARCHAR(400) NOT NULL)";
-
   String of(Generation it, Object journal) {
     return it.schema() + (isOfNode(journal) ? "@" + view.node().id() : copy);
   }
@@ -56,15 +54,25 @@ record ConsumerNames(View view, String copy) {
 
   /** Up to version 0.6.0, the name had no suffix. */
   private String recorded(Generation it) throws SQLException {
-    view.database().transact((connection, views) -> Sql.run(connection, TABLE.formatted(views)));
-    String query = "SELECT consumer FROM %s_readers WHERE generation = ?";
+    view.database().transact(ConsumerNames::createTable);
     return view
         .database()
         .transact(
-            (connection, views) -> Sql.select(connection, query.formatted(views), it.schema()))
+            (connection, views) ->
+                Sql.select(
+                    connection,
+                    "SELECT consumer FROM %s_readers WHERE generation = ?".formatted(views),
+                    it.schema()))
         .stream()
         .findAny()
         .orElse(it.schema());
+  }
+
+  private static int createTable(Connection connection, String views) throws SQLException {
+    return Sql.run(
+        connection,
+        "CREATE TABLE IF NOT EXISTS %s_readers (generation VARCHAR(60) PRIMARY KEY, consumer VARCHAR(400) NOT NULL)"
+            .formatted(views));
   }
 
   private int record(Generation it, String consumer) throws SQLException {

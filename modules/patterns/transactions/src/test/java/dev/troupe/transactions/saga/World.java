@@ -72,7 +72,7 @@ final class World {
   private record Draining() {}
 
   /** The process that runs the shard, unless it has the number 0. */
-  private record Process(int number) {}
+  private record Incarnation(int number) {}
 
   final CheckedFlow flow;
   private final Setup setup;
@@ -217,19 +217,19 @@ final class World {
 
   /** Takes the lowest number that the saga has not stored, so that equal states are equal. */
   private void changeProcess() {
-    all(Process.class).forEach(this::remove);
+    all(Incarnation.class).forEach(this::remove);
     int number = 0;
     while (saga().toString().contains(WorldEnvironment.nameOf(number))) {
       number++;
     }
     if (number > 0) {
-      add(new Process(number));
+      add(new Incarnation(number));
     }
   }
 
   /** Does what the shard does with an input, and returns the events. */
   List<Saga.Event> handle(Input input) {
-    int process = all(Process.class).stream().mapToInt(Process::number).sum();
+    int process = all(Incarnation.class).stream().mapToInt(Incarnation::number).sum();
     MachineImages.Result result = setup.machine().handle(image, input, now, timersStashed, process);
     image = result.image();
     result.actions().forEach(this::perform);
