@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.cli.remote.NodeClient;
 import dev.troupe.cli.remote.RemoteCommands;
+import dev.troupe.transactions.saga.SignalIds;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -111,7 +112,7 @@ public final class SagaCommand extends RemoteCommands {
               description =
                   "by which a loop recognizes a duplicate, such as the id of the webhook's event; default a new one")
           Optional<String> given) {
-    String signalId = given.orElseGet(() -> UUID.randomUUID().toString());
+    String signalId = given.orElseGet(() -> SignalIds.GENERATED + UUID.randomUUID());
     if (!signalId.matches("[ -~]+")) {
       throw new ParameterException(
           spec.subcommands().get("signal"),

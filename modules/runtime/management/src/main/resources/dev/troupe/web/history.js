@@ -61,8 +61,8 @@ const unconfirmed = new Map();
 async function sendSignal(id, signal, value, given) {
   if (/[^ -~]/.test(given)) throw new Error('Use only printable ASCII characters in the id.');
   const subject = JSON.stringify([id, signal, value]);
-  // Unlike randomUUID, getRandomValues also works without HTTPS.
-  const signalId = given || unconfirmed.get(subject) || crypto.getRandomValues(new Uint32Array(4)).join('-');
+  // Unlike randomUUID, getRandomValues also works without HTTPS. SignalIds explains the prefix.
+  const signalId = given || unconfirmed.get(subject) || `troupe-${crypto.getRandomValues(new Uint32Array(4)).join('-')}`;
   unconfirmed.set(subject, signalId);
   await post(id, path`signals/${signal}`, { value }, signalId);
   unconfirmed.delete(subject);

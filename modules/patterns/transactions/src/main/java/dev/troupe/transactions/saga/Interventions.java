@@ -43,11 +43,14 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
   }
 
   private Decision<Reply> cancel(Progress saga, String reason) {
-    if (saga.turned() || (saga.status() != SagaStatus.RUNNING && !StopNotes.isStopped(saga))) {
-      boolean isStuck = saga.status() == SagaStatus.PARKED && !StopNotes.isStopped(saga);
-      return only(acceptedIf(saga.turned() && saga.status() != SagaStatus.ABANDONED && !isStuck));
+    if (saga.turned() || saga.status().ended()) {
+      return only(acceptedIf(saga.turned() && !hasFailedToCompensate(saga)));
     }
     Optional<Plan> plan = state.definition(saga);
+    boolean hasFailed = saga.status() == SagaStatus.PARKED && !StopNotes.isStopped(saga);
+    if (plan.isEmpty() && hasFailed) {
+      return only(Verdict.TOO_LATE);
+    }
     var turned = new Saga.SagaTurned(saga.id(), Saga.cut("cancelled: " + reason), now);
     if (plan.isEmpty()) {
       // One that has not begun has nothing to compensate.
@@ -58,12 +61,23 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
     if (hasReached(saga, plan.get(), 0)) {
       return only(Verdict.TOO_LATE);
     }
-    return accept(
-        saga.isActive()
-            ? state.followed(turned, saga, now)
-            : List.of(
-                turned,
-                new Saga.SagaParked(saga.id(), StopNotes.keepingMark(saga, turned.reason()), now)));
+    if (saga.isActive()) {
+      return accept(state.followed(turned, saga, now));
+    }
+    String note =
+        hasFailed
+            ? Saga.cut("%s (was: %s)".formatted(turned.reason(), saga.note()))
+            : StopNotes.keepingMark(saga, turned.reason());
+    return accept(List.of(turned, new Saga.SagaParked(saga.id(), note, now)));
+  }
+
+  /** A saga that only awaits the outcome of a step has not failed to, even if it is parked. */
+  private static boolean hasFailedToCompensate(Progress saga) {
+    return saga.status() == SagaStatus.ABANDONED
+        || (saga.status() == SagaStatus.PARKED
+            && !StopNotes.isStopped(saga)
+            && saga.steps().stream()
+                .anyMatch(it -> it.status() == StepStatus.COMPENSATION_FAILED || it.isLate()));
   }
 
   /** Returns whether a step was requested at this {@linkplain Plan#place place} or later. */

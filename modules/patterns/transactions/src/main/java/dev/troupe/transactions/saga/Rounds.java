@@ -101,10 +101,6 @@ public final class Rounds {
         .isPresent();
   }
 
-  static boolean hasEndedLoop(Progress saga, String wait) {
-    return isRepeated(saga.stepNames(), wait) && !mayWaitAgain(saga, wait);
-  }
-
   /** Returns whether the condition of a wait has not held, in the current round. */
   static boolean wasSkipped(Progress saga, String wait) {
     return StepNames.find(LocalStep.CONDITION + wait, saga.stepNames())

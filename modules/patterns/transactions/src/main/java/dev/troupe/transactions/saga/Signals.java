@@ -47,12 +47,16 @@ record Signals(SagaState state, Instant now) {
   }
 
   /**
-   * A repeated wait goes by the id alone. Any other takes one value, which an equal one confirms.
+   * A repeated wait goes by the id alone. Any other takes one value, which an equal one confirms,
+   * unless their senders have told them apart.
    */
   private static boolean isDuplicate(Progress saga, Intervention.Signal signal) {
-    return Rounds.isRepeated(saga.stepNames(), signal.step())
-        ? Rounds.hasReceived(saga, signal.step(), signal.fingerprint())
-        : jsonOf(saga.step(signal.step()).results()).equals(jsonOf(signal.value()));
+    if (Rounds.isRepeated(saga.stepNames(), signal.step())) {
+      return Rounds.hasReceived(saga, signal.step(), signal.fingerprint());
+    }
+    Facts stored = saga.step(signal.step()).results();
+    return jsonOf(stored).equals(jsonOf(signal.value()))
+        && !SignalIds.differ(stored, signal.value());
   }
 
   /** A value that an earlier release has stored does not mark its version. */

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * <p>A signal is used when its saga completes or its round ends, unless its wait was skipped. In a
  * saga that is compensated, it must have been reversed. A flow without any reversal may predate
  * that rule, and refund in the compensation of a later step. There it is enough that such a step
- * has {@linkplain #hasUsed used} the signal.
+ * has succeeded, or that the signal is only a {@linkplain #isDecision decision} which a step has
+ * read.
  *
  * <p>The dead letter is a parked saga of its own, like that of a {@link LateSuccess}. It has an id
  * that belongs to the same shard, so one write stores it together with the loss.
@@ -27,6 +28,14 @@ record UnusedSignals(SagaState state) {
 
   /** A late success can reopen a saga, which then ends a second time. */
   private static final String ENDED = "signals-reported";
+
+  /** Followed by a wait: how many of its signals were reported while the saga went on. */
+  private static final String REPORTED = "reported-";
+
+  /** Followed by a wait: its value was reported, because it came too late for the last round. */
+  private static final String TOO_LATE = "too-late-";
+
+  private static final String COUNT = "count";
 
   /** The entry that stands for the signals of earlier rounds, with their number. */
   private static final String EARLIER = "earlier-rounds";
@@ -39,9 +48,23 @@ record UnusedSignals(SagaState state) {
             ? List.of()
             : lostBy(event, saga).stream().filter(it -> !mayDrop(saga, it)).toList();
     lost.forEach(it -> deadLetter(saga, it, now).forEach(store));
-    if (!lost.isEmpty() && event instanceof Saga.SagaEnded) {
-      store.accept(Memos.put(saga, ENDED, Facts.of("count", lost.size()), now));
+    if (event instanceof StepDone done) {
+      lost.forEach(it -> store.accept(memoOf(saga, waitOf(it.name()), done, now)));
+    } else if (!lost.isEmpty()) {
+      store.accept(Memos.put(saga, ENDED, Facts.of(COUNT, lost.size()), now));
     }
+  }
+
+  /** Keeps the end of the saga from reporting a signal again. */
+  private static Event memoOf(Progress saga, String wait, StepDone cause, Instant now) {
+    return Rounds.isEndedBy(cause)
+        ? Memos.put(saga, TOO_LATE + wait, Facts.of(COUNT, 1), now)
+        : Memos.put(saga, REPORTED + wait, Facts.of(COUNT, countReported(saga, wait) + 1), now);
+  }
+
+  private static long countReported(Progress saga, String wait) {
+    Facts memo = Memos.get(saga, REPORTED + wait);
+    return memo.has(COUNT) ? memo.number(COUNT) : 0;
   }
 
   private boolean mayDrop(Progress saga, StepProgress value) {
@@ -87,14 +110,13 @@ record UnusedSignals(SagaState state) {
   private boolean isUsed(Progress saga, StepProgress value, SagaStatus outcome) {
     if (Rounds.isKeptSignal(value) || Rounds.wasSkipped(saga, value.name())) {
       return false;
-    } else if (outcome == SagaStatus.COMPLETED) {
+    } else if (outcome == SagaStatus.COMPLETED
+        || Memos.get(saga, TOO_LATE + value.name()).has(COUNT)) {
       return true;
     }
     return state
         .definition(saga)
-        .filter(it -> !it.hasReversal())
-        // The end of a loop has reported a value that came too late for it.
-        .filter(it -> Rounds.hasEndedLoop(saga, value.name()) || hasReader(saga, it, value.name()))
+        .filter(it -> !it.hasReversal() && hasReader(saga, it, value.name()))
         .isPresent();
   }
 
@@ -105,7 +127,6 @@ record UnusedSignals(SagaState state) {
         .anyMatch(it -> hasUsed(plan.step(it), saga.steps().get(plan.indexOf(it)), type));
   }
 
-  /** A refusal uses a signal only in a check, or if the signal is a yes or no, and so no money. */
   private static boolean hasUsed(Step step, StepProgress progress, Class<?> signal) {
     if (step.waits()
         || (step.action().request() instanceof LocalStep.Call it && it.isCondition())
@@ -115,11 +136,16 @@ record UnusedSignals(SagaState state) {
     return switch (progress.status()) {
       case PENDING -> false;
       case REFUSED ->
-          (step.leavesNothing() || signal == Boolean.class)
+          isDecision(signal)
               && !progress.note().endsWith(PendingRequest.NOT_CALLED)
               && !StopNotes.isOfOperator(progress.note());
-      default -> !progress.lacksSuccess();
+      default -> !progress.lacksSuccess() && (isDecision(signal) || step.undo().isPresent());
     };
+  }
+
+  /** Such a value carries no money. */
+  private static boolean isDecision(Class<?> signal) {
+    return signal == Boolean.class || signal.isEnum();
   }
 
   /** A reversal reaches only the last round. Of the earlier signals, only their number is known. */
@@ -127,10 +153,11 @@ record UnusedSignals(SagaState state) {
     Optional<Plan> plan = state.definition(saga).filter(it -> saga.turned() && it.hasReversal());
     return plan.stream()
         .flatMap(it -> it.steps().stream().map(it::step))
-        .filter(it -> it.waits() && it.hasReversal())
+        .filter(it -> it.name().startsWith(LocalStep.SIGNAL))
         .flatMap(
             wait -> {
-              long count = Rounds.countEarlierSignals(saga, wait.name());
+              long count =
+                  Rounds.countEarlierSignals(saga, wait.name()) - countReported(saga, wait.name());
               var value = StepProgress.done(wait.name(), Facts.of(EARLIER, count), saga.since());
               return count > 0 ? Stream.of(value) : Stream.empty();
             });
@@ -168,7 +195,7 @@ record UnusedSignals(SagaState state) {
               .formatted(LocalStep.label(wait), value.number(EARLIER)));
     }
     return Saga.cut(
-        "the %s was accepted, but its saga has not used it. Handle it by hand, and then abandon this entry. Its value: %s"
+        "the %s was accepted, but its saga has not used it. Unless a step has refunded it, handle it by hand. Then abandon this entry. Its value: %s"
             .formatted(LocalStep.label(wait), SagaLabels.result(value).orElse("")));
   }
 

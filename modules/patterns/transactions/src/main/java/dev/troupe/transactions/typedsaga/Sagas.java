@@ -258,7 +258,8 @@ public final class Sagas<T> {
   /**
    * Sends a signal with an id, for a value that is not {@link Signal.Identified}.
    *
-   * @param id the same for each delivery of one event, so that a repeated wait counts it once
+   * @param id the same for each delivery of one event, so that a repeated wait counts it once. Any
+   *     other wait ignores a second signal with another id, even if its value is equal
    */
   public <V> CompletionStage<Signal.Delivery> signal(
       String key, Signal<V> signal, V value, String id) {
@@ -288,15 +289,14 @@ public final class Sagas<T> {
 
   private <V> SignalSender<V> sender(
       Resender actor, String key, Signal<V> signal, V value, Optional<Signal.Identified> id) {
-    long fingerprint = signal.fingerprint(placement.system(), id.isPresent() ? id.get() : value);
-    return new SignalSender<>(actor, id(key), about(key, ""), signal, value, fingerprint);
+    return new SignalSender<>(actor, id(key), about(key, ""), signal, value, id);
   }
 
   /**
    * Compensates a saga, after the current attempts of its steps have ended.
    *
-   * @return whether it is compensating or compensated; false once it has requested its pivot, and
-   *     while it is parked but not {@linkplain #stop stopped}. A stopped one compensates when it is
+   * @return whether it has turned back; false once it has requested its pivot, and while a failed
+   *     compensation or a late success has parked it. Any other parked one compensates when it is
    *     resumed. Fails like {@link #signal}, and with {@link UnavailableException} if it must wait
    *     for a deploy
    */

@@ -19,7 +19,7 @@ public record Signal<V>(String name, Class<V> type) {
   public enum Delivery {
     /** The saga has durably stored this value, now or at an earlier call. */
     ACCEPTED,
-    /** The saga has another value, has skipped or ended the wait, or is compensated. */
+    /** The saga has another value or id, has skipped or ended the wait, or is compensated. */
     IGNORED,
     /** The saga finished so long ago that it is unknown whether an earlier call was accepted. */
     FINISHED

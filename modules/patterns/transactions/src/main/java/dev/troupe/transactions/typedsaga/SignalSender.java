@@ -15,6 +15,7 @@ import dev.troupe.transactions.saga.Intervention;
 import dev.troupe.transactions.saga.Intervention.Verdict;
 import dev.troupe.transactions.saga.Rounds;
 import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.SignalIds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,15 +59,22 @@ final class SignalSender<V> {
 
   /** The subject is the start of each error message. */
   SignalSender(
-      Resender actor, RequestKey id, String subject, Signal<V> signal, V value, long fingerprint) {
+      Resender actor,
+      RequestKey id,
+      String subject,
+      Signal<V> signal,
+      V value,
+      Optional<Signal.Identified> signalId) {
     this.actor = actor;
     this.system = actor.placement().system();
     this.id = id;
     this.subject = subject;
     this.signal = signal;
     this.value = value;
-    this.facts = Sagas.facts(JsonValues.of(system, signal.type()), value);
-    this.fingerprint = fingerprint;
+    this.fingerprint = signal.fingerprint(system, signalId.isPresent() ? signalId.get() : value);
+    Facts json = Sagas.facts(JsonValues.of(system, signal.type()), value);
+    this.facts =
+        signalId.isPresent() ? SignalIds.with(json, signalId.get().signalId(), fingerprint) : json;
     this.deadline = Deadline.in(system, Resender.TIMEOUT);
   }
 
@@ -177,7 +185,7 @@ final class SignalSender<V> {
     List<String> steps = saga.steps().stream().map(Saga.StepStanding::name).toList();
     return !Rounds.isRepeated(steps, signal.step())
         && saga.steps().stream()
-            .filter(it -> it.name().equals(signal.step()))
+            .filter(it -> it.name().equals(signal.step()) && !SignalIds.differ(it.results(), facts))
             .flatMap(it -> it.results().find(Sagas.DATA).stream())
             .anyMatch(first -> JsonValues.of(system, signal.type()).isSame(first, value));
   }

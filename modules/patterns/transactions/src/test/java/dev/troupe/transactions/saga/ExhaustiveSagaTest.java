@@ -80,7 +80,7 @@ class ExhaustiveSagaTest {
             .withDefaultAttempts(),
         withSignals(
             "wait-without-reversal",
-            1,
+            2,
             Optional.empty(),
             List.of("book"),
             it -> {

@@ -29,7 +29,8 @@ final class WorldCallers {
 
   static void addMoves(World now, List<Move> moves) {
     for (long id = 1; id <= now.flow.signals(); id++) {
-      var signal = new Intervention.Signal(SAGA, CheckedFlow.SIGNAL, VALUE, id, 55_000, null);
+      var signal =
+          new Intervention.Signal(SAGA, CheckedFlow.SIGNAL, valueOf(now, id), id, 55_000, null);
       var unanswered = new Unanswered(id);
       boolean isResent = now.has(unanswered) || answerTo(now, id).isPresent();
       moves.add(
@@ -45,6 +46,13 @@ final class WorldCallers {
     if (!now.saga().status().ended()) {
       addCommands(now.remedies(), moves);
     }
+  }
+
+  /** A loop goes by the fingerprint. An id in its values would only multiply the states. */
+  private static Facts valueOf(World world, long id) {
+    return Rounds.isRepeated(world.saga().stepNames(), CheckedFlow.SIGNAL)
+        ? VALUE
+        : SignalIds.with(VALUE, "payment", id);
   }
 
   /**

@@ -104,6 +104,25 @@ class ReversalsTest extends OneNodeOfSagas {
   }
 
   @Test
+  void cancellationOfASagaThatAnOutageHasParkedCountsWhenItIsResumed() {
+    losesReply = true;
+    debit().retried(RetryPolicy.DEFAULT.withMaxAttempts(2), ofSeconds(5));
+    flow.step("ship", it -> calls.add("ship")).asPivot();
+    start(1);
+    endOutage();
+    assertThat(after(ofMinutes(1), 0).status()).isEqualTo(PARKED);
+
+    assertThat(call(sim, it -> sagas.cancel("0", "too slow"))).isEqualTo(true);
+    assertThat(call(sim, it -> sagas.cancel("0", "asked again"))).isEqualTo(true);
+    assertThat(after(ofMinutes(1), 0).note()).contains("too slow", "debit may have been done");
+    call(sim, it -> sagas.deadLetterQueue().retryAll());
+
+    assertThat(after(ofMinutes(1), 0).status()).isEqualTo(COMPENSATED);
+    assertThat(calls).containsExactly("booking of booking");
+    assertThat(balance()).isEqualTo(100);
+  }
+
+  @Test
   void reversalGetsTheResultThatAnOperatorHasSettled() {
     losesReply = true;
     debit().retried(RetryPolicy.DEFAULT.withMaxAttempts(4), ofSeconds(5));

@@ -84,15 +84,58 @@ class UnusedSignalsTest extends OneNodeOfSagas {
     assertThat(deadLetters()).isEmpty();
   }
 
-  @Test
-  void signalThatACheckHasRefusedIsNoDeadLetter() {
+  @ParameterizedTest
+  @ValueSource(strings = {"mail", "passing check", "refusing check", "end of a loop"})
+  void paymentIsADeadLetterIfNoCompensationHasRunAfterIt(String next) {
     var payment = flow.await(PAID, ofDays(1));
-    flow.check("is enough", it -> it.get(payment) > 500);
+    switch (next) {
+      case "mail" -> flow.step("thank", it -> {}).leavingNothing();
+      case "end of a loop" -> flow.repeatFrom(payment, it -> false);
+      default -> flow.check("is enough", it -> next.equals("passing check"));
+    }
+    refusedShipment();
+    start(1);
+    pay(0, 500);
+
+    assertThat(after(ofSeconds(5), 0).status()).isEqualTo(COMPENSATED);
+    assertIsDeadLetter(500);
+  }
+
+  @Test
+  void paymentThatALaterCompensationCanRefundIsNoDeadLetterInAnEarlierFlow() {
+    book(flow.await(PAID, ofDays(1)));
+    refusedShipment();
     start(1);
     pay(0, 500);
 
     assertThat(after(ofSeconds(5), 0).status()).isEqualTo(COMPENSATED);
     assertThat(deadLetters()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pay-1, pay-2, IGNORED",
+    "pay-1, pay-1, ACCEPTED",
+    "pay-1, , ACCEPTED",
+    ", pay-1, ACCEPTED",
+    "troupe-17, pay-1, ACCEPTED",
+    "pay-1, troupe-17, ACCEPTED"
+  })
+  void equalPaymentIsAnotherOneOnlyIfItsSenderHasGivenItAnotherId(
+      String first, String second, Signal.Delivery expected) {
+    book(flow.await(PAID, ofDays(1)));
+    start(1);
+    assertThat(payWithId(first)).isEqualTo(Signal.Delivery.ACCEPTED);
+    assertThat(after(ofSeconds(5), 0).status()).isEqualTo(COMPLETED);
+    SagaFlowTest.restartAfter(sim, ofSeconds(1));
+
+    assertThat(payWithId(second)).isEqualTo(expected);
+    assertThat(calls).containsExactly("book 500");
+  }
+
+  private Object payWithId(String id) {
+    return call(
+        sim, it -> id == null ? sagas.signal("0", PAID, 500L) : sagas.signal("0", PAID, 500L, id));
   }
 
   @ParameterizedTest
@@ -151,8 +194,8 @@ class UnusedSignalsTest extends OneNodeOfSagas {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, 2 earlier rounds", "false, Its value: 3"})
-  void instalmentsThatNoReversalReachesAreADeadLetter(boolean isRefunded, String reason) {
+  @ValueSource(booleans = {false, true})
+  void instalmentsThatNoReversalReachesAreADeadLetter(boolean isRefunded) {
     var payment = flow.await(PAID, ofDays(1));
     if (isRefunded) {
       payment.reversedBy((it, cents) -> calls.add("refund " + cents));
@@ -167,7 +210,7 @@ class UnusedSignalsTest extends OneNodeOfSagas {
 
     assertThat(after(ofSeconds(5), 0).status()).isEqualTo(COMPENSATED);
     assertThat(calls).isEqualTo(isRefunded ? List.of("refund 3") : List.of());
-    assertThat(deadLetters()).singleElement().asString().contains(reason);
+    assertThat(deadLetters()).hasSize(isRefunded ? 1 : 2).asString().contains("2 earlier rounds");
   }
 
   @ParameterizedTest
@@ -196,6 +239,24 @@ class UnusedSignalsTest extends OneNodeOfSagas {
     pay(0, 500);
 
     assertThat(after(ofMinutes(2), 0).status()).isEqualTo(COMPLETED);
+    assertIsDeadLetter(500);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void paymentAfterTheLastWaitIsListedOnceIfTheSagaIsCompensated(boolean hasReversal) {
+    var payment = flow.awaitOptional(PAID, ofSeconds(5));
+    if (hasReversal) {
+      payment.reversedBy((it, cents) -> calls.add("refund " + cents));
+    }
+    flow.sleep("grace", ofMinutes(1));
+    flow.repeatFrom(payment, it -> false);
+    refusedShipment();
+    start(1);
+    sim.runFor(ofSeconds(10));
+    pay(0, 500);
+
+    assertThat(after(ofMinutes(2), 0).status()).isEqualTo(COMPENSATED);
     assertIsDeadLetter(500);
   }
 

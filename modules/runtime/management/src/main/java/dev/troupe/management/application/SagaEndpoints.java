@@ -311,7 +311,7 @@ public final class SagaEndpoints {
     }
     String tooLate =
         id
-            + " cannot be cancelled: it has finished, or has requested its pivot, or is parked and must be stopped or resumed first";
+            + " cannot be cancelled: it has finished, or has requested its pivot, or is parked and must be repaired first";
     return handle
         .get()
         .cancel(id.client().split(":", 2)[1], reason)
