@@ -110,7 +110,7 @@ public final class SagaCommand extends RemoteCommands {
               names = "--id",
               paramLabel = "TEXT",
               description =
-                  "by which a loop recognizes a duplicate, such as the id of the webhook's event; default a new one")
+                  "by which the saga recognizes a duplicate, such as the id of the payment; default a new one")
           Optional<String> given) {
     String signalId = given.orElseGet(() -> SignalIds.GENERATED + UUID.randomUUID());
     if (!signalId.matches("[ -~]+")) {

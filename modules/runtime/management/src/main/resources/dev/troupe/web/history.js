@@ -77,7 +77,7 @@ function actions({ id, steps = [], remedies = {} }) {
     ...steps.filter(it => remedies.signals?.includes(it.signal) && ['waiting', 'refused'].includes(it.state)).map(({ signal }) =>
       action('Signal', `${signal} to ${id}`, 'The saga takes this value as if your application had sent it.',
         (value, given) => sendSignal(id, signal, value, given.trim()), 'Value, as JSON: true, 17, "text" or {"field": 1}',
-        { ariaLabel: 'Id', placeholder: "Optional id, such as that of the webhook's event" })),
+        { ariaLabel: 'Id', placeholder: "Optional id, such as that of the payment" })),
     remedies.cancel && action('Cancel', id, 'Its steps are compensated, unless it has reached its pivot.', withReason('cancel')),
     remedies.stop && action('Stop', id, STOP, withReason('stop')),
     remedies.resume && action('Resume', id, 'It continues, and tries its failed steps again. First open its row, and settle each step that you have done or undone by hand.', () => post(id, 'resume', { by })),

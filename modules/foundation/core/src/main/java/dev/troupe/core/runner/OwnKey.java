@@ -1,5 +1,6 @@
 package dev.troupe.core.runner;
 
+import dev.troupe.core.extension.RejectedException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -11,11 +12,14 @@ import org.apiguardian.api.API;
  * with another timestamp, and this attempt may adopt that one.
  *
  * <p>An attempt that makes different requests under the key in one scope adopts none, or else is
- * refused the later ones. Otherwise all could succeed although only one has taken effect.
- * Thread-safe.
+ * refused the later ones. Otherwise all could succeed although only one has taken effect. Its retry
+ * could adopt the first request for the second, so its saga is parked instead. Thread-safe.
  */
 @API(status = API.Status.INTERNAL)
 public final class OwnKey {
+  private static final String REUSED =
+      "One attempt has made different requests under its own key. ";
+
   private enum State {
     SINGLE,
     ADOPTED,
@@ -26,6 +30,7 @@ public final class OwnKey {
 
   private final Optional<String> key;
   private final Map<String, Use> byScope = new TreeMap<>();
+  private boolean isReused;
 
   OwnKey(Optional<String> key) {
     this.key = key;
@@ -51,7 +56,9 @@ public final class OwnKey {
     Use first = byScope.computeIfAbsent(scope, any -> new Use(request, State.SINGLE));
     if (first.request().equals(request)) {
       return true;
-    } else if (first.state() == State.ADOPTED) {
+    }
+    isReused = key.isPresent();
+    if (first.state() == State.ADOPTED) {
       return false;
     }
     byScope.put(scope, new Use(first.request(), State.AMBIGUOUS));
@@ -66,5 +73,15 @@ public final class OwnKey {
     }
     byScope.put(scope, new Use(first.request(), State.ADOPTED));
     return true;
+  }
+
+  /** Returns the rejection of a request whose key has other data. */
+  public synchronized RejectedException rejection(String problem) {
+    return RejectedException.byTroupe(isReused ? REUSED + problem : problem);
+  }
+
+  /** Returns whether an attempt has failed by reusing its key. Only text reaches another node. */
+  public static boolean isReuse(String failure) {
+    return failure.contains(REUSED);
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.transactions.saga;
 
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.runner.OwnKey;
 import dev.troupe.transactions.saga.Attempt.Phase;
 import java.time.Duration;
 import java.time.Instant;
@@ -249,7 +250,7 @@ final class Attempts {
       return;
     }
     if (isFailure && !environment.isShuttingDown()) {
-      failed(pending, out);
+      failed(pending, setback.reason(), out);
     } else if (setback.needsDeploy() && state.isOverdue(pending)) {
       giveUp(pending, attempt, out);
     } else {
@@ -257,7 +258,7 @@ final class Attempts {
     }
   }
 
-  private void failed(PendingRequest pending, Output out) {
+  private void failed(PendingRequest pending, String reason, Output out) {
     RetryPolicy policy = state.actionOf(pending).policy();
     int attempts = pending.step().attempts();
     var next = new Attempt(pending.request().key(), Phase.BACKING_OFF, false);
@@ -270,9 +271,19 @@ final class Attempts {
             : policy.maxAttempts();
     if (attempts < limit && !state.isOutcomeIrrelevant(pending)) {
       rows.put(pending.id(), next, policy.delay(attempts, jitter.getAsDouble()), out);
+      if (OwnKey.isReuse(reason) && pending.saga().isActive()) {
+        parkForReusedKey(pending, out);
+      }
     } else {
       giveUp(pending, next, out);
     }
+  }
+
+  private static void parkForReusedKey(PendingRequest pending, Output out) {
+    String reason =
+        "'%s' has used one key for different jobs or sagas, and only the first exists. Give each its own key before you resume"
+            .formatted(LocalStep.label(pending.request().what()));
+    out.persist(List.of(new Saga.SagaParked(pending.id(), Saga.cut(reason), out.now())));
   }
 
   private void resendLater(PendingRequest pending, Attempt attempt, Output out) {

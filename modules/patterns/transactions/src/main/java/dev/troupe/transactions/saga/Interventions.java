@@ -47,10 +47,6 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
       return only(acceptedIf(saga.turned() && !hasFailedToCompensate(saga)));
     }
     Optional<Plan> plan = state.definition(saga);
-    boolean hasFailed = saga.status() == SagaStatus.PARKED && !StopNotes.isStopped(saga);
-    if (plan.isEmpty() && hasFailed) {
-      return only(Verdict.TOO_LATE);
-    }
     var turned = new Saga.SagaTurned(saga.id(), Saga.cut("cancelled: " + reason), now);
     if (plan.isEmpty()) {
       // One that has not begun has nothing to compensate.
@@ -65,9 +61,9 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
       return accept(state.followed(turned, saga, now));
     }
     String note =
-        hasFailed
-            ? Saga.cut("%s (was: %s)".formatted(turned.reason(), saga.note()))
-            : StopNotes.keepingMark(saga, turned.reason());
+        StopNotes.isStopped(saga)
+            ? StopNotes.keepingMark(saga, turned.reason())
+            : Saga.cut("%s (was: %s)".formatted(turned.reason(), saga.note()));
     return accept(List.of(turned, new Saga.SagaParked(saga.id(), note, now)));
   }
 

@@ -14,7 +14,6 @@ import java.util.Optional;
 record PendingRequest(Progress saga, StepProgress step) {
 
   static final String OVERDUE = "no answer before the deadline";
-  static final String NOT_CALLED = " before it was called";
 
   RequestKey id() {
     return saga.id();
@@ -85,7 +84,8 @@ record PendingRequest(Progress saga, StepProgress step) {
   /** The saga is compensated before the first attempt has started. */
   Event neverCalled(Instant now) {
     String other = saga.turned() ? "the saga was cancelled" : "a parallel step failed";
-    return refused((saga.pastDeadline() ? "the deadline passed" : other) + NOT_CALLED, now);
+    return refused(
+        (saga.pastDeadline() ? "the deadline passed" : other) + " before it was called", now);
   }
 
   /** A saga that is compensated does not need the result, except for a reversal. */

@@ -18,10 +18,6 @@ public final class StopNotes {
     return status == SagaStatus.PARKED && MARK.matcher(note).lookingAt();
   }
 
-  static boolean isOfOperator(String note) {
-    return MARK.matcher(note).lookingAt();
-  }
-
   static boolean isStopped(Progress saga) {
     return isStopped(saga.status(), saga.note());
   }

@@ -16,10 +16,8 @@ import java.util.stream.Stream;
  * here before it is applied, so no way of losing a value is overlooked.
  *
  * <p>A signal is used when its saga completes or its round ends, unless its wait was skipped. In a
- * saga that is compensated, it must have been reversed. A flow without any reversal may predate
- * that rule, and refund in the compensation of a later step. There it is enough that such a step
- * has succeeded, or that the signal is only a {@linkplain #isDecision decision} which a step has
- * read.
+ * saga that is compensated, it must have been reversed. Whether a later step has refunded it cannot
+ * be known, so only a {@linkplain #isMereDecision mere decision} is excused.
  *
  * <p>The dead letter is a parked saga of its own, like that of a {@link LateSuccess}. It has an id
  * that belongs to the same shard, so one write stores it together with the loss.
@@ -116,49 +114,34 @@ record UnusedSignals(SagaState state) {
     }
     return state
         .definition(saga)
-        .filter(it -> !it.hasReversal() && hasReader(saga, it, value.name()))
+        .filter(it -> isMereDecision(it, value.name()) && hasPassed(saga, it, value.name()))
         .isPresent();
   }
 
-  private static boolean hasReader(Progress saga, Plan plan, String wait) {
+  /** Such a value carries no money. A flow with a reversal says so with {@code leavingNothing}. */
+  private static boolean isMereDecision(Plan plan, String wait) {
     Class<?> type = ((LocalStep) plan.step(wait).action().request()).result();
-    return plan.steps().stream()
+    return !plan.hasReversal() && (type == Boolean.class || type.isEnum());
+  }
+
+  private static boolean hasPassed(Progress saga, Plan plan, String wait) {
+    return saga.steps().stream()
         .skip(plan.indexOf(wait) + 1L)
-        .anyMatch(it -> hasUsed(plan.step(it), saga.steps().get(plan.indexOf(it)), type));
-  }
-
-  private static boolean hasUsed(Step step, StepProgress progress, Class<?> signal) {
-    if (step.waits()
-        || (step.action().request() instanceof LocalStep.Call it && it.isCondition())
-        || progress.results().equals(LocalStep.SKIPPED)) {
-      return false;
-    }
-    return switch (progress.status()) {
-      case PENDING -> false;
-      case REFUSED ->
-          isDecision(signal)
-              && !progress.note().endsWith(PendingRequest.NOT_CALLED)
-              && !StopNotes.isOfOperator(progress.note());
-      default -> !progress.lacksSuccess() && (isDecision(signal) || step.undo().isPresent());
-    };
-  }
-
-  /** Such a value carries no money. */
-  private static boolean isDecision(Class<?> signal) {
-    return signal == Boolean.class || signal.isEnum();
+        .anyMatch(it -> it.request().isPresent());
   }
 
   /** A reversal reaches only the last round. Of the earlier signals, only their number is known. */
   private Stream<StepProgress> earlierRounds(Progress saga) {
-    Optional<Plan> plan = state.definition(saga).filter(it -> saga.turned() && it.hasReversal());
+    Optional<Plan> plan = state.definition(saga).filter(it -> saga.turned());
     return plan.stream()
-        .flatMap(it -> it.steps().stream().map(it::step))
-        .filter(it -> it.name().startsWith(LocalStep.SIGNAL))
+        .flatMap(
+            it ->
+                it.steps().stream()
+                    .filter(step -> step.startsWith(LocalStep.SIGNAL) && !isMereDecision(it, step)))
         .flatMap(
             wait -> {
-              long count =
-                  Rounds.countEarlierSignals(saga, wait.name()) - countReported(saga, wait.name());
-              var value = StepProgress.done(wait.name(), Facts.of(EARLIER, count), saga.since());
+              long count = Rounds.countEarlierSignals(saga, wait) - countReported(saga, wait);
+              var value = StepProgress.done(wait, Facts.of(EARLIER, count), saga.since());
               return count > 0 ? Stream.of(value) : Stream.empty();
             });
   }

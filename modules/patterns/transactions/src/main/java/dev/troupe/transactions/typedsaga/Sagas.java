@@ -258,8 +258,8 @@ public final class Sagas<T> {
   /**
    * Sends a signal with an id, for a value that is not {@link Signal.Identified}.
    *
-   * @param id the same for each delivery of one event, so that a repeated wait counts it once. Any
-   *     other wait ignores a second signal with another id, even if its value is equal
+   * @param id of what has happened, such as a payment: the same for each message about it. The saga
+   *     tells a duplicate from another signal by this id, whatever their values
    */
   public <V> CompletionStage<Signal.Delivery> signal(
       String key, Signal<V> signal, V value, String id) {

@@ -17,18 +17,18 @@ public record Signal<V>(String name, Class<V> type) {
 
   /** What became of a signal. */
   public enum Delivery {
-    /** The saga has durably stored this value, now or at an earlier call. */
+    /** The saga has durably stored this signal, now or at an earlier call. */
     ACCEPTED,
-    /** The saga has another value or id, has skipped or ended the wait, or is compensated. */
+    /** The saga has another signal, has skipped or ended the wait, or is compensated. */
     IGNORED,
     /** The saga finished so long ago that it is unknown whether an earlier call was accepted. */
     FINISHED
   }
 
   /**
-   * A value with an id, such as that of a webhook's event. A {@linkplain SagaFlow#repeatFrom
-   * repeated} wait recognizes a duplicate by that id. Without one, each call of {@link
-   * Sagas#signal} counts.
+   * A value with an id, such as that of a payment. A saga recognizes a duplicate by that id.
+   * Without one, a {@linkplain SagaFlow#repeatFrom repeated} wait counts each call of {@link
+   * Sagas#signal}.
    */
   public interface Identified {
     /** Returns the same text for each delivery of one signal, and another for any other. */

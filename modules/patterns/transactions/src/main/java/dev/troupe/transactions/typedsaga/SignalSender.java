@@ -71,10 +71,13 @@ final class SignalSender<V> {
     this.subject = subject;
     this.signal = signal;
     this.value = value;
-    this.fingerprint = signal.fingerprint(system, signalId.isPresent() ? signalId.get() : value);
+    Object source = signalId.isPresent() ? signalId.get() : value;
+    this.fingerprint = signal.fingerprint(system, source);
     Facts json = Sagas.facts(JsonValues.of(system, signal.type()), value);
     this.facts =
-        signalId.isPresent() ? SignalIds.with(json, signalId.get().signalId(), fingerprint) : json;
+        source instanceof Signal.Identified it
+            ? SignalIds.with(json, it.signalId(), fingerprint)
+            : json;
     this.deadline = Deadline.in(system, Resender.TIMEOUT);
   }
 
@@ -185,9 +188,12 @@ final class SignalSender<V> {
     List<String> steps = saga.steps().stream().map(Saga.StepStanding::name).toList();
     return !Rounds.isRepeated(steps, signal.step())
         && saga.steps().stream()
-            .filter(it -> it.name().equals(signal.step()) && !SignalIds.differ(it.results(), facts))
-            .flatMap(it -> it.results().find(Sagas.DATA).stream())
-            .anyMatch(first -> JsonValues.of(system, signal.type()).isSame(first, value));
+            .filter(it -> it.name().equals(signal.step()) && it.results().has(Sagas.DATA))
+            .anyMatch(it -> SignalIds.areSame(it.results(), facts, () -> isEqual(it.results())));
+  }
+
+  private boolean isEqual(Facts stored) {
+    return JsonValues.of(system, signal.type()).isSame(stored.text(Sagas.DATA), value);
   }
 
   private String about(String problem) {

@@ -205,10 +205,9 @@ final class WorldCallers {
     long handled = booked - WorldLedger.balance(world, CheckedFlow.SIGNAL);
     if (status == SagaStatus.COMPLETED || status == SagaStatus.COMPENSATED) {
       require(handled <= accepted.size(), "a payment is both booked and refunded");
-      // One more dead letter says that the reversal has not reached the first round.
+      // One more dead letter says that no undo has reached the first round.
       boolean hasEarlierRound =
           status == SagaStatus.COMPENSATED
-              && world.flow.isReversed(CheckedFlow.SIGNAL)
               && world.has(new Seen(CheckedFlow.BOOK))
               && world.saga().findStep(CheckedFlow.BOOK).isEmpty();
       long deadLetters = world.deadLetters() - (hasEarlierRound ? 1 : 0);

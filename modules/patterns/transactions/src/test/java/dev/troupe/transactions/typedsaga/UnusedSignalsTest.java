@@ -85,11 +85,13 @@ class UnusedSignalsTest extends OneNodeOfSagas {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"mail", "passing check", "refusing check", "end of a loop"})
-  void paymentIsADeadLetterIfNoCompensationHasRunAfterIt(String next) {
+  @ValueSource(
+      strings = {"mail", "passing check", "refusing check", "reservation", "end of a loop"})
+  void laterStepDoesNotExcuseAPayment(String next) {
     var payment = flow.await(PAID, ofDays(1));
     switch (next) {
       case "mail" -> flow.step("thank", it -> {}).leavingNothing();
+      case "reservation" -> flow.step("reserve", it -> {}).compensatedBy((it, none) -> {});
       case "end of a loop" -> flow.repeatFrom(payment, it -> false);
       default -> flow.check("is enough", it -> next.equals("passing check"));
     }
@@ -102,14 +104,34 @@ class UnusedSignalsTest extends OneNodeOfSagas {
   }
 
   @Test
-  void paymentThatALaterCompensationCanRefundIsNoDeadLetterInAnEarlierFlow() {
-    book(flow.await(PAID, ofDays(1)));
-    refusedShipment();
+  void instalmentsOfAnInvoiceThatTimesOutAreADeadLetterInAFlowWithoutReversals() {
+    var payment = flow.await(PAID, ofMinutes(1));
+    book(payment);
+    flow.repeatFrom(payment, it -> it.round() < 3);
     start(1);
-    pay(0, 500);
+    pay(0, 30);
+    pay(0, 30);
 
-    assertThat(after(ofSeconds(5), 0).status()).isEqualTo(COMPENSATED);
-    assertThat(deadLetters()).isEmpty();
+    assertThat(after(ofMinutes(2), 0).status()).isEqualTo(COMPENSATED);
+    assertThat(deadLetters()).singleElement().asString().contains("2 earlier rounds");
+  }
+
+  record Payment(String signalId, int delivery) implements Signal.Identified {}
+
+  @Test
+  void repeatedPaymentIsKnownByItsIdAlthoughItsValueDiffers() {
+    var identified = new Signal<>("identified", Payment.class);
+    flow.await(PAID, ofDays(1));
+    flow.await(identified, ofDays(1));
+    start(1);
+
+    for (int i = 0; i < 2; i++) {
+      int delivery = i;
+      assertThat(call(sim, it -> sagas.signal("0", PAID, (long) delivery, "pay-1")))
+          .isEqualTo(Signal.Delivery.ACCEPTED);
+      assertThat(call(sim, it -> sagas.signal("0", identified, new Payment("pay-2", delivery))))
+          .isEqualTo(Signal.Delivery.ACCEPTED);
+    }
   }
 
   @ParameterizedTest

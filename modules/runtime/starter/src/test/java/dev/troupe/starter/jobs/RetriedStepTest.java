@@ -180,6 +180,30 @@ class RetriedStepTest {
     assertOneJob();
   }
 
+  /** A retry would adopt the first line's request for the second line, and so lose that one. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void stepThatSendsEachUnsentLineUnderOneKeyIsParked(boolean starts) {
+    var children = children();
+    var unsent = new ArrayList<>(List.of(1, 2, 3));
+    flow.step(
+            "send",
+            it -> {
+              for (Integer line : List.copyOf(unsent)) {
+                String key = it.idempotencyKey();
+                CompletionStage<?> sent =
+                    starts ? children.start(key, line) : mails(system).enqueue(key, line);
+                sent.toCompletableFuture().get();
+                unsent.remove(line);
+              }
+            })
+        .asPivot();
+
+    assertThat(run().status()).isEqualTo(SagaStatus.PARKED);
+    assertThat(order().note()).contains("'send'", "Give each its own key");
+    assertThat(unsent).containsExactly(2, 3);
+  }
+
   /** From the second attempt on, the second call equals the stored one, and the first is new. */
   @ParameterizedTest
   @ValueSource(strings = {"enqueue", "enqueue at once", "start", "start at once"})
@@ -200,8 +224,13 @@ class RetriedStepTest {
                   : first.thenCompose(any -> call.apply(second));
             });
 
-    assertThat(saga.status()).isEqualTo(SagaStatus.RUNNING);
-    assertThat(attempts).isGreaterThan(2);
+    assertThat(saga.status()).isEqualTo(SagaStatus.PARKED);
+    for (int resumed = 0; resumed < 2; resumed++) {
+      app.await(it -> orders.deadLetterQueue().retry("o1"));
+      app.sim.runFor(ofSeconds(10));
+      assertThat(order().status()).isEqualTo(SagaStatus.PARKED);
+    }
+    assertThat(attempts).isEqualTo(3);
     assertThat(replies).isEmpty();
     assertThat(app.sim.log())
         .anyMatch(it -> it.contains(how.startsWith("start") ? "other data" : "different job"));
