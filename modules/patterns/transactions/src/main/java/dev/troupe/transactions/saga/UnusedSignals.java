@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * <p>A signal is used when its saga completes or its round ends, unless its wait was skipped. In a
  * saga that is compensated, it must have been reversed. Whether a later step has refunded it cannot
- * be known, so only a {@linkplain #isMereDecision mere decision} is excused.
+ * be known, so only a denial, the value {@code false}, is excused.
  *
  * <p>The dead letter is a parked saga of its own, like that of a {@link LateSuccess}. It has an id
  * that belongs to the same shard, so one write stores it together with the loss.
@@ -105,39 +105,21 @@ record UnusedSignals(SagaState state) {
     return slot.substring(slot.indexOf(LocalStep.SIGNAL));
   }
 
-  private boolean isUsed(Progress saga, StepProgress value, SagaStatus outcome) {
+  private static boolean isUsed(Progress saga, StepProgress value, SagaStatus outcome) {
     if (Rounds.isKeptSignal(value) || Rounds.wasSkipped(saga, value.name())) {
       return false;
-    } else if (outcome == SagaStatus.COMPLETED
-        || Memos.get(saga, TOO_LATE + value.name()).has(COUNT)) {
-      return true;
     }
-    return state
-        .definition(saga)
-        .filter(it -> isMereDecision(it, value.name()) && hasPassed(saga, it, value.name()))
-        .isPresent();
-  }
-
-  /** Such a value carries no money. A flow with a reversal says so with {@code leavingNothing}. */
-  private static boolean isMereDecision(Plan plan, String wait) {
-    Class<?> type = ((LocalStep) plan.step(wait).action().request()).result();
-    return !plan.hasReversal() && (type == Boolean.class || type.isEnum());
-  }
-
-  private static boolean hasPassed(Progress saga, Plan plan, String wait) {
-    return saga.steps().stream()
-        .skip(plan.indexOf(wait) + 1L)
-        .anyMatch(it -> it.request().isPresent());
+    return outcome == SagaStatus.COMPLETED
+        || Memos.get(saga, TOO_LATE + value.name()).has(COUNT)
+        || Signals.jsonOf(value.results()).equals(Optional.of("false"));
   }
 
   /** A reversal reaches only the last round. Of the earlier signals, only their number is known. */
   private Stream<StepProgress> earlierRounds(Progress saga) {
     Optional<Plan> plan = state.definition(saga).filter(it -> saga.turned());
     return plan.stream()
-        .flatMap(
-            it ->
-                it.steps().stream()
-                    .filter(step -> step.startsWith(LocalStep.SIGNAL) && !isMereDecision(it, step)))
+        .flatMap(it -> it.steps().stream())
+        .filter(it -> it.startsWith(LocalStep.SIGNAL))
         .flatMap(
             wait -> {
               long count = Rounds.countEarlierSignals(saga, wait) - countReported(saga, wait);

@@ -203,16 +203,17 @@ class UnusedSignalsTest extends OneNodeOfSagas {
     assertIsDeadLetter(500);
   }
 
-  @Test
-  void confirmationBeforeARefusedPivotIsNoDeadLetterInAnEarlierFlow() {
-    var confirmed = new Signal<>("confirmed", Boolean.class);
-    flow.await(confirmed, ofDays(1));
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void booleanBeforeARefusedPivotIsADeadLetterUnlessItIsFalse(boolean isPaid) {
+    var paid = new Signal<>("is paid", Boolean.class);
+    flow.await(paid, ofDays(1));
     refusedShipment();
     start(1);
-    call(sim, it -> sagas.signal("0", confirmed, true));
+    call(sim, it -> sagas.signal("0", paid, isPaid));
 
     assertThat(after(ofSeconds(5), 0).status()).isEqualTo(COMPENSATED);
-    assertThat(deadLetters()).isEmpty();
+    assertThat(deadLetters()).hasSize(isPaid ? 1 : 0);
   }
 
   @ParameterizedTest
