@@ -251,7 +251,12 @@ public final class Call<T extends @Nullable Object> {
       if (isRefusal && !timedOut.isDone()) {
         runner.refused(this);
       }
-      fail(timedOut.isDone() && !isRefusal ? timeout("").initCause(failure) : failure);
+      fail(
+          isRefusal
+              ? failure
+              : stages
+                  .key()
+                  .explained(timedOut.isDone() ? timeout("").initCause(failure) : failure));
     }
   }
 

@@ -17,8 +17,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class OwnKey {
-  private static final String REUSED =
-      "One attempt has made different requests under its own key. ";
+  private static final String REUSED = "One attempt has made different requests under its own key";
 
   private enum State {
     SINGLE,
@@ -31,6 +30,7 @@ public final class OwnKey {
   private final Optional<String> key;
   private final Map<String, Use> byScope = new TreeMap<>();
   private boolean isReused;
+  private boolean hasLostARequest;
 
   OwnKey(Optional<String> key) {
     this.key = key;
@@ -77,7 +77,13 @@ public final class OwnKey {
 
   /** Returns the rejection of a request whose key has other data. */
   public synchronized RejectedException rejection(String problem) {
-    return RejectedException.byTroupe(isReused ? REUSED + problem : problem);
+    hasLostARequest |= isReused;
+    return RejectedException.byTroupe(problem);
+  }
+
+  /** Puts a reuse first in the attempt's failure, whatever its code has made of the rejection. */
+  synchronized Throwable explained(Throwable failure) {
+    return hasLostARequest ? RejectedException.byTroupe(REUSED).initCause(failure) : failure;
   }
 
   /** Returns whether an attempt has failed by reusing its key. Only text reaches another node. */

@@ -56,6 +56,10 @@ public final class StageTracker {
     return current().map(it -> it.item);
   }
 
+  OwnKey key() {
+    return key;
+  }
+
   static Optional<OwnKey> currentKey() {
     return current().map(it -> it.key);
   }

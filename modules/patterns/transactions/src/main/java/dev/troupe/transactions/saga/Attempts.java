@@ -279,11 +279,12 @@ final class Attempts {
     }
   }
 
+  /** Resuming all sagas must skip this one, since each attempt would lose another request. */
   private static void parkForReusedKey(PendingRequest pending, Output out) {
     String reason =
         "'%s' has used one key for different jobs or sagas, and only the first exists. Give each its own key before you resume"
             .formatted(LocalStep.label(pending.request().what()));
-    out.persist(List.of(new Saga.SagaParked(pending.id(), Saga.cut(reason), out.now())));
+    out.persist(List.of(new Saga.SagaParked(pending.id(), StopNotes.byTroupe(reason), out.now())));
   }
 
   private void resendLater(PendingRequest pending, Attempt attempt, Output out) {

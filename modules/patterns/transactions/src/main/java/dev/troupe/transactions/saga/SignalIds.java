@@ -1,11 +1,10 @@
 package dev.troupe.transactions.saga;
 
-import java.util.function.BooleanSupplier;
 import org.apiguardian.api.API;
 
 /**
- * Tells a second payment from a repeated webhook, whatever their values. A hash of the signal's id
- * is stored beside its value, in an entry that earlier releases keep and ignore.
+ * Tells two payments of one amount apart. A hash of the signal's id is stored beside its value, in
+ * an entry that earlier releases keep and ignore.
  */
 @API(status = API.Status.INTERNAL)
 public final class SignalIds {
@@ -26,10 +25,13 @@ public final class SignalIds {
     return fits && !id.startsWith(GENERATED) ? value.with(ENTRY, text) : value;
   }
 
-  /** Returns whether these are one signal. Their ids decide if both have one. */
-  public static boolean areSame(Facts one, Facts other, BooleanSupplier haveEqualValues) {
-    return one.has(ENTRY) && other.has(ENTRY)
-        ? one.text(ENTRY).equals(other.text(ENTRY))
-        : haveEqualValues.getAsBoolean();
+  /** Returns whether both values have an id, and not the same one. */
+  public static boolean differ(Facts one, Facts other) {
+    return one.has(ENTRY) && other.has(ENTRY) && !areEqual(one, other);
+  }
+
+  /** Returns whether both values have the same id. */
+  public static boolean areEqual(Facts one, Facts other) {
+    return one.has(ENTRY) && one.find(ENTRY).equals(other.find(ENTRY));
   }
 }

@@ -46,14 +46,17 @@ record Signals(SagaState state, Instant now) {
         : now.minus(signal.age());
   }
 
-  /** A repeated wait goes by the id alone. Any other compares the values if an id is missing. */
+  /**
+   * A repeated wait goes by the id alone. Any other takes one value, which an equal one confirms,
+   * unless their senders have told them apart.
+   */
   private static boolean isDuplicate(Progress saga, Intervention.Signal signal) {
     if (Rounds.isRepeated(saga.stepNames(), signal.step())) {
       return Rounds.hasReceived(saga, signal.step(), signal.fingerprint());
     }
     Facts stored = saga.step(signal.step()).results();
-    return SignalIds.areSame(
-        stored, signal.value(), () -> jsonOf(stored).equals(jsonOf(signal.value())));
+    return jsonOf(stored).equals(jsonOf(signal.value()))
+        && !SignalIds.differ(stored, signal.value());
   }
 
   /** A value that an earlier release has stored does not mark its version. */

@@ -27,6 +27,10 @@ public final class StopNotes {
     return Saga.cut("stopped by %s: %s%s".formatted(command.by(), command.reason(), was));
   }
 
+  static String byTroupe(String reason) {
+    return Saga.cut("stopped by Troupe: " + reason);
+  }
+
   static String of(Intervention.Settle command) {
     String outcome = command.isDone() ? "done" : "undone";
     return Saga.cut(

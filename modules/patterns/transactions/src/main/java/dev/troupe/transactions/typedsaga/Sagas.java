@@ -258,8 +258,9 @@ public final class Sagas<T> {
   /**
    * Sends a signal with an id, for a value that is not {@link Signal.Identified}.
    *
-   * @param id of what has happened, such as a payment: the same for each message about it. The saga
-   *     tells a duplicate from another signal by this id, whatever their values
+   * @param id of what has happened, such as a payment: the same for each message about it, which
+   *     must also have the same value. A repeated wait counts an id once, and any other ignores a
+   *     signal with a second id
    */
   public <V> CompletionStage<Signal.Delivery> signal(
       String key, Signal<V> signal, V value, String id) {

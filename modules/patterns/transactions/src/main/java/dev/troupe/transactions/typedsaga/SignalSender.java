@@ -8,6 +8,7 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.transactions.saga.Choice;
 import dev.troupe.transactions.saga.Facts;
@@ -189,11 +190,17 @@ final class SignalSender<V> {
     return !Rounds.isRepeated(steps, signal.step())
         && saga.steps().stream()
             .filter(it -> it.name().equals(signal.step()) && it.results().has(Sagas.DATA))
-            .anyMatch(it -> SignalIds.areSame(it.results(), facts, () -> isEqual(it.results())));
+            .anyMatch(it -> isStored(it.results()));
   }
 
-  private boolean isEqual(Facts stored) {
-    return JsonValues.of(system, signal.type()).isSame(stored.text(Sagas.DATA), value);
+  /** One id with two values may be a repeated webhook or a new outcome. Only its sender knows. */
+  private boolean isStored(Facts stored) {
+    boolean isEqual = JsonValues.of(system, signal.type()).isSame(stored.text(Sagas.DATA), value);
+    if (!isEqual && SignalIds.areEqual(stored, facts)) {
+      Monitoring.get(system)
+          .emit("saga-signal-changed", "saga", id.toString(), "signal", signal.name());
+    }
+    return isEqual && !SignalIds.differ(stored, facts);
   }
 
   private String about(String problem) {

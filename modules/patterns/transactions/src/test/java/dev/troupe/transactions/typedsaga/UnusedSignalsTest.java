@@ -116,22 +116,18 @@ class UnusedSignalsTest extends OneNodeOfSagas {
     assertThat(deadLetters()).singleElement().asString().contains("2 earlier rounds");
   }
 
-  record Payment(String signalId, int delivery) implements Signal.Identified {}
+  record Payment(String signalId, String status) implements Signal.Identified {}
 
   @Test
-  void repeatedPaymentIsKnownByItsIdAlthoughItsValueDiffers() {
-    var identified = new Signal<>("identified", Payment.class);
-    flow.await(PAID, ofDays(1));
-    flow.await(identified, ofDays(1));
+  void knownIdWithAnotherValueIsNotAcceptedAndIsLogged() {
+    var paid = new Signal<>("payment", Payment.class);
+    flow.await(paid, ofDays(1));
     start(1);
+    call(sim, it -> sagas.signal("0", paid, new Payment("pay-1", "declined")));
 
-    for (int i = 0; i < 2; i++) {
-      int delivery = i;
-      assertThat(call(sim, it -> sagas.signal("0", PAID, (long) delivery, "pay-1")))
-          .isEqualTo(Signal.Delivery.ACCEPTED);
-      assertThat(call(sim, it -> sagas.signal("0", identified, new Payment("pay-2", delivery))))
-          .isEqualTo(Signal.Delivery.ACCEPTED);
-    }
+    assertThat(call(sim, it -> sagas.signal("0", paid, new Payment("pay-1", "succeeded"))))
+        .isEqualTo(Signal.Delivery.IGNORED);
+    assertThat(sim.log()).anyMatch(it -> it.contains("same id, but another value"));
   }
 
   @ParameterizedTest

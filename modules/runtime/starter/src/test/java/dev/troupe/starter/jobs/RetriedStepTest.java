@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Steps that enqueue a job or start a saga with other data in each attempt. */
@@ -182,8 +183,8 @@ class RetriedStepTest {
 
   /** A retry would adopt the first line's request for the second line, and so lose that one. */
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void stepThatSendsEachUnsentLineUnderOneKeyIsParked(boolean starts) {
+  @CsvSource({"false, false", "true, false", "false, true"})
+  void stepThatSendsEachUnsentLineUnderOneKeyIsParked(boolean starts, boolean hidesTheCause) {
     var children = children();
     var unsent = new ArrayList<>(List.of(1, 2, 3));
     flow.step(
@@ -193,13 +194,19 @@ class RetriedStepTest {
                 String key = it.idempotencyKey();
                 CompletionStage<?> sent =
                     starts ? children.start(key, line) : mails(system).enqueue(key, line);
-                sent.toCompletableFuture().get();
+                try {
+                  sent.toCompletableFuture().get();
+                } catch (ExecutionException e) {
+                  throw hidesTheCause ? new IOException("some lines are unsent") : e;
+                }
                 unsent.remove(line);
               }
             })
         .asPivot();
 
     assertThat(run().status()).isEqualTo(SagaStatus.PARKED);
+    app.await(it -> orders.deadLetterQueue().retryAll());
+    app.sim.runFor(ofSeconds(10));
     assertThat(order().note()).contains("'send'", "Give each its own key");
     assertThat(unsent).containsExactly(2, 3);
   }
