@@ -30,7 +30,6 @@ public final class OwnKey {
   private final Optional<String> key;
   private final Map<String, Use> byScope = new TreeMap<>();
   private boolean isReused;
-  private boolean hasLostARequest;
 
   OwnKey(Optional<String> key) {
     this.key = key;
@@ -75,19 +74,13 @@ public final class OwnKey {
     return true;
   }
 
-  /** Returns the rejection of a request whose key has other data. */
-  public synchronized RejectedException rejection(String problem) {
-    hasLostARequest |= isReused;
-    return RejectedException.byTroupe(problem);
-  }
-
   /** Puts a reuse first in the attempt's failure, whatever its code has made of the rejection. */
   synchronized Throwable explained(Throwable failure) {
-    return hasLostARequest ? RejectedException.byTroupe(REUSED).initCause(failure) : failure;
+    return isReused ? RejectedException.byTroupe(REUSED).initCause(failure) : failure;
   }
 
   /** Returns whether an attempt has failed by reusing its key. Only text reaches another node. */
   public static boolean isReuse(String failure) {
-    return failure.contains(REUSED);
+    return failure.startsWith(RejectedException.class.getName() + ": " + REUSED);
   }
 }

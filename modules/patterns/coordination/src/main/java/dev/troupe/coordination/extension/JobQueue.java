@@ -186,7 +186,7 @@ public final class JobQueue<T> {
   /** A member of version 0.6.0 refuses the query, so the enqueue fails as in that version. */
   private CompletionStage<Long> earlierJob(String key, OwnKey ownKey, Future<?> call) {
     if (!ownKey.adoptEarlier(scope())) {
-      throw differentJob(key, ownKey);
+      throw differentJob(key);
     }
     return service
         .ask(new Requests.FindEnqueued(storedKey(key)), call)
@@ -194,13 +194,13 @@ public final class JobQueue<T> {
             failure ->
                 CompletableFuture.failedStage(
                     Callbacks.cause(failure) instanceof RejectedException refusal
-                        ? differentJob(key, ownKey).initCause(refusal)
+                        ? differentJob(key).initCause(refusal)
                         : failure))
-        .thenApply(found -> found.job().orElseThrow(() -> differentJob(key, ownKey)));
+        .thenApply(found -> found.job().orElseThrow(() -> differentJob(key)));
   }
 
-  private static RejectedException differentJob(String key, OwnKey ownKey) {
-    return ownKey.rejection(
+  private static RejectedException differentJob(String key) {
+    return RejectedException.byTroupe(
         "A different job was already enqueued with the idempotency key '%s': use one key per job"
             .formatted(Texts.cut(key, 100)));
   }
@@ -281,7 +281,7 @@ public final class JobQueue<T> {
       String key, OwnKey ownKey, T payload, Future<?> call) {
     Job.Enqueue job = request(payload);
     if (!ownKey.admit(scope(), timed(job))) {
-      throw differentJob(key, ownKey);
+      throw differentJob(key);
     }
     return traced(
         job,

@@ -271,16 +271,25 @@ final class Attempts {
             : policy.maxAttempts();
     if (attempts < limit && !state.isOutcomeIrrelevant(pending)) {
       rows.put(pending.id(), next, policy.delay(attempts, jitter.getAsDouble()), out);
-      if (OwnKey.isReuse(reason) && pending.saga().isActive()) {
-        parkForReusedKey(pending, out);
-      }
     } else {
       giveUp(pending, next, out);
     }
+    if (OwnKey.isReuse(reason) && mayBeCalledAgain(pending)) {
+      stopForReusedKey(pending, out);
+    }
+  }
+
+  private boolean mayBeCalledAgain(PendingRequest pending) {
+    return state.table().awaited(pending.id()).contains(pending.request().key())
+        || state
+            .table()
+            .find(pending.id())
+            .filter(it -> it.status() == SagaStatus.PARKED)
+            .isPresent();
   }
 
   /** Resuming all sagas must skip this one, since each attempt would lose another request. */
-  private static void parkForReusedKey(PendingRequest pending, Output out) {
+  private static void stopForReusedKey(PendingRequest pending, Output out) {
     String reason =
         "'%s' has used one key for different jobs or sagas, and only the first exists. Give each its own key before you resume"
             .formatted(LocalStep.label(pending.request().what()));

@@ -203,9 +203,8 @@ final class SagaStarts<T> {
   }
 
   private RejectedException hasOtherData(Request<T> request) {
-    return request
-        .ownKey()
-        .rejection(Sagas.about(name, request.key(), "exists with other data: use another key"));
+    return RejectedException.byTroupe(
+        Sagas.about(name, request.key(), "exists with other data: use another key"));
   }
 
   private boolean isSame(String first, Request<T> request) {

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.coordination.jobs.Job;
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
@@ -183,8 +184,9 @@ class RetriedStepTest {
 
   /** A retry would adopt the first line's request for the second line, and so lose that one. */
   @ParameterizedTest
-  @CsvSource({"false, false", "true, false", "false, true"})
-  void stepThatSendsEachUnsentLineUnderOneKeyIsParked(boolean starts, boolean hidesTheCause) {
+  @CsvSource({"false, false, 9", "true, false, 9", "false, true, 9", "false, false, 1"})
+  void stepThatSendsEachUnsentLineUnderOneKeyIsParked(
+      boolean starts, boolean hidesTheCause, int limit) {
     var children = children();
     var unsent = new ArrayList<>(List.of(1, 2, 3));
     flow.step(
@@ -202,6 +204,7 @@ class RetriedStepTest {
                 unsent.remove(line);
               }
             })
+        .retried(RetryPolicy.DEFAULT.withMaxAttempts(limit), ofSeconds(5))
         .asPivot();
 
     assertThat(run().status()).isEqualTo(SagaStatus.PARKED);
