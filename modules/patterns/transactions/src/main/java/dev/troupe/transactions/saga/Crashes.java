@@ -47,7 +47,7 @@ record Crashes(ShardEnvironment environment) {
         .toList();
   }
 
-  /** The count starts anew when the saga is resumed. */
+  /** The count starts again when the saga is resumed. */
   List<Saga.Event> park(PendingRequest call, Instant now) {
     String reason =
         "its node has crashed %d times during '%s'. If that is the cause, fix it before you resume"

@@ -39,7 +39,7 @@ final class WorldLedger {
     }
   }
 
-  /** Refuses a step for good. */
+  /** Refuses a step permanently. */
   static void block(World world, String step) {
     world.add(new Blocked(step, false));
   }
@@ -48,7 +48,7 @@ final class WorldLedger {
     correct(world, step, 0);
   }
 
-  /** An operator makes the provider agree with what the saga is told, and stops further calls. */
+  /** An operator makes the provider agree with the settlement, and stops further calls. */
   static void repair(World world, String step, boolean isDone) {
     boolean isPayment = step.equals(CheckedFlow.SIGNAL);
     if (isPayment && world.saga().step(step).results().has(LocalStep.JSON)) {
