@@ -201,7 +201,7 @@ class RetriedStepTest {
                 } catch (ExecutionException e) {
                   throw hidesTheCause ? new IOException("some lines are unsent") : e;
                 }
-                unsent.remove(line);
+                unsent.removeFirst();
               }
             })
         .retried(RetryPolicy.DEFAULT.withMaxAttempts(limit), ofSeconds(5))
