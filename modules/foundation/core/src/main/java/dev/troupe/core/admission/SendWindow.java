@@ -157,7 +157,8 @@ public final class SendWindow {
 
   /**
    * A request needs time for a round trip. Its caller may await more than this reply, so one that
-   * has little more time yields to newer ones, if there is no room for both.
+   * has little more time yields to newer ones, if there is no room for both. Newer means by more
+   * than a round trip, or else the requests of one burst would displace each other.
    */
   private boolean isFirstTooLate() {
     Request<?> first = waiting.getFirst();
@@ -171,7 +172,8 @@ public final class SendWindow {
     long leftForLast = waiting.getLast().timeLeft();
     boolean endangersLast =
         leftForLast > ample && leftForLast <= 2 * latency + latency * waiting.size() / size;
-    return first.timeLeft() <= (endangersLast ? ample : needed);
+    boolean isLastNewer = leftForLast - first.timeLeft() > latency;
+    return first.timeLeft() <= (endangersLast && isLastNewer ? ample : needed);
   }
 
   private final class Request<R> {
