@@ -87,6 +87,7 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
   /** Leases per renewal, so that the command fits a remoting frame. */
   private static final int MAX_RENEWAL_BATCH = 10_000;
 
+  private final TimerScheduler<Message> timers;
   private final NodeContext node;
   private final ActorRef<StateClient.Message> group;
   private final Duration ttl;
@@ -161,12 +162,12 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
       Duration renewalInterval,
       double drift) {
     super(context);
+    this.timers = timers;
     this.node = node;
     this.group = group;
     this.ttl = ttl;
     this.renewalInterval = renewalInterval;
     this.validityNanos = (long) (ttl.toNanos() * (1 - drift));
-    timers.startTimerWithFixedDelay(new Tick(), ttl.dividedBy(60));
   }
 
   @Override
@@ -206,7 +207,16 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
         revoked.thenRun(() -> replyTo.tell(Done.done()));
       }
     }
+    tickWhileHolding();
     return this;
+  }
+
+  private void tickWhileHolding() {
+    if (leases.isEmpty()) {
+      timers.cancel(new Tick());
+    } else if (!timers.isTimerActive(new Tick())) {
+      timers.startTimerWithFixedDelay(new Tick(), ttl.dividedBy(60));
+    }
   }
 
   /**
