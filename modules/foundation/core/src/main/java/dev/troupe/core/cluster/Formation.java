@@ -22,6 +22,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
@@ -39,6 +40,9 @@ public final class Formation {
   private static final String NAME = "formation";
   private static final Duration ROUND = Duration.ofMillis(250);
 
+  /** A member that reaches all contacts greets nobody, and only checks that this is still so. */
+  private static final Duration IDLE_ROUND = Duration.ofSeconds(1);
+
   /** A node that waits longer than this logs which nodes it is waiting for. */
   private static final Duration USUAL = Duration.ofSeconds(10);
 
@@ -51,6 +55,7 @@ public final class Formation {
   private record Identified(String address) implements Wire {}
 
   private final ActorContext<Wire> context;
+  private final TimerScheduler<Wire> timers;
   private final ActorRef identities;
   private final Cluster cluster;
   private final LoggingAdapter log;
@@ -61,14 +66,20 @@ public final class Formation {
   private final Duration begun;
   private final Lasting delayed = new Lasting();
   private final Lasting greetedByForeign = new Lasting();
+  private Duration round = ROUND;
   private int rounds;
   private boolean told;
 
-  private Formation(ActorContext<Wire> context, List<String> contacts, NodeContext node) {
+  private Formation(
+      ActorContext<Wire> context,
+      TimerScheduler<Wire> timers,
+      List<String> contacts,
+      NodeContext node) {
     var keys = new Keys(context.getSystem().settings().config());
     this.node = node;
     this.begun = now();
     this.context = context;
+    this.timers = timers;
     this.cluster = Cluster.get(context.getSystem());
     this.log = Logging.getLogger(Adapter.toClassic(context.getSystem()), Formation.class);
     this.contacts = contacts;
@@ -96,7 +107,8 @@ public final class Formation {
         Actors.withTimers(
             (context, timers) -> {
               timers.startTimerWithFixedDelay(Round.NEXT, Duration.ZERO, ROUND);
-              return Behaviors.receiveMessage(new Formation(context, contacts, node)::receive);
+              return Behaviors.receiveMessage(
+                  new Formation(context, timers, contacts, node)::receive);
             });
     Actors.start(system, NAME, behavior);
   }
@@ -135,6 +147,7 @@ public final class Formation {
         return Behaviors.unhandled();
       }
     }
+    adjustRound(self);
     List<String> awaited = self.members().isEmpty() ? joinCheck.awaited(now()) : List.of();
     if (delayed.lasts(!awaited.isEmpty(), USUAL, now())) {
       node.trace().emit("join-delayed", "members", awaited);
@@ -164,6 +177,16 @@ public final class Formation {
       }
     }
     return Behaviors.same();
+  }
+
+  private void adjustRound(Greeting self) {
+    boolean isIdle =
+        !self.members().isEmpty() && self.reachable().containsAll(contacts) && state.hearsNobody();
+    Duration next = isIdle ? IDLE_ROUND : ROUND;
+    if (!next.equals(round)) {
+      round = next;
+      timers.startTimerWithFixedDelay(Round.NEXT, next);
+    }
   }
 
   /**

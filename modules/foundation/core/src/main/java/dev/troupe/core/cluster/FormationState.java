@@ -60,6 +60,11 @@ final class FormationState {
     heard.put(greeting.address(), new Heard(greeting, now));
   }
 
+  /** Returns whether all greetings had expired at the last {@link #step}, and none came since. */
+  boolean hearsNobody() {
+    return heard.isEmpty();
+  }
+
   /** Returns the reachable contacts that are not in a cluster either. */
   List<String> waiting() {
     return waiting;
