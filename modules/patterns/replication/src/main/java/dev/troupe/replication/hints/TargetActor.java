@@ -39,6 +39,10 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
 
   private static final Duration TICK = Duration.ofMillis(100);
+
+  /** Marks only wait for anti-entropy, often for as long as the target is away. */
+  private static final Duration MARKS_TICK = Duration.ofSeconds(1);
+
   private static final int SNAPSHOT_EVERY = 200;
 
   private final NodeContext node;
@@ -189,18 +193,20 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
     }
     delivery.reportIfDone(
         state.pages().isEmpty() && intake.isIdle(), () -> figures(state).waiting());
-    tickWhileBusy(state);
+    tickWhileBusy(state, command instanceof Target.Tick);
     return next(state, command instanceof Target.Tick);
   }
 
-  /** Most targets have no hints most of the time, and then need no timer. */
-  private void tickWhileBusy(TargetState state) {
-    boolean isBusy =
-        !state.pages().isEmpty()
-            || !intake.isIdle()
-            || intake.unmarked() > 0
-            || state.marks().size() > 0;
-    if (isBusy && !timers.isTimerActive(new Target.Tick())) {
+  /**
+   * Most targets have no hints most of the time, and then need no timer. Any other command than a
+   * tick may report the target's return, so the next tick follows it soon.
+   */
+  private void tickWhileBusy(TargetState state, boolean afterTick) {
+    boolean hasHints = !state.pages().isEmpty() || !intake.isIdle() || intake.unmarked() > 0;
+    boolean hasMarks = state.marks().size() > 0;
+    if (hasMarks && !hasHints && afterTick) {
+      timers.startSingleTimer("marks", new Target.Tick(), MARKS_TICK);
+    } else if ((hasHints || hasMarks) && !timers.isTimerActive(new Target.Tick())) {
       timers.startSingleTimer(new Target.Tick(), TICK);
     }
   }

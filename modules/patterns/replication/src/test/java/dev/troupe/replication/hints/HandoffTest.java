@@ -13,6 +13,7 @@ import dev.troupe.replication.store.Replica;
 import dev.troupe.replication.store.Settings;
 import dev.troupe.replication.store.Store.Written;
 import dev.troupe.simulation.junit.SimulationTest;
+import dev.troupe.simulation.kernel.RunTrace;
 import dev.troupe.time.version.VersionVector;
 import java.time.Duration;
 import java.time.Instant;
@@ -261,6 +262,22 @@ class HandoffTest {
               keeper, Hints.KEY, to -> new Hints.GetLeftOver(target, to));
       assertThat(leftOver.keys()).containsExactlyInAnyOrderElementsOf(keys);
     }
+  }
+
+  @SimulationTest(seeds = 2, mustReach = "hints-left-over")
+  void marksOfAnAbsentTargetNeedOneTimerPerSecond(long seed) {
+    try (var cluster = Cluster.of(seed, FAST + ", window = 20s")) {
+      missing(cluster, keys(cluster, 50));
+      cluster.sim.runFor(Duration.ofSeconds(30));
+      var ticks = new AtomicInteger();
+      cluster.sim.trace().listen(it -> ticks.addAndGet(isTimerOfATarget(it) ? 1 : 0));
+      cluster.sim.runFor(TEN_SECONDS);
+      assertThat(ticks.get()).isBetween(1, 10);
+    }
+  }
+
+  private static boolean isTimerOfATarget(RunTrace.Entry entry) {
+    return entry.what().endsWith("$TimerMsg") && entry.subject().matches(".*/hints/.*");
   }
 
   @SimulationTest(seeds = 5, mustReach = "hints-left-over")
