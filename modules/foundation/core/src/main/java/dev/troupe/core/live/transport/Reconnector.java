@@ -2,11 +2,13 @@ package dev.troupe.core.live.transport;
 
 import dev.troupe.core.trace.Trace;
 import dev.troupe.pekko.ArterySockets;
+import dev.troupe.pekko.ClusterHeartbeats;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.pekko.actor.AbstractActorWithTimers;
 import org.apache.pekko.actor.ActorIdentity;
@@ -25,11 +27,12 @@ import org.apache.pekko.pattern.Patterns;
  * Resets Artery's connections to a peer when the network to it returns, because TCP's exponential
  * backoff would leave them idle for up to two minutes.
  *
- * <p>A member that stops answering pings is probed with a new connection at every tick, so no
- * backoff delays the probes. The kernel of a paused or overloaded peer accepts them, and its
- * connections are kept. The reset waits for the repair, so that it reaches the peer and leaves
- * nothing half-open. Artery treats it like any lost connection: it reconnects and resends system
- * messages, without a quarantine and without counting a restart.
+ * <p>The responses to Pekko's own heartbeats show that there is contact with a member. Without them
+ * the member is pinged. If it does not answer either, it is probed with a new connection at every
+ * tick, so no backoff delays the probes. The kernel of a paused or overloaded peer accepts them,
+ * and its connections are kept. The reset waits for the repair, so that it reaches the peer and
+ * leaves nothing half-open. Artery treats it like any lost connection: it reconnects and resends
+ * system messages, without a quarantine and without counting a restart.
  *
  * <p>This is a classic actor, as Pekko's TCP protocol and actor selections require.
  */
@@ -51,6 +54,7 @@ final class Reconnector extends AbstractActorWithTimers {
 
   private final ActorSystem system = getContext().getSystem();
   private final Map<Address, Silence<ActorRef>> peers = new HashMap<>();
+  private final Map<Address, Long> heartbeats = new HashMap<>();
   private final Trace trace;
   private long now;
   private int ticksInShutdown;
@@ -111,10 +115,26 @@ final class Reconnector extends AbstractActorWithTimers {
           && !DEPARTING.contains(member.status())) {
         members.add(peer);
         peers.putIfAbsent(peer, new Silence<>(now));
-        system.actorSelection(peer + "/system").tell(new Identify(0), getSelf());
+        if (needsPing(cluster, peer)) {
+          system.actorSelection(peer + "/system").tell(new Identify(0), getSelf());
+        }
       }
     }
+    heartbeats.keySet().retainAll(members);
     return members;
+  }
+
+  /** Pekko monitors only some members of a large cluster. The others are pinged at every tick. */
+  private boolean needsPing(Cluster cluster, Address peer) {
+    OptionalLong latest = ClusterHeartbeats.latestResponse(cluster, peer);
+    if (latest.isEmpty()) {
+      return true;
+    }
+    Long before = heartbeats.put(peer, latest.getAsLong());
+    if (before != null && before != latest.getAsLong()) {
+      responded(peer);
+    }
+    return peers.get(peer).needsPing(now);
   }
 
   /** The probe's connection closes with the temporary actor of the request. */

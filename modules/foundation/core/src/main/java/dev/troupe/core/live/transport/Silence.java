@@ -15,11 +15,18 @@ final class Silence<C> {
   /** After a shorter outage, TCP's own retransmission comes soon enough and loses nothing. */
   static final int TICKS_BEFORE_PROBE = 4;
 
+  /** Pekko's default heartbeat interval is two ticks, and a response may just miss the second. */
+  private static final int TICKS_BEFORE_PING = 3;
+
   private final Set<C> stalled = new LinkedHashSet<>();
   private long respondedAt;
 
   Silence(long now) {
     respondedAt = now;
+  }
+
+  boolean needsPing(long now) {
+    return now - respondedAt >= TICKS_BEFORE_PING;
   }
 
   boolean needsProbe(long now) {

@@ -8,18 +8,24 @@ import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.pekko.ArterySockets;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSelectionMessage;
+import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.remote.artery.ArteryTransport;
+import org.apache.pekko.remote.artery.RemoteInstrument;
 import org.apache.pekko.remote.artery.compress.InboundManifestCompression;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -107,6 +113,57 @@ class TransportTest {
       assertThat(value(far, "connections-reset")).isZero();
       assertThat(value(near, "port-unprotected")).isZero();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PhiAccrualFailureDetector", "DeadlineFailureDetector"})
+  void memberThatAnswersPekkosHeartbeatsIsNotPinged(String detector) {
+    String settings =
+        """
+        pekko.cluster.failure-detector {
+          implementation-class = org.apache.pekko.remote.%s
+          heartbeat-interval = 200ms
+        }
+        pekko.remote.artery.advanced.instruments = ["%s"]
+        """
+            .formatted(detector, PingCount.class.getName());
+    var cluster = Cluster.get(start(ConfigFactory.empty(), settings).system());
+    var other = Cluster.get(start(ConfigFactory.empty(), settings).system());
+    cluster.join(cluster.selfAddress());
+    other.joinSeedNodes(List.of(cluster.selfAddress()));
+
+    PingCount.HEARTBEATS_SINCE_PING.set(0);
+    await(() -> PingCount.HEARTBEATS_SINCE_PING.get() > 30); // three seconds
+  }
+
+  /** Counts the responses to Pekko's heartbeats since any node last sent a ping. */
+  public static final class PingCount extends RemoteInstrument {
+    static final AtomicInteger HEARTBEATS_SINCE_PING = new AtomicInteger();
+
+    @Override
+    public byte identifier() {
+      return 30;
+    }
+
+    @Override
+    public void remoteMessageSent(ActorRef to, Object message, ActorRef from, int size, long time) {
+      if (message instanceof ActorSelectionMessage it && it.msg() instanceof Identify) {
+        HEARTBEATS_SINCE_PING.set(0);
+      } else if (message.getClass().getName().endsWith("$HeartbeatRsp")) {
+        HEARTBEATS_SINCE_PING.incrementAndGet();
+      }
+    }
+
+    @Override
+    public void remoteMessageReceived(
+        ActorRef to, Object message, ActorRef from, int size, long time) {}
+
+    @Override
+    public void remoteWriteMetadata(
+        ActorRef to, Object message, ActorRef from, ByteBuffer buffer) {}
+
+    @Override
+    public void remoteReadMetadata(ActorRef to, Object message, ActorRef from, ByteBuffer buffer) {}
   }
 
   private static SSLSocket connect(SSLContext context, ActorTestKit node) throws IOException {
