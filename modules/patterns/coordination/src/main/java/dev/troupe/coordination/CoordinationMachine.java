@@ -74,6 +74,11 @@ final class CoordinationMachine extends PublishingMachine<CoordinationState> {
   }
 
   @Override
+  public boolean allowsIdleHeartbeats() {
+    return true;
+  }
+
+  @Override
   public boolean needsFastFailover() {
     return shortLeases.mayBeAmong(appliedState().leases());
   }

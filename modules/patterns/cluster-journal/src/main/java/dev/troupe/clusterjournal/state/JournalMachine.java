@@ -84,6 +84,11 @@ public final class JournalMachine implements StateMachine {
   }
 
   @Override
+  public boolean allowsIdleHeartbeats() {
+    return true;
+  }
+
+  @Override
   public void featureLevelIs(int level) {
     state.featureLevelIs(level);
   }

@@ -72,8 +72,9 @@ public final class Replicator {
   // Shared heartbeats
 
   private final Optional<ActorRef<SharedHeartbeats.Message>> heartbeats;
-  private final Duration heartbeatInterval;
-  private boolean leads;
+
+  /** The interval of the rounds in which this member takes part; empty unless it leads. */
+  private Optional<Duration> heartbeatInterval = Optional.empty();
 
   /** Present only while the command of an {@link Internal.InRound} is handled. */
   private Optional<HeartbeatRound> round = Optional.empty();
@@ -261,7 +262,6 @@ public final class Replicator {
     this.store = store;
     this.peers = node.discovery().peers(ReplicatedLog.key(startup.group));
     this.heartbeats = startup.heartbeats;
-    this.heartbeatInterval = startup.settings.timing().heartbeat();
     this.observer = startup.observer;
     this.frame = FrameLimit.of(context.getSystem().settings().config());
     this.protocol = protocol;
@@ -360,7 +360,7 @@ public final class Replicator {
   /** Whatever stopped this member, a subscriber must not go on believing that it leads. */
   private Behavior<Command> stopped() {
     monitor.stopped();
-    reportRole(false);
+    joinRounds(Optional.empty());
     var last = new Following(protocol.server().term(), Optional.empty());
     if (!last.equals(leadership)) {
       subscribers.forEach(subscriber -> subscriber.tell(last));
@@ -393,7 +393,7 @@ public final class Replicator {
         case Effect.Report(var what, var details) -> report(what, details);
       }
     }
-    reportRole(protocol.isLeader());
+    joinRounds(protocol.heartbeatInterval());
     store();
     flushLater();
     sleep();
@@ -405,14 +405,19 @@ public final class Replicator {
     }
   }
 
-  private void reportRole(boolean isLeader) {
-    if (leads != isLeader) {
-      leads = isLeader;
-      var change =
-          new SharedHeartbeats.RoleChanged(
-              protocol.server().group, context.getSelf(), heartbeatInterval, isLeader);
-      heartbeats.ifPresent(it -> it.tell(change));
+  private void joinRounds(Optional<Duration> interval) {
+    if (!heartbeatInterval.equals(interval)) {
+      heartbeatInterval.ifPresent(former -> reportRole(former, false));
+      interval.ifPresent(next -> reportRole(next, true));
+      heartbeatInterval = interval;
     }
+  }
+
+  private void reportRole(Duration interval, boolean leads) {
+    var change =
+        new SharedHeartbeats.RoleChanged(
+            protocol.server().group, context.getSelf(), interval, leads);
+    heartbeats.ifPresent(it -> it.tell(change));
   }
 
   /** Emits a trace event, with the group's name as its last detail. */

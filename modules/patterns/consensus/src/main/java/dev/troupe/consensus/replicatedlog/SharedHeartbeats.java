@@ -58,7 +58,7 @@ public final class SharedHeartbeats {
   /** The messages of this actor. */
   public sealed interface Message {}
 
-  /** A member of this node has started or stopped leading. */
+  /** A member of this node has started or stopped leading with this heartbeat interval. */
   record RoleChanged(String group, ActorRef<Command> member, Duration interval, boolean leads)
       implements Message {}
 

@@ -216,6 +216,15 @@ public interface StateMachine {
     return false;
   }
 
+  /**
+   * Returns whether the leader may send fewer heartbeats while the group is idle. That suits only a
+   * group without bounded-staleness reads, in which nobody acts on the leader's lease.
+   */
+  @API(status = API.Status.INTERNAL)
+  default boolean allowsIdleHeartbeats() {
+    return false;
+  }
+
   /** Returns the topics that were touched since the last call. It is called after each commit. */
   @API(status = API.Status.INTERNAL)
   default List<String> takeTouchedTopics() {

@@ -29,6 +29,7 @@ import dev.troupe.consensus.replicatedlog.raft.LeaderReads.Client;
 import dev.troupe.consensus.replicatedlog.raft.LeaderReads.Member;
 import dev.troupe.consensus.replicatedlog.raft.LeaderReads.Reader;
 import dev.troupe.core.node.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -55,6 +56,10 @@ final class Leading implements Role {
   private final long tokenKnownAt;
 
   private long beatAt;
+
+  /** By how much the next heartbeats are postponed, because the group is idle. */
+  private long idleDelay;
+
   private boolean holdsCommits;
 
   /** Whether to send the commit index at once, instead of with the next entry or heartbeat. */
@@ -178,6 +183,9 @@ final class Leading implements Role {
         }
         limits.advance(now);
       }
+      idleDelay = mayChangeMembers() && replication.isIdle(roundBegan) ? server.idleDelay() : 0;
+      beatAt += idleDelay;
+      replication.heartbeatsDelayedBy(idleDelay);
       replication.updateNeeded();
       replication.resend(now, sureUntil(now));
       beginRound(now);
@@ -192,6 +200,20 @@ final class Leading implements Role {
     Role next = wakeup(now);
     beatAt = Long.MAX_VALUE;
     return next;
+  }
+
+  Duration heartbeatInterval() {
+    return timing.heartbeat().plusNanos(idleDelay);
+  }
+
+  /**
+   * Some followers learn of a commit only from the next heartbeat, so an entry brings it forward.
+   */
+  private void endIdleness(long now) {
+    idleDelay = 0;
+    if (beatAt != Long.MAX_VALUE) {
+      beatAt = Math.min(beatAt, now + timing.heartbeat().toNanos());
+    }
   }
 
   /** In such a group, a leader without a lease can do no work. */
@@ -319,6 +341,9 @@ final class Leading implements Role {
 
   /** Advances the commit index, the reads and the lease after a response or a local write. */
   private Role progressed(long now) {
+    if (idleDelay > 0 && server.commit() < server.log.lastIndex()) {
+      endIdleness(now);
+    }
     if (!holdsCommits) {
       commit();
     }

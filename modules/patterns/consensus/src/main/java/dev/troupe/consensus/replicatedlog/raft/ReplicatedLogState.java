@@ -78,8 +78,11 @@ public final class ReplicatedLogState {
     become(role.wakeup(now), now);
   }
 
-  public boolean isLeader() {
-    return role instanceof Leading;
+  /** Returns the current interval between this member's heartbeats, or empty unless it leads. */
+  public Optional<Duration> heartbeatInterval() {
+    return role instanceof Leading leading
+        ? Optional.of(leading.heartbeatInterval())
+        : Optional.empty();
   }
 
   /** Sends a leader's heartbeats. It must then be called once per interval while it leads. */

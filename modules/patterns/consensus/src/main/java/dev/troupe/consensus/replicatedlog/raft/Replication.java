@@ -47,6 +47,9 @@ final class Replication {
   /** The sending time of the newest message. No two messages have the same. */
   private long lastSentAt;
 
+  /** What the latest heartbeat round added to the interval. It is no silence of the followers. */
+  private long heartbeatDelay;
+
   Replication(Server server, long now) {
     this.server = server;
     this.limits = server.settings.pipeline();
@@ -172,6 +175,26 @@ final class Replication {
       }
     }
     return server.committing().isMetBy(ahead);
+  }
+
+  /**
+   * Returns whether all entries are committed, and each follower has them and has promptly answered
+   * the heartbeat round that began after the given sending time.
+   */
+  boolean isIdle(long roundBegan) {
+    long last = server.log.lastIndex();
+    Duration prompt = server.settings.timing().heartbeat().dividedBy(2);
+    for (Progress follower : followers.values()) {
+      if (follower.match() < last
+          || follower.roundTrip(roundBegan + 1).filter(it -> it.compareTo(prompt) < 0).isEmpty()) {
+        return false;
+      }
+    }
+    return server.commit() == last;
+  }
+
+  void heartbeatsDelayedBy(long nanos) {
+    heartbeatDelay = nanos;
   }
 
   /** Notes which followers await the latest commit, and returns whether any does. */
@@ -433,7 +456,7 @@ final class Replication {
   }
 
   private long lately(long now) {
-    return now - server.settings.timing().shortest().toNanos();
+    return now - server.settings.timing().shortest().toNanos() - heartbeatDelay;
   }
 
   List<Follower> followerStatuses(long now) {

@@ -224,6 +224,18 @@ public final class Server {
     return machine.user.needsFastFailover() ? 0 : leaderGrace;
   }
 
+  /**
+   * Returns what the leader of an idle group adds to the heartbeat interval: 150 ms with {@code
+   * troupe.conf}. The lease is still renewed one ordinary interval before it expires. The
+   * heartbeats therefore also reach a follower in time that has no {@code leader-timeout}.
+   */
+  long idleDelay() {
+    long heartbeat = settings.timing().heartbeat().toNanos();
+    long withinLease = settings.timing().lease().toNanos() - 2 * heartbeat;
+    long max = Math.min(3 * heartbeat / 2, leaderGrace() / 4);
+    return machine.user.allowsIdleHeartbeats() ? Math.clamp(withinLease, 0, max) : 0;
+  }
+
   /** Returns the most that a new group adds to a vote's timeout, as its JVMs may be cold. */
   long firstVoteGrace() {
     return isBlank() ? 4 * leaderGrace : 0;
