@@ -2,7 +2,6 @@ package dev.troupe.membership;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedStage;
-import static java.util.concurrent.CompletableFuture.failedStage;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
@@ -10,7 +9,6 @@ import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.StoppedNode;
 import dev.troupe.core.extension.Troupe;
-import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.runner.StageTracker;
@@ -66,7 +64,8 @@ public final class Membership implements Extension {
   /**
    * A node that has neither left nor failed.
    *
-   * @param suspected whether a member has failed to reach it, and it has not refuted that yet
+   * @param suspected whether this node or two others have failed to reach it, and it has not
+   *     refuted that yet
    * @param values what it has {@linkplain #publish published}
    */
   public record Member(
@@ -162,33 +161,23 @@ public final class Membership implements Extension {
 
   /** Emits the current snapshot, and then each change. A slow consumer gets the latest one. */
   public Source<Snapshot, NotUsed> watch() {
-    return Source.<Gossip.Event>actorRef(
+    return Source.<Gossip.Membership>actorRef(
             any -> Optional.empty(), any -> Optional.empty(), 1, OverflowStrategy.dropHead())
         .mapMaterializedValue(
             events -> {
-              gossip.ref().tell(new Gossip.Subscribe(Adapter.toTyped(events)));
+              gossip.ref().tell(new Gossip.Watch(Adapter.toTyped(events)));
               return NotUsed.notUsed();
             })
-        .mapAsync(1, event -> currentOnceAvailable())
+        .map(Membership::snapshot)
         .dropRepeated()
         .buffer(1, OverflowStrategy.dropHead());
   }
 
-  /** A pause of this node can make a request time out, which must not end a stream. */
-  private CompletionStage<Snapshot> currentOnceAvailable() {
-    return current()
-        .exceptionallyCompose(
-            failure ->
-                failure.getCause() instanceof UnavailableException
-                        && !StoppedNode.hasStopped(system)
-                    ? currentOnceAvailable()
-                    : failedStage(failure));
-  }
-
   /**
    * Gossips a value of this node to all members, until it is withdrawn or the node stops. The stage
-   * completes when this node shows it; the others do within seconds. It is rejected if all names
-   * and values exceed a quarter of {@code troupe.gossip.max-message-bytes}, which is 1 KiB.
+   * completes when this node shows it; the others usually do within a tenth of a second. It is
+   * rejected if all names and values exceed a quarter of {@code troupe.gossip.max-message-bytes},
+   * which is 1 KiB.
    */
   public CompletionStage<Done> publish(String name, String value) {
     return change(all -> all.put(name, value));

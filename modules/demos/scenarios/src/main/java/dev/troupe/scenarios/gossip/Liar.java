@@ -144,6 +144,7 @@ final class Liar {
         case Effect.Send(var to, var message) -> peers.tell(to, message);
         case Effect.Tell(Entry entry) -> subscribers.forEach(s -> s.tell(new Changed(entry)));
         case Effect.Report(var what, var details) -> node.trace().emit(what, details);
+        case Effect.CheckConnection check -> {}
         case Effect.Depart depart -> {}
       }
     }

@@ -17,6 +17,9 @@ public sealed interface Effect {
   /** Emits a trace event; the details alternate names and values. */
   record Report(String what, Object... details) implements Effect {}
 
+  /** Asks whether the member's process refuses connections. Ignoring it only delays a verdict. */
+  record CheckConnection(Entry member) implements Effect {}
+
   /** This node's departure has been gossiped, so pending {@code Leave} requests get their reply. */
   record Depart() implements Effect {}
 }

@@ -3,6 +3,7 @@ package dev.troupe.membership.gossip;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.membership.gossip.Effect.Report;
 import dev.troupe.membership.gossip.Effect.Send;
+import dev.troupe.membership.gossip.Gossip.Alive;
 import dev.troupe.membership.gossip.Gossip.Plain;
 import dev.troupe.membership.gossip.Gossip.Traffic;
 import java.time.Duration;
@@ -21,6 +22,7 @@ final class EffectBuffer {
 
   private final GossipSettings settings;
   private final TokenBucket bucket;
+  private final TokenBucket acks;
   private final MessageAuthenticator authenticator;
   private final SortedMap<Refusal, Long> refused = new TreeMap<>();
   private List<Effect> effects = new ArrayList<>();
@@ -36,6 +38,7 @@ final class EffectBuffer {
     this.settings = settings;
     this.authenticator = authenticator;
     this.bucket = new TokenBucket(settings.budget(), now);
+    this.acks = new TokenBucket(settings.budget() / 4 * 3, now);
     this.reported = traffic();
     this.reportedAt = now;
     this.refusalsFrom = now;
@@ -91,16 +94,25 @@ final class EffectBuffer {
     return Math.min(settings.messageLimit(), each) - authenticator.size();
   }
 
-  /** Sends the message, or drops it if the budget is exhausted. */
-  void send(NodeId to, Plain message, long now) {
+  /** Returns whether three quarters of the budget are unused. */
+  boolean hasAmpleBudget(long now) {
+    return bucket.left(now) >= settings.budget() / 4 * 3;
+  }
+
+  /**
+   * Sends the message, and returns false if the budget is exhausted. Acks get at most three
+   * quarters of it, so that a suspect whom all members ping can still gossip its refutation.
+   */
+  boolean send(NodeId to, Plain message, long now) {
     int size = Sizes.of(message) + authenticator.size();
-    if (bucket.take(size, now)) {
+    if ((!(message instanceof Alive) || acks.take(size, now)) && bucket.take(size, now)) {
       messages++;
       bytes += size;
       effects.add(new Send(to, authenticator.seal(to, message)));
-    } else {
-      withhold();
+      return true;
     }
+    withhold();
+    return false;
   }
 
   /** Counts a message that was not sent because the budget was exhausted. */

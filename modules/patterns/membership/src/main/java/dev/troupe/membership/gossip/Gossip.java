@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apiguardian.api.API;
 
 /** The protocol of gossip membership. */
 public final class Gossip {
@@ -24,6 +25,15 @@ public final class Gossip {
 
   /** Subscribes to this node's current view of the membership, and to every change. */
   public record Subscribe(ActorRef<Event> subscriber) implements Command {}
+
+  /**
+   * Subscribes to the whole membership: now, and whenever an entry or the suspects change.
+   *
+   * @hidden
+   */
+  @API(status = API.Status.INTERNAL)
+  @SuppressWarnings("InvalidBlockTag") // Javadoc allows that tag on a type.
+  public record Watch(ActorRef<Membership> watcher) implements Command {}
 
   public record GetMembership(ActorRef<Membership> replyTo) implements Command {}
 
@@ -187,8 +197,11 @@ public final class Gossip {
   /** What the previous incarnations have stored, and the actor that stores this one's changes. */
   record Recovered(Remembered stored, ActorRef<Remembered> replyTo) implements Command {}
 
-  /** A subscriber has stopped. */
-  record Unsubscribe(ActorRef<Event> subscriber) implements Command {}
+  /** The member's process has refused a connection. */
+  record ConnectionRefused(Entry member) implements Command {}
+
+  /** A subscriber or watcher has stopped. */
+  record Unsubscribe(ActorRef<? super Membership> subscriber) implements Command {}
 
   /** An event for subscribers. */
   public sealed interface Event {}
@@ -198,7 +211,7 @@ public final class Gossip {
    *
    * @param self this node
    * @param members this node, and all others that have neither left nor failed
-   * @param suspects the members against which there is an accusation
+   * @param suspects the members that this node has failed to reach, or that two others accuse
    */
   public record Membership(NodeId self, View members, List<NodeId> suspects) implements Event {}
 

@@ -7,6 +7,7 @@ import dev.troupe.core.node.Peers;
 import dev.troupe.core.runner.ShutdownDrain;
 import dev.troupe.membership.gossip.Gossip.Changed;
 import dev.troupe.membership.gossip.Gossip.Command;
+import dev.troupe.membership.gossip.Gossip.ConnectionRefused;
 import dev.troupe.membership.gossip.Gossip.Describe;
 import dev.troupe.membership.gossip.Gossip.Event;
 import dev.troupe.membership.gossip.Gossip.GetMembership;
@@ -23,6 +24,8 @@ import dev.troupe.membership.gossip.Gossip.Subscribe;
 import dev.troupe.membership.gossip.Gossip.Unsubscribe;
 import dev.troupe.membership.gossip.Gossip.UseKeys;
 import dev.troupe.membership.gossip.Gossip.Wakeup;
+import dev.troupe.membership.gossip.Gossip.Watch;
+import dev.troupe.membership.live.ConnectionCheck;
 import dev.troupe.membership.live.StartedActors;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,10 +49,15 @@ public final class GossipKeeper {
   private final RandomGenerator random;
   private final Peers<Command> peers;
   private final GossipState state;
+  private final Duration probeTimeout;
+  private final ConnectionCheck<Command> connections;
   private final List<ActorRef<Event>> subscribers = new ArrayList<>();
+  private final List<ActorRef<Membership>> watchers = new ArrayList<>();
   private final List<ActorRef<Gone>> leaving = new ArrayList<>();
   private Optional<ActorRef<Remembered>> journal = Optional.empty();
   private Remembered remembered = Remembered.NOTHING;
+  private Optional<Membership> watched = Optional.empty();
+  private long timerAt = GossipState.NEVER;
   private boolean hasDeparted;
 
   /**
@@ -105,6 +113,9 @@ public final class GossipKeeper {
     this.timers = timers;
     this.random = node.random("gossip");
     this.peers = node.discovery().peers(Gossip.KEY);
+    this.probeTimeout = settings.probeTimeout();
+    this.connections =
+        ConnectionCheck.start(context.getSystem(), node.discovery(), Gossip.KEY, context.getSelf());
     // The wall clock lets the member start without its disk. If the clock went back, it raises the
     // incarnation when it recovers the stored one, or finds its old entry in another view.
     long incarnation = node.wall().now().toEpochMilli();
@@ -146,7 +157,11 @@ public final class GossipKeeper {
   private Behavior<Command> receive(Command command) {
     long now = node.monotonic().nanos();
     switch (command) {
-      case Wakeup wakeup -> enact(state.wakeup(now, random));
+      case Wakeup wakeup -> {
+        timerAt = GossipState.NEVER;
+        enact(state.wakeup(now, random));
+      }
+      case ConnectionRefused(var member) -> enact(state.connectionRefused(member, now));
       case PeerMessage message -> enact(state.receive(message, now));
       case Recovered(var stored, var replyTo) -> {
         journal = Optional.of(replyTo);
@@ -169,9 +184,29 @@ public final class GossipKeeper {
         context.watchWith(subscriber, new Unsubscribe(subscriber));
         subscriber.tell(membership(now));
       }
-      case Unsubscribe(var subscriber) -> subscribers.remove(subscriber);
+      case Watch(var watcher) -> {
+        watchers.add(watcher);
+        context.watchWith(watcher, new Unsubscribe(watcher));
+        watcher.tell(membership(now));
+      }
+      case Unsubscribe(var subscriber) -> {
+        subscribers.removeIf(subscriber::equals);
+        watchers.removeIf(subscriber::equals);
+      }
     }
+    notifyWatchers(now);
     return Behaviors.same();
+  }
+
+  /** A suspicion can begin or end without a change of any entry. */
+  private void notifyWatchers(long now) {
+    if (!watchers.isEmpty()) {
+      Membership current = membership(now);
+      if (!watched.equals(Optional.of(current))) { // A changed view is another object.
+        watched = Optional.of(current);
+        watchers.forEach(it -> it.tell(current));
+      }
+    }
   }
 
   private KeysAnswer use(KeyRing keys, long now) {
@@ -191,6 +226,7 @@ public final class GossipKeeper {
         case Effect.Send(var to, var message) -> peers.tell(to, message);
         case Effect.Tell(var entry) -> subscribers.forEach(s -> s.tell(new Changed(entry)));
         case Effect.Report(var what, var details) -> node.trace().emit(what, details);
+        case Effect.CheckConnection(var member) -> checkConnection(member);
         case Effect.Depart departure -> depart();
       }
     }
@@ -198,6 +234,12 @@ public final class GossipKeeper {
       journal.ifPresent(this::store);
     }
     sleep();
+  }
+
+  private void checkConnection(Entry member) {
+    ActorRef<Command> self = context.getSelf();
+    connections.ifRefused(
+        member.origin(), probeTimeout, () -> self.tell(new ConnectionRefused(member)));
   }
 
   private void store(ActorRef<Remembered> in) {
@@ -215,8 +257,11 @@ public final class GossipKeeper {
   }
 
   private void sleep() {
-    long delay = Math.max(0, state.wakeAt() - node.monotonic().nanos());
-    timers.startSingleTimer(Wakeup.TIMER, new Wakeup(), Duration.ofNanos(delay));
+    if (timerAt != state.wakeAt()) {
+      timerAt = state.wakeAt();
+      long delay = Math.max(0, timerAt - node.monotonic().nanos());
+      timers.startSingleTimer(Wakeup.TIMER, new Wakeup(), Duration.ofNanos(delay));
+    }
   }
 
   private Membership membership(long now) {

@@ -14,9 +14,22 @@ import java.util.TreeMap;
 final class Rumours {
 
   private final SortedMap<NodeId, Integer> told = new TreeMap<>();
+  private boolean isNew;
 
   void add(NodeId origin) {
     told.put(origin, 0);
+    isNew = true;
+  }
+
+  boolean isEmpty() {
+    return told.isEmpty();
+  }
+
+  /** Returns whether a rumour has been added since the last call. */
+  boolean takeIsNew() {
+    boolean result = isNew;
+    isNew = false;
+    return result;
   }
 
   /** Returns the origins of the rumours, least sent first. */

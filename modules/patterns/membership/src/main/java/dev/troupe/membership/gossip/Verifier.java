@@ -1,6 +1,7 @@
 package dev.troupe.membership.gossip;
 
 import dev.troupe.core.node.NodeId;
+import dev.troupe.membership.gossip.Gossip.Alive;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -23,6 +24,21 @@ final class Verifier {
 
   void use(Signer other) {
     signer = other;
+  }
+
+  boolean signs() {
+    return signer.signs();
+  }
+
+  Alive sign(Alive mine) {
+    return signer.signs() ? mine.signed(signer.sign(Statement.answer(mine))) : mine;
+  }
+
+  /**
+   * Returns the reason for rejecting an ack that a proxy has forwarded, or empty if it is valid.
+   */
+  Optional<Refusal> refuse(Alive ack) {
+    return signer.check(ack.target(), Statement.answer(ack), ack.signature());
   }
 
   Entry sign(Entry mine) {
@@ -69,7 +85,7 @@ final class Verifier {
       return Optional.of(Refusal.STALE);
     }
     boolean itsOwn = entry.accusations().stream().allMatch(a -> a.accuser().equals(entry.origin()));
-    if (!itsOwn || entry.accusations().size() > Members.MAX_ACCUSED) {
+    if (!itsOwn || entry.accusations().size() > Suspicions.MAX_ACCUSED) {
       return Optional.of(Refusal.IMPOSSIBLE);
     }
     return signer

@@ -11,16 +11,16 @@
  * <p><b>Guarantees.</b>
  *
  * <ul>
- *   <li>A member's update reaches all connected members in a number of periods that is logarithmic
- *       in the cluster size. After a partition, both sides converge again if the partition was
- *       shorter than {@code tombstone-ttl} or each side has a contact.
+ *   <li>A member's update reaches all connected members in a number of hops that is logarithmic in
+ *       the cluster size. After a partition, both sides converge again if the partition was shorter
+ *       than {@code tombstone-ttl} or each side has a contact.
  *   <li>Each member's {@link dev.troupe.membership.gossip.Entry} has a single writer, so merging
  *       keeps the newer entry, and views converge in any message order. Stale gossip cannot
  *       resurrect a departed member; it can only return by itself, with a newer incarnation.
- *   <li>A member is marked as failed only when several others accuse it at the same time, each
- *       having failed to reach it directly and through proxies, and it does not refute within
- *       {@code suspicion-timeout}. An isolated group of fewer than {@code accusers} members fails
- *       no member.
+ *   <li>A member is marked as failed only when several others accuse it at the same time, and it
+ *       does not refute that within {@code suspicion-timeout}. A member whose process refuses
+ *       connections gets no such time. In either case, a node removes a member only after its own
+ *       pings have failed, so members that can reach each other keep each other.
  *   <li>{@code signatures} selects the trust model. With a shared key, outsiders can neither forge
  *       nor replay a message. With per-member Ed25519 keys, no member can change, fail or remove
  *       another's entry by forging, omitting or replaying gossip, unless {@code accusers} members
@@ -31,8 +31,8 @@
  *
  * <p><b>Not guaranteed.</b> Agreement at any given moment; use a quorum for that ({@code
  * dev.troupe.consensus}). Detecting a failure when fewer than {@code accusers} members are left to
- * accuse, as when most members vanish at once. A live member that was marked as failed finds out
- * and rejoins by itself.
+ * accuse, as when most members vanish at once; a small cluster does, after a minute. A live member
+ * that was marked as failed finds out and rejoins by itself.
  *
  * <p>By default nothing is signed, and any sender can write any entry. Gossip is never encrypted.
  * With per-member keys, a malicious member can still lie about itself (even differently to
@@ -44,8 +44,10 @@
  * it has been marked as failed and learns of that. Clocks that differ by more than {@code
  * clock-tolerance} keep new members from accepting each other, and accusations from adding up.
  *
- * <p><b>How it works.</b> In every period, a node opens an exchange with {@code fan-out} random
- * members, sending the fingerprint of its view and its recent updates (rumours). If the peer's view
+ * <p><b>How it works.</b> Start reading at {@code GossipState}, which names the parts of SWIM. A
+ * node pushes each update (rumour) at once to {@code fan-out} random members, who push it on. In
+ * every period, it also opens an exchange with that many, or less often while nothing changes. A
+ * push and an opening carry the fingerprint of the node's view and its rumours. If the peer's view
  * then has the same fingerprint, the exchange ends. Otherwise the peer replies with its own
  * rumours. If the views still differ, the two compare ranges of hashed ids, sixteen subranges at a
  * time, down to small ranges whose versions they list. Steps are stateless, so a lost message costs

@@ -6,6 +6,7 @@ import dev.troupe.core.node.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -51,10 +52,14 @@ class ChurnTest {
       switch (network.random.nextInt(6)) {
         case 0, 1 -> network.states.remove(Entries.node(number));
         case 2, 3 -> {
-          if (state == null) {
-            restarts++;
-            start(number);
-          }
+          IntStream.rangeClosed(1, NODES)
+              .filter(it -> it >= number && !network.states.containsKey(Entries.node(it)))
+              .findFirst()
+              .ifPresent(
+                  stopped -> {
+                    restarts++;
+                    start(stopped);
+                  });
         }
         case 4 -> {
           if (state != null) {

@@ -21,6 +21,7 @@ class GossipStateTest {
 
   private static final NodeId STRANGER = new NodeId("stranger");
   private static final Duration SECOND = Duration.ofSeconds(1);
+  private static final Duration SUSPICION = Entries.settings("").suspicionTime();
 
   /** Returns an opening from a member whose view consists of these entries. */
   private static Exchange opening(Entry... entries) {
@@ -48,14 +49,16 @@ class GossipStateTest {
 
   @Test
   void versionsNeverGoBack() {
+    var settings = Entries.settings("probe-interval = 1000d");
     for (int seed = 0; seed < 200; seed++) {
       var network = new Network(seed);
-      var state = network.add(99, Entries.settings(""), View.EMPTY);
+      var state = network.add(99, settings, View.EMPTY);
       Entry newest = Entries.up(1, 1, 1);
       for (int i = 0; i < 50; i++) {
         Entry next = Entries.any(1, network.random);
         boolean known = state.view().find(next.origin()).isPresent() || i > 0;
         network.say(99, opening(i == 0 ? newest : next));
+        network.run(SUSPICION);
         newest = i == 0 || !known ? newest : newest.merge(next);
         var shown = state.view().find(newest.origin());
         assertThat(shown.isEmpty()).as("%s", newest).isEqualTo(newest.status().isGone());
@@ -72,6 +75,7 @@ class GossipStateTest {
     var state = network.add(99, Entries.settings("tombstone-ttl = 10m"), View.EMPTY);
     network.say(99, opening(Entries.up(1, 5, 3)));
     network.say(99, opening(Entries.down(1, 5, 2, 3, 4)));
+    network.run(SUSPICION);
     assertThat(state.view().find(Entries.node(1))).isEmpty();
 
     network.run(Duration.ofMinutes(9));
@@ -88,6 +92,7 @@ class GossipStateTest {
     var state = network.add(99, Entries.settings(""), View.EMPTY);
     network.say(99, opening(Entries.up(1, 5, 3)));
     network.say(99, opening(Entries.down(1, 5, 2, 3, 4)));
+    network.run(SUSPICION);
     network.say(99, opening(Entries.up(1, 6, 1)));
     assertThat(state.view().find(Entries.node(1))).contains(Entries.up(1, 6, 1));
   }
@@ -105,6 +110,7 @@ class GossipStateTest {
         };
     network.say(99, opening(Entries.up(1, 5, 3)));
     network.say(99, opening(Entries.down(1, 5, 2, 3, 4)));
+    network.run(SUSPICION);
     told.clear();
     network.say(99, opening(Entries.up(1, 5, 4)));
     assertThat(told).as("the tombstone").contains(Entries.down(1, 5, 2, 3, 4));
@@ -168,7 +174,7 @@ class GossipStateTest {
     assertThat(failed(observer)).as("two").isFalse();
     assertThat(observer.suspects(network.now)).containsExactly(Entries.node(1));
     network.say(99, opening(accuser(4, 1)));
-    network.run(SECOND);
+    network.run(Duration.ofSeconds(2)); // It pings the suspect three times.
     assertThat(failed(observer)).as("three").isTrue();
     assertThat(network.reported("member-failed")).isEqualTo(1);
   }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -26,6 +27,7 @@ final class Network {
   Consumer<Send> sent = send -> {};
   BiFunction<NodeId, KeyRing, Signer> signers = (id, keys) -> Signer.of(keys, id, this::wall);
   Predicate<Send> delivered = send -> true;
+  BiConsumer<NodeId, Effect> observer = (member, effect) -> {};
   long now;
 
   Network(long seed) {
@@ -65,13 +67,18 @@ final class Network {
           sent.accept(send);
           GossipState to = states.get(send.to());
           if (to != null && delivered.test(send)) {
-            due.addAll(to.receive(send.message(), now));
+            due.addAll(observed(to, to.receive(send.message(), now)));
           }
         }
         case Report report -> reports.add(report);
         default -> {}
       }
     }
+  }
+
+  private List<Effect> observed(GossipState member, List<Effect> effects) {
+    effects.forEach(it -> observer.accept(member.me().origin(), it));
+    return effects;
   }
 
   void say(int to, PeerMessage message) {
@@ -91,7 +98,7 @@ final class Network {
         return;
       }
       now = Math.max(now, first.wakeAt());
-      enact(first.wakeup(now, random));
+      enact(observed(first, first.wakeup(now, random)));
     }
   }
 

@@ -121,11 +121,15 @@ class PoisonTest {
   private void believed(long seed, Function<NodeId, KeyRing> rings) {
     try (var simulation = start(seed, rings, rings.apply(LIAR), HONEST_FOR)) {
       settleAndRestartOne(simulation, HONEST + 1);
+      long incarnation = cluster.seen.get(Liar.FAILED).members.get(Liar.FAILED).incarnation();
       List<BooleanSupplier> lies =
           List.of(
               this::busyIsBelieved,
               () -> isThoughtGone(Liar.LEFT),
-              () -> isThoughtGone(Liar.FAILED));
+              // A false verdict is believed as a suspicion, which its victim has to refute.
+              () ->
+                  someSees(
+                      seen -> seen.members.get(Liar.FAILED), it -> it.incarnation() > incarnation));
       for (BooleanSupplier lie : lies) {
         simulation.eventually(HONEST_FOR.plus(LYING_FOR), "a lie is believed", lie);
       }

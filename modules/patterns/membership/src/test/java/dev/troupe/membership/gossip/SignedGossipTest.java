@@ -211,8 +211,10 @@ class SignedGossipTest {
     assertThat(refused(Refusal.BAD_SIGNATURE)).isEqualTo(1);
     bring(Entries.down(2, 1, 3, 4, 5));
     assertThat(refused(Refusal.UNSIGNED)).isEqualTo(1);
+    network.run(settings.suspicionTime());
     assertThat(shown(VICTIM)).isPresent();
     bring(good);
+    network.run(settings.suspicionTime());
     assertThat(shown(VICTIM)).as("three did say so").isEmpty();
   }
 
@@ -231,6 +233,7 @@ class SignedGossipTest {
     mixed.set(2, accusation(5, VICTIM, 7));
     bring(other.down(mixed));
     assertThat(refused(Refusal.TOO_FEW_ACCUSERS)).as("of another, or another life").isEqualTo(6);
+    network.run(settings.suspicionTime());
     assertThat(shown(VICTIM)).isPresent();
   }
 
@@ -240,9 +243,11 @@ class SignedGossipTest {
     assertThat(state.view().size()).isEqualTo(2);
     bring(down(VICTIM, 1, 9));
     bring(down(VICTIM, 1, 9, 10));
+    network.run(settings.suspicionTime());
     assertThat(shown(VICTIM)).as("n1 itself does not accuse it").isPresent();
     assertThat(refused(Refusal.TOO_FEW_ACCUSERS)).isEqualTo(2);
     bring(down(VICTIM, 1, 9, 1));
+    network.run(settings.suspicionTime());
     assertThat(shown(VICTIM)).as("it and all others that it hears of do").isEmpty();
   }
 
@@ -262,6 +267,7 @@ class SignedGossipTest {
       bring(early.down(collected));
     }
     assertThat(refused(Refusal.TOO_FEW_ACCUSERS)).as("whatever a liar's date").isEqualTo(3);
+    network.run(settings.suspicionTime());
     assertThat(shown(VICTIM)).isPresent();
   }
 
@@ -272,6 +278,7 @@ class SignedGossipTest {
     bring(new Entry(VICTIM, 1, 0, Status.DOWN, 0, Profile.BLANK.withLoad(9), good.accusations()));
     bring(new Entry(VICTIM, 1, 9, Status.DOWN, 0, Profile.BLANK, good.accusations()));
     assertThat(refused(Refusal.IMPOSSIBLE)).isEqualTo(2);
+    network.run(settings.suspicionTime());
     assertThat(shown(VICTIM)).isPresent();
   }
 
@@ -280,6 +287,7 @@ class SignedGossipTest {
     know(3, 4, 5, 9);
     bring(up(2, 6, 1));
     bring(down(VICTIM, 5, 3, 4, 5));
+    network.run(settings.suspicionTime());
     assertThat(shown(VICTIM)).isPresent();
   }
 
@@ -289,10 +297,20 @@ class SignedGossipTest {
     GossipState other = network.add(2, settings.with(ring(2)), View.EMPTY);
     know(3, 4, 5, 9);
     network.say(2, sealed(exchange(LIAR, up(3, 1, 1), up(4, 1, 1), up(5, 1, 1)), 2));
+    List<Entry> verdicts = new ArrayList<>();
+    network.observer =
+        (member, effect) -> {
+          if (effect instanceof Effect.Tell(var entry) && entry.status() == Status.DOWN) {
+            verdicts.add(entry);
+          }
+        };
     bring(accuser(4, Entries.node(3), 1), accuser(5, Entries.node(3), 1));
     bring(accuser(9, Entries.node(3), 1), up(2, 1, 1));
+    network.delivered = send -> send.message().from().equals(LIAR);
     network.run(Duration.ofSeconds(20));
     assertThat(shown(Entries.node(3))).isEmpty();
+    network.say(2, sealed(exchange(LIAR, verdicts.getFirst()), LIAR, VICTIM, 2));
+    network.run(Duration.ofSeconds(20));
     assertThat(network.reported("member-failed")).isEqualTo(1);
     assertThat(other.view().find(Entries.node(3))).as("by n1's word").isEmpty();
     assertThat(other.traffic().refused()).isEmpty();
@@ -463,7 +481,7 @@ class SignedGossipTest {
   @Test
   void numbersOfProbesCannotBeGuessed() {
     state = n1(Entries.settings("probe-interval = 1s, period = 1h"), ring(1), View.EMPTY);
-    know(2);
+    know(2, 3);
     List<Long> numbers = new ArrayList<>();
     network.sent =
         send -> {

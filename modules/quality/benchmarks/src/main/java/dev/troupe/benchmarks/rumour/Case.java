@@ -15,15 +15,12 @@ import java.time.Duration;
  */
 record Case(int nodes, int fanOut, double loss) {
 
-  /** The length of a round. */
-  static final Duration PERIOD = Duration.ofSeconds(1);
-
   /** How long the members gossip before the change. */
-  static final Duration QUIET = PERIOD.multipliedBy(2);
+  static final Duration QUIET = Duration.ofSeconds(2);
 
   /** Returns the default settings without probes, which carry no rumours. */
   GossipSettings settings() {
-    return GossipCluster.settings("period = 1s, probe-interval = 1h, fan-out = " + fanOut);
+    return GossipCluster.settings("probe-interval = 1h, fan-out = " + fanOut);
   }
 
   /** Returns the initial, converged view. */

@@ -16,7 +16,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** Runs the real actors in the simulation. */
 final class SimulatedRun implements AutoCloseable {
 
-  private static final Duration LOOK = Duration.ofMillis(20);
+  private static final Duration LOOK = Duration.ofMillis(1);
 
   private final Case run;
   private final View known;
@@ -53,15 +53,15 @@ final class SimulatedRun implements AutoCloseable {
     return Behaviors.same();
   }
 
-  /** Returns the number of rounds until all members have the change. */
-  int rounds() {
+  /** Returns the milliseconds until all members have the change. */
+  long millis() {
     simulation.runFor(Case.QUIET);
     simulation.node("n1").call("describe", s -> first.tell(new Gossip.Describe(Case.news())));
     Duration start = simulation.time();
     while (knowing < run.nodes()) {
       simulation.runFor(LOOK);
     }
-    return Spread.of(run, simulation.time().minus(start).toNanos(), 0, 0).rounds();
+    return simulation.time().minus(start).toMillis();
   }
 
   @Override

@@ -9,26 +9,28 @@ import dev.troupe.membership.gossip.Profile;
 import dev.troupe.membership.gossip.Signer;
 import dev.troupe.membership.gossip.Sizes;
 import dev.troupe.membership.gossip.View;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 
-/** Runs only the protocol states: each is woken when due, and messages have no latency. */
+/** Runs only the protocol states: each is woken when due, and a message takes a millisecond. */
 final class StateLoop {
 
-  /** A member's state and its next wakeup. */
-  private record Waking(GossipState state, long at, int order) {}
+  private static final long LATENCY = 1_000_000;
+
+  private record Event(long at, long order, Runnable action) {}
 
   private final Case run;
   private final SplittableRandom random;
   private final Map<NodeId, GossipState> states = new HashMap<>(); // never iterated
-  private final PriorityQueue<Waking> wakings =
-      new PriorityQueue<>(Comparator.comparingLong(Waking::at).thenComparingInt(Waking::order));
+  private final PriorityQueue<Event> events =
+      new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
+  private long now;
+  private long order;
   private long messages;
   private long bytes;
   private int knowing;
@@ -42,7 +44,7 @@ final class StateLoop {
       var state =
           new GossipState(id, settings, Signer.NONE, 1, Profile.BLANK, known, 0, random.split());
       states.put(id, state);
-      wakings.add(new Waking(state, state.wakeAt(), i));
+      sleep(state);
     }
   }
 
@@ -57,41 +59,47 @@ final class StateLoop {
 
   private Spread spread() {
     long start = Case.QUIET.toNanos();
-    while (wakings.peek().at() < start) {
-      wake();
-    }
-    messages = 0;
-    bytes = 0;
-    enact(states.get(GossipCluster.node(1)).describe(Case.news(), start), start);
-    long now = start;
+    schedule(
+        start,
+        () -> {
+          messages = 0;
+          bytes = 0;
+          call(states.get(GossipCluster.node(1)), first -> first.describe(Case.news(), now));
+        });
     while (knowing < run.nodes()) {
-      now = wake();
+      Event next = events.remove();
+      now = next.at();
+      next.action().run();
     }
     return Spread.of(run, now - start, messages, bytes);
   }
 
-  private long wake() {
-    Waking next = wakings.poll();
-    enact(next.state().wakeup(next.at(), random), next.at());
-    wakings.add(new Waking(next.state(), next.state().wakeAt(), next.order()));
-    return next.at();
+  private void schedule(long at, Runnable action) {
+    events.add(new Event(at, order++, action));
   }
 
-  private void enact(List<Effect> effects, long now) {
-    Deque<Effect> due = new ArrayDeque<>(effects);
-    while (!due.isEmpty()) {
-      switch (due.poll()) {
-        case Send(var to, var message) -> {
-          messages++;
-          bytes += Sizes.of(message);
-          if (random.nextDouble() >= run.loss()) {
-            due.addAll(states.get(to).receive(message, now));
-          }
-        }
-        case Effect.Tell(var entry) -> knowing += Case.isNews(entry) ? 1 : 0;
-        case Effect.Report report -> {}
-        case Effect.Depart depart -> {}
+  /** A wakeup that a message has moved meanwhile finds nothing due. */
+  private void sleep(GossipState state) {
+    schedule(state.wakeAt(), () -> call(state, it -> it.wakeup(now, random)));
+  }
+
+  private void call(GossipState state, Function<GossipState, List<Effect>> step) {
+    long wakeAt = state.wakeAt();
+    step.apply(state).forEach(this::enact);
+    if (state.wakeAt() != wakeAt) {
+      sleep(state);
+    }
+  }
+
+  private void enact(Effect effect) {
+    if (effect instanceof Send(var to, var message)) {
+      messages++;
+      bytes += Sizes.of(message);
+      if (random.nextDouble() >= run.loss()) {
+        schedule(now + LATENCY, () -> call(states.get(to), it -> it.receive(message, now)));
       }
+    } else if (effect instanceof Effect.Tell(var entry) && Case.isNews(entry)) {
+      knowing++;
     }
   }
 }

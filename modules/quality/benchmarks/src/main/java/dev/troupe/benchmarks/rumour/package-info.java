@@ -2,7 +2,7 @@
  * Measures the time and cost for a change to reach all members: {@link
  * dev.troupe.benchmarks.rumour.RumourMain}.
  *
- * <p><b>Measured.</b> Rounds, messages and bytes for different cluster sizes, fan-outs and loss
+ * <p><b>Measured.</b> Time, messages and bytes for different cluster sizes, fan-outs and loss
  * rates, using only the protocol state ({@link dev.troupe.benchmarks.rumour.StateLoop}). The same
  * with the real actors in the simulation, to show that both agree ({@link
  * dev.troupe.benchmarks.rumour.SimulatedRun}). The cost of three kinds of digest ({@link

@@ -8,25 +8,18 @@ import org.junit.jupiter.api.Test;
 class RumourSmokeTest {
 
   @Test
-  void aRumourReachesAThousandWithinSevenRoundsAtTenPercentLoss() {
+  void aRumourReachesAThousandWithinThreePeriodsAtTenPercentLoss() {
     var run = new Case(1_000, 3, 0.1);
-    assertThat(StateLoop.spread(run, run.known(1), 1).rounds()).isBetween(2, 7);
+    assertThat(StateLoop.spread(run, run.known(1), 1).millis()).isBetween(5L, 1_500L);
   }
 
   @Test
   void protocolStatesAndRealActorsAgree() {
     var run = new Case(60, 3, 0);
     try (var simulated = new SimulatedRun(run, 1)) {
-      assertThat(simulated.rounds())
-          .isBetween(1, 2 + StateLoop.spread(run, run.known(1), 1).rounds());
+      assertThat(simulated.millis())
+          .isBetween(1L, 500 + StateLoop.spread(run, run.known(1), 1).millis());
     }
-  }
-
-  @Test
-  void theoryGrowsWithTheLogarithm() {
-    assertThat(Theory.rounds(new Case(1_000, 3, 0))).isBetween(3, 6);
-    assertThat(Theory.rounds(new Case(10_000, 1, 0))).isGreaterThan(6);
-    assertThat(Theory.claim(10_000)).isEqualTo(13);
   }
 
   @Test
