@@ -12,7 +12,10 @@ public final class GossipTracksTheNode {
 
   public static String check(Timeline run, Cases cases) {
     for (Observation it : Observation.all(run)) {
-      boolean wasGone = it.verdict(it.statuses()).filter(GossipTracksTheNode::isGone).isPresent();
+      boolean wasGone =
+          it.verdict(it.statuses()).filter(GossipTracksTheNode::isGone).isPresent()
+              || it.detectedDuringRestart(
+                  it.statuses(), GossipTracksTheNode::isGone, GossipTracksTheNode::isUp);
       boolean isBack = it.afterRestart(it.statuses(), GossipTracksTheNode::isUp);
       // Gossip needs the other members as accusers.
       if (wasGone ? isBack || it.crash().isHealed() : it.allHadTime()) {

@@ -100,6 +100,19 @@ record Observation(Crash crash, String observer) {
     return between(changes, crash.restart(), Long.MAX_VALUE).anyMatch(expected);
   }
 
+  /**
+   * Returns whether a timely detection came while the node was already starting again, and its
+   * return followed.
+   */
+  boolean detectedDuringRestart(
+      List<TraceEvent> changes, Predicate<TraceEvent> isDetection, Predicate<TraceEvent> isReturn) {
+    return between(changes, crash.restart(), deadline())
+        .findFirst()
+        .filter(isDetection)
+        .filter(it -> between(changes, it.atMicros(), Long.MAX_VALUE).anyMatch(isReturn))
+        .isPresent();
+  }
+
   private static Stream<TraceEvent> between(List<TraceEvent> changes, long after, long until) {
     return changes.stream().filter(it -> it.atMicros() > after && it.atMicros() <= until);
   }

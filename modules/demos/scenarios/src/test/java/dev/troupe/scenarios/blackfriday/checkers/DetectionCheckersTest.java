@@ -57,6 +57,17 @@ class DetectionCheckersTest {
   }
 
   @Test
+  void gossipVerdictCountsAlthoughTheNodeIsAlreadyStartingAgain() {
+    events.clear();
+    down("n1", 10, 16);
+    add(18, "n2", "member-changed", "member", "n1", "status", "up");
+    assertVerdicts(UNKNOWN, UNKNOWN, UNKNOWN);
+
+    add(17, "n2", "member-changed", "member", "n1", "status", "down");
+    assertVerdicts(UNKNOWN, HOLDS, UNKNOWN);
+  }
+
+  @Test
   void interruptedObserverMustStillSeeTheReturn() {
     detects("n2", 17);
     down("n2", 18, 19);
