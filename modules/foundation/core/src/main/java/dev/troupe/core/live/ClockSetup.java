@@ -15,7 +15,10 @@ public final class ClockSetup extends Setup {
     this.clock = clock;
   }
 
-  /** Returns the system's monotonic clock, which by default is based on {@code System.nanoTime}. */
+  /**
+   * Returns the system's monotonic clock. By default it is based on {@code System.nanoTime}, or on
+   * Pekko's {@code ManualTime} if the system has that.
+   */
   public static MonotonicClock clock(ActorSystem<?> system) {
     return system
         .classicSystem() // The typed system parses its settings at each call.
@@ -23,6 +26,7 @@ public final class ClockSetup extends Setup {
         .setup()
         .get(ClockSetup.class)
         .map(setup -> setup.clock)
+        .or(() -> ManualClock.of(system))
         .orElse(() -> System.nanoTime() - START);
   }
 }
