@@ -158,6 +158,9 @@ public final class RunCommand implements Callable<Integer> {
     if (delegated.isPresent()) {
       return delegated.getAsInt();
     }
+    if (world == World.sim) {
+      SimulatedStage.installAgent();
+    }
     Script named = Scripts.named(name, Installation.scenarios());
     if (json != null) {
       OutputPaths.file(spec, "--json", json);

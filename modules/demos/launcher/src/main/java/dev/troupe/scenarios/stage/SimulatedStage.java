@@ -12,6 +12,7 @@ import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.pekko.PluginAccess;
 import dev.troupe.simulation.fault.DiskChange;
 import dev.troupe.simulation.fault.FaultAction.ClockJump;
+import dev.troupe.simulation.guard.Guard;
 import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.simulation.network.Messages;
 import java.io.IOException;
@@ -89,6 +90,14 @@ public final class SimulatedStage implements Stage {
    */
   public static SimulatedStage fast() {
     return new SimulatedStage(Messages.COPIED);
+  }
+
+  /**
+   * Installs the simulation's agent now, instead of at the first run. That saves rewriting the
+   * classes that are loaded in between, which is much slower than rewriting them as they load.
+   */
+  public static void installAgent() {
+    Guard.install();
   }
 
   @Override

@@ -21,8 +21,8 @@ final class CallSites extends Sites {
   private static final String EXECUTOR = "Ljava/util/concurrent/Executor;";
 
   private static final String CLOCK = "Ljava/time/Clock;";
-  private static final Set<String> OPENS_URL =
-      Set.of("java/net/URL.openConnection", "java/net/URL.openStream");
+  private static final MethodSet OPENS_URL =
+      MethodSet.of("java/net/URL.openConnection", "java/net/URL.openStream");
   private static final String ARTERY = "org/apache/pekko/remote/artery/tcp/ArteryTcpTransport";
   private static final String TRANSPORT = "Lorg/apache/pekko/remote/RemoteTransport;";
   private static final String REMOTING = "dev/troupe/simulation/pekko/ClusterRemoting";
@@ -42,8 +42,8 @@ final class CallSites extends Sites {
   private static final String JOIN_KEYS = "dev/troupe/simulation/pekko/substitutes/JoinKeys";
 
   private static final String READ_BACK = "dev/troupe/simulation/pekko/ReadBackCheck";
-  private static final Set<String> UPSERTS =
-      Set.of(
+  private static final MethodSet UPSERTS =
+      MethodSet.of(
           "org/apache/pekko/persistence/state/scaladsl/DurableStateUpdateStore.upsertObject",
           "org/apache/pekko/persistence/state/javadsl/DurableStateUpdateStore.upsertObject");
 
@@ -68,8 +68,8 @@ final class CallSites extends Sites {
 
   private static final String VERSION_VECTORS = "org/apache/pekko/cluster/ddata/.*VersionVector";
 
-  private static final Set<String> INCREMENTS =
-      Set.of(
+  private static final MethodSet INCREMENTS =
+      MethodSet.of(
           "java/util/concurrent/atomic/AtomicInteger.getAndIncrement",
           "java/util/concurrent/atomic/AtomicInteger.incrementAndGet",
           "java/util/concurrent/atomic/AtomicLong.getAndIncrement");
@@ -144,7 +144,7 @@ final class CallSites extends Sites {
       } else if (usersOwn && ForbiddenCalls.isDate(owner, name)) {
         passClock(method, descriptor);
         super.visitMethodInsn(opcode, owner, name, "(%s)L%s;".formatted(CLOCK, owner), false);
-      } else if (usersOwn && OPENS_URL.contains(method) && descriptor.startsWith("()")) {
+      } else if (usersOwn && OPENS_URL.contains(owner, name) && descriptor.startsWith("()")) {
         super.visitInsn(DUP);
         super.visitLdcInsn(method.replace('/', '.'));
         call(EscapeSites.ESCAPES, "url", "(Ljava/net/URL;Ljava/lang/String;)V");
@@ -169,9 +169,9 @@ final class CallSites extends Sites {
         refuse(method);
         ambient("executor", "()" + EXECUTOR);
         super.visitMethodInsn(opcode, owner, name, placed(descriptor), isInterface);
-      } else if (INCREMENTS.contains(method) && type.matches(VERSION_VECTORS)) {
+      } else if (INCREMENTS.contains(owner, name) && type.matches(VERSION_VECTORS)) {
         ambient("nextVersion", withReceiver(owner, descriptor));
-      } else if (isAmbientWithReceiver(method)) {
+      } else if (isAmbientWithReceiver(owner, name, method)) {
         ambient(name, withReceiver(owner, descriptor));
       } else if (method.equals(ARTERY + ".<init>") && isMadeElsewhere) {
         isMadeElsewhere = false;
@@ -188,7 +188,7 @@ final class CallSites extends Sites {
           && descriptor.startsWith("(Lcom/typesafe/config/Config;")) {
         call(JOIN_KEYS, name, withReceiver(owner, descriptor));
       } else if (opcode == Opcodes.INVOKEINTERFACE
-          && UPSERTS.contains(method)
+          && UPSERTS.contains(owner, name)
           && !type.equals(READ_BACK)) {
         call(READ_BACK, name, withReceiver(owner, descriptor));
       } else if (isShutdownPhase && method.equals("scala/collection/immutable/Set.$plus$plus")) {
@@ -220,8 +220,8 @@ final class CallSites extends Sites {
     }
 
     /** Matches the instance methods that {@link Ambient} has under the same name. */
-    private boolean isAmbientWithReceiver(String method) {
-      return INCREMENTS.contains(method) && COUNTING.stream().anyMatch(type::startsWith)
+    private boolean isAmbientWithReceiver(String owner, String name, String method) {
+      return INCREMENTS.contains(owner, name) && COUNTING.stream().anyMatch(type::startsWith)
           || !usersOwn && method.equals("scala/concurrent/Await$.result")
           || method.equals("scala/util/Random.self")
           || method.equals("org/apache/pekko/util/WallClock.currentTimeMillis");
@@ -229,12 +229,15 @@ final class CallSites extends Sites {
 
     /** Inserts a check before a forbidden call, or where a method reference to it is created. */
     private void before(String owner, String name) {
+      if (!usersOwn) {
+        return;
+      }
       String call = name.equals("<init>") ? "new " + owner : owner + "." + name;
       if (ForbiddenCalls.isGenerator(owner, name)) {
         refuse(call);
       } else if (ForbiddenCalls.contains(owner, name)) {
         refuse(call, call.equals("new java/lang/Thread") ? "refuseThread" : "refuseUnsimulated");
-      } else if (usersOwn && ForbiddenCalls.opensSocket(owner, name)) {
+      } else if (ForbiddenCalls.opensSocket(owner, name)) {
         super.visitLdcInsn(call.replace('/', '.'));
         call(EscapeSites.ESCAPES, "ownSocket", "(Ljava/lang/String;)V");
       } else if (ForbiddenCalls.isOfMachine(owner, name)) {

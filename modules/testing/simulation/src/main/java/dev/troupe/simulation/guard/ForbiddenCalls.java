@@ -1,23 +1,22 @@
 package dev.troupe.simulation.guard;
 
-import java.util.Set;
-
 /** The calls that application code must not make in a step. Libraries are not checked for them. */
 final class ForbiddenCalls {
 
-  private static final Set<String> GENERATORS =
-      Set.of("java/util/concurrent/ThreadLocalRandom.current", "java/security/SecureRandom.<init>");
+  private static final MethodSet GENERATORS =
+      MethodSet.of(
+          "java/util/concurrent/ThreadLocalRandom.current", "java/security/SecureRandom.<init>");
 
-  private static final Set<String> DATES =
-      Set.of(
+  private static final MethodSet DATES =
+      MethodSet.of(
           "java/time/LocalDateTime.now",
           "java/time/LocalDate.now",
           "java/time/LocalTime.now",
           "java/time/ZonedDateTime.now",
           "java/time/OffsetDateTime.now");
 
-  private static final Set<String> THREADS =
-      Set.of(
+  private static final MethodSet THREADS =
+      MethodSet.of(
           "java/lang/Thread.<init>",
           "java/lang/Thread.ofPlatform",
           "java/lang/Thread.ofVirtual",
@@ -33,8 +32,8 @@ final class ForbiddenCalls {
           "java/util/concurrent/CompletableFuture.completeOnTimeout");
 
   /** The machine's real files and processes. */
-  private static final Set<String> MACHINE =
-      Set.of(
+  private static final MethodSet MACHINE =
+      MethodSet.of(
           "java/io/FileInputStream.<init>",
           "java/io/FileOutputStream.<init>",
           "java/io/FileReader.<init>",
@@ -45,8 +44,8 @@ final class ForbiddenCalls {
           "java/lang/ProcessBuilder.start",
           "java/lang/Runtime.exec");
 
-  private static final Set<String> SOCKETS =
-      Set.of(
+  private static final MethodSet SOCKETS =
+      MethodSet.of(
           "java/nio/channels/AsynchronousServerSocketChannel.open",
           "java/nio/channels/AsynchronousSocketChannel.open",
           "java/nio/channels/DatagramChannel.open",
@@ -72,24 +71,24 @@ final class ForbiddenCalls {
    * that.
    */
   static boolean isOfMachine(String owner, String name) {
-    return MACHINE.contains(owner + "." + name) || owner.equals("java/nio/file/Files");
+    return MACHINE.contains(owner, name) || owner.equals("java/nio/file/Files");
   }
 
   /** The methods of such a generator are simulated. */
   static boolean isGenerator(String owner, String name) {
-    return GENERATORS.contains(owner + "." + name);
+    return GENERATORS.contains(owner, name);
   }
 
   static boolean isDate(String owner, String name) {
-    return DATES.contains(owner + "." + name);
+    return DATES.contains(owner, name);
   }
 
   static boolean opensSocket(String owner, String name) {
-    return SOCKETS.contains(owner + "." + name);
+    return SOCKETS.contains(owner, name);
   }
 
   static boolean contains(String owner, String name) {
-    return THREADS.contains(owner + "." + name)
+    return THREADS.contains(owner, name)
         || isDate(owner, name) // as a method reference, which has no replacement
         || owner.equals("java/util/concurrent/Executors") && name.startsWith("new")
         || isParallel(owner, name);

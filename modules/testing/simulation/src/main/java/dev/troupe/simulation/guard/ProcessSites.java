@@ -1,6 +1,5 @@
 package dev.troupe.simulation.guard;
 
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.Label;
@@ -18,25 +17,25 @@ final class ProcessSites extends Sites {
   private static final int PORT_PARAMETER = 3;
 
   /** All other ways to create an ActorSystem call these, with the name first and the setup last. */
-  private static final Set<String> FACTORIES =
-      Set.of(
+  private static final MethodSet FACTORIES =
+      MethodSet.of(
           "org/apache/pekko/actor/ActorSystem$.apply",
           "org/apache/pekko/actor/typed/ActorSystem$.createInternal");
 
-  private static final Set<String> BINDS =
-      Set.of(
+  private static final MethodSet BINDS =
+      MethodSet.of(
           "org/apache/pekko/http/scaladsl/HttpExt.bindAndHandle",
           "org/apache/pekko/http/scaladsl/HttpExt.bindAndHandleAsync");
 
-  private static final Set<String> OF_JVM =
-      Set.of(
+  private static final MethodSet OF_JVM =
+      MethodSet.of(
           "java/lang/System.exit",
           "java/lang/Runtime.exit",
           "java/lang/Runtime.halt",
           "java/lang/Runtime.addShutdownHook");
 
-  private static final Set<String> WAITS =
-      Set.of(
+  private static final MethodSet WAITS =
+      MethodSet.of(
           "java/util/concurrent/CompletableFuture.get",
           "java/util/concurrent/CompletableFuture.join",
           "java/util/concurrent/CountDownLatch.await",
@@ -54,10 +53,10 @@ final class ProcessSites extends Sites {
 
   @Override
   Code rewrite(MethodVisitor next, String method, String parameters) {
-    if (FACTORIES.contains(type + "." + method) && parameters.contains(SETUP + ")")) {
+    if (FACTORIES.contains(type, method) && parameters.contains(SETUP + ")")) {
       return new Factory(next, Type.getArgumentCount(parameters));
     }
-    return BINDS.contains(type + "." + method) ? new Bind(next) : new Caller(next);
+    return BINDS.contains(type, method) ? new Bind(next) : new Caller(next);
   }
 
   private final class Factory extends Code {
@@ -118,12 +117,12 @@ final class ProcessSites extends Sites {
     @Override
     public void visitMethodInsn(
         int opcode, String owner, String name, String descriptor, boolean isInterface) {
-      if ((usersOwn || type.startsWith("scala/sys/")) && OF_JVM.contains(owner + "." + name)) {
+      if ((usersOwn || type.startsWith("scala/sys/")) && OF_JVM.contains(owner, name)) {
         boolean isStatic = opcode == Opcodes.INVOKESTATIC;
         call(CALLS, name, isStatic ? descriptor : CallSites.withReceiver(owner, descriptor));
         return;
       }
-      if (usersOwn && WAITS.contains(owner + "." + name)) {
+      if (usersOwn && WAITS.contains(owner, name)) {
         if (descriptor.startsWith("()")) {
           await(Opcodes.DUP);
         } else if (descriptor.startsWith("(Lscala/concurrent/Awaitable;")) {

@@ -1,7 +1,6 @@
 package dev.troupe.simulation.guard;
 
 import java.util.Map;
-import java.util.Set;
 
 /** The tables of replaced calls and classes, by their internal names. */
 final class Replacement {
@@ -10,8 +9,8 @@ final class Replacement {
   static final String ORDERED = "dev/troupe/simulation/guard/OrderedCollections";
 
   /** Static methods that {@link Ambient} has under the same name and signature. */
-  private static final Set<String> BY_AMBIENT =
-      Set.of(
+  private static final MethodSet BY_AMBIENT =
+      MethodSet.of(
           "java/lang/System.nanoTime()J",
           "java/lang/System.currentTimeMillis()J",
           "java/lang/Math.random()D",
@@ -23,8 +22,8 @@ final class Replacement {
           "java/security/SecureRandom.getInstance(Ljava/lang/String;)Ljava/security/SecureRandom;");
 
   /** Static methods that {@link OrderedCollections} has under the same name and signature. */
-  private static final Set<String> BY_LINKED =
-      Set.of(
+  private static final MethodSet BY_LINKED =
+      MethodSet.of(
           "java/util/Set.copyOf",
           "java/util/Map.copyOf",
           "java/util/Map.ofEntries",
@@ -33,8 +32,8 @@ final class Replacement {
           "java/util/stream/Collectors.toUnmodifiableMap");
 
   /** The same, but only for overloads that take no map factory. */
-  private static final Set<String> BY_LINKED_UNLESS_TOLD =
-      Set.of("java/util/stream/Collectors.toMap", "java/util/stream/Collectors.groupingBy");
+  private static final MethodSet BY_LINKED_UNLESS_TOLD =
+      MethodSet.of("java/util/stream/Collectors.toMap", "java/util/stream/Collectors.groupingBy");
 
   private static final Map<String, String> CLASSES_EVERYWHERE =
       Map.of(
@@ -52,13 +51,12 @@ final class Replacement {
   private Replacement() {}
 
   static boolean isAmbient(String owner, String name, String descriptor) {
-    return BY_AMBIENT.contains(owner + "." + name + descriptor);
+    return BY_AMBIENT.hasOwner(owner) && BY_AMBIENT.contains(owner, name + descriptor);
   }
 
   static boolean isLinked(String owner, String name, String descriptor) {
-    String method = owner + "." + name;
-    return BY_LINKED.contains(method)
-        || BY_LINKED_UNLESS_TOLD.contains(method)
+    return BY_LINKED.contains(owner, name)
+        || BY_LINKED_UNLESS_TOLD.contains(owner, name)
             && !descriptor.contains("Ljava/util/function/Supplier;");
   }
 
