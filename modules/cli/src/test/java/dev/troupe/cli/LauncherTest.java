@@ -14,6 +14,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,19 @@ class LauncherTest {
             case "$1 $word" in
               "-Xshare:dump -XX:SharedArchiveFile="*) touch "${word#*=}"; exit ${DUMP:-0} ;;
               *DumpLoadedClassList=*) while [ -f "${word#*=}" ]; do sleep 1; done ;;
+            esac
+          done
+          """;
+
+  /** Also writes archives. A simulation lists one class, and exits. */
+  private static final String SIMULATING_JAVA =
+      JAVA
+          + """
+          echo "size_t MaxHeapSize = 4000000000"
+          for word; do
+            case "$1 $word" in
+              "-Xshare:dump -XX:SharedArchiveFile="*) touch "${word#*=}" ;;
+              *DumpLoadedClassList=*) echo "$LOADED id: 1" >"${word#*=}" ;;
             esac
           done
           """;
@@ -170,6 +184,15 @@ class LauncherTest {
   }
 
   @Test
+  void onlyALongSweepUsesTheOptimizingCompiler() throws Exception {
+    assertThat(troupe("run", "gc-pause", "--world", "sim", "--seeds", "08..107").out())
+        .contains("<-XX:TieredStopAtLevel=1>", "<-XX:+UseParallelGC>", "AgentLoading");
+    assertThat(troupe("run", "gc-pause", "--world=sim", "--seeds=1..101").out())
+        .contains("<-XX:+UseParallelGC>", "AgentLoading", "MetaspaceSize")
+        .doesNotContain("TieredStopAtLevel");
+  }
+
+  @Test
   void usersJvmOptionsComeLastAndReplaceTheCollector() throws Exception {
     machine.environment.put("TROUPE_JAVA_OPTIONS", " -XX:+UseZGC\n -Xlog:gc* * ");
     assertThat(troupe("node", "node.conf").out())
@@ -226,6 +249,29 @@ class LauncherTest {
     installWithArchivingJava();
     Files.createFile(stamp.resolveSibling("class-data"));
     assertThat(node()).doesNotContain("ClassList");
+  }
+
+  @Test
+  void simulationUsesTheArchiveOfTheFirstRunThatHadACluster() throws Exception {
+    installWithArchivingJava();
+    program(checkout.resolve("jdk/bin/java"), SIMULATING_JAVA);
+    machine.environment.put("LOADED", "scala/Option");
+    simulate();
+    machine.environment.put("LOADED", "org/apache/pekko/cluster/Gossip");
+    assertThat(simulate()).contains("ClassList").doesNotContain("SharedArchiveFile");
+    assertThat(simulate()).contains("SharedArchiveFile").doesNotContain("ClassList");
+    assertThat(troupe("run", "gc-pause").out()).doesNotContain("SharedArchiveFile");
+  }
+
+  /** Returns when the list of classes has been removed, with or without writing an archive. */
+  private String simulate() throws Exception {
+    String out = troupe("run", "gc-pause", "--world", "sim").out();
+    var list = Pattern.compile("DumpLoadedClassList=(.*)>").matcher(out);
+    boolean isRecording = list.find();
+    while (isRecording && Files.exists(Path.of(list.group(1)))) {
+      Thread.sleep(20);
+    }
+    return out;
   }
 
   private void installWithArchivingJava() throws IOException {

@@ -31,6 +31,10 @@ public final class Project {
   private static final String OWN_JARS =
       ".*/(troupe-cli-|troupe-mutants-|picocli-)[^/]*|.*/(cli|mutants)/target/classes";
 
+  /** The launcher's class-data archive fits only the launcher's class path. */
+  private static final String CLASS_DATA =
+      "-XX:((SharedArchiveFile|DumpLoadedClassList)=.*/simulation/class-data-.*|\\+VerifySharedSpaces)";
+
   private static final int MAX_ERROR_LINES = 20;
 
   private final Path folder;
@@ -82,7 +86,9 @@ public final class Project {
           .forEach(classPath::add);
       var command = new ArrayList<String>();
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-      command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+      ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+          .filter(it -> !it.matches(CLASS_DATA))
+          .forEach(command::add);
       command.add("-D%s=%s".formatted(Installation.PROJECT, folder));
       command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), MAIN));
       command.addAll(arguments);
