@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -177,8 +178,10 @@ class TwoPhaseOperationTest {
     }
   }
 
+  /** Each request has its own name, because concurrent attempts of one may abort each other. */
   @Test
   void clusterCheckReportsAResourceThatCannotCommit() {
+    var requests = new AtomicInteger();
     var check =
         ClusterCheck.of(
                 node ->
@@ -190,7 +193,7 @@ class TwoPhaseOperationTest {
             .config(TROUPE_CONF)
             .without(ClusterStage.values())
             .recoveryTimeout(ofSeconds(70))
-            .workload(List.of("a"), TwoPhaseOperationTest::run);
+            .workload(List.of("a"), (system, id) -> run(system, id + requests.incrementAndGet()));
 
     assertThatThrownBy(() -> check.run(1)).hasMessageContainingAll("keeps failing", "read-only");
   }
