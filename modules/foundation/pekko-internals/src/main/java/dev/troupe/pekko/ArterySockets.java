@@ -2,6 +2,7 @@ package dev.troupe.pekko;
 
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -63,6 +64,35 @@ public final class ArterySockets {
                         && hosts.contains(it.socket.getInetAddress()))
         .map(Connection::actor)
         .toList();
+  }
+
+  /** Returns the client's and the server's end of each connection that leads to the peer. */
+  public static List<String> outboundEnds(ActorSystem system, Address peer) {
+    var target = endpoint(peer);
+    return below(Tcp.get(system).manager())
+        .filter(it -> it.leadsTo(target))
+        .flatMap(it -> ends(it.socket.getLocalSocketAddress(), it.socket.getRemoteSocketAddress()))
+        .toList();
+  }
+
+  /** Returns the same for each connection that Artery has accepted. */
+  public static List<String> inboundEnds(ActorSystem system) {
+    int port = listener(system).orElseThrow().getPort();
+    return below(Tcp.get(system).manager())
+        .filter(it -> it.socket.getLocalPort() == port)
+        .flatMap(it -> ends(it.socket.getRemoteSocketAddress(), it.socket.getLocalSocketAddress()))
+        .toList();
+  }
+
+  /** A socket that is not connected yet has no ends. */
+  private static Stream<String> ends(SocketAddress client, SocketAddress server) {
+    return client instanceof InetSocketAddress from && server instanceof InetSocketAddress to
+        ? Stream.of(text(from) + " " + text(to))
+        : Stream.empty();
+  }
+
+  private static String text(InetSocketAddress end) {
+    return end.getAddress().getHostAddress() + ":" + end.getPort();
   }
 
   /** Returns the connections that remain after Artery has begun to shut down. */

@@ -64,8 +64,8 @@ public final class Membership implements Extension {
   /**
    * A node that has neither left nor failed.
    *
-   * @param suspected whether this node or two others have failed to reach it, and it has not
-   *     refuted that yet
+   * @param suspected whether this node or two others have failed to reach it, and it has neither
+   *     responded to them since nor refuted that
    * @param values what it has {@linkplain #publish published}
    */
   public record Member(

@@ -3,7 +3,6 @@ package dev.troupe.membership.gossip;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.membership.gossip.Effect.Report;
 import dev.troupe.membership.gossip.Effect.Send;
-import dev.troupe.membership.gossip.Gossip.Alive;
 import dev.troupe.membership.gossip.Gossip.Plain;
 import dev.troupe.membership.gossip.Gossip.Traffic;
 import java.time.Duration;
@@ -22,7 +21,6 @@ final class EffectBuffer {
 
   private final GossipSettings settings;
   private final TokenBucket bucket;
-  private final TokenBucket acks;
   private final MessageAuthenticator authenticator;
   private final SortedMap<Refusal, Long> refused = new TreeMap<>();
   private List<Effect> effects = new ArrayList<>();
@@ -38,7 +36,6 @@ final class EffectBuffer {
     this.settings = settings;
     this.authenticator = authenticator;
     this.bucket = new TokenBucket(settings.budget(), now);
-    this.acks = new TokenBucket(settings.budget() / 4 * 3, now);
     this.reported = traffic();
     this.reportedAt = now;
     this.refusalsFrom = now;
@@ -99,20 +96,20 @@ final class EffectBuffer {
     return bucket.left(now) >= settings.budget() / 4 * 3;
   }
 
-  /**
-   * Sends the message, and returns false if the budget is exhausted. Acks get at most three
-   * quarters of it, so that a suspect whom all members ping can still gossip its refutation.
-   */
-  boolean send(NodeId to, Plain message, long now) {
-    int size = Sizes.of(message) + authenticator.size();
-    if ((!(message instanceof Alive) || acks.take(size, now)) && bucket.take(size, now)) {
-      messages++;
-      bytes += size;
-      effects.add(new Send(to, authenticator.seal(to, message)));
-      return true;
+  /** Sends the message, or drops it if the budget is exhausted. */
+  void send(NodeId to, Plain message, long now) {
+    if (bucket.take(Sizes.of(message) + authenticator.size(), now)) {
+      sendBeyondBudget(to, message);
+    } else {
+      withhold();
     }
-    withhold();
-    return false;
+  }
+
+  /** Sends the message without taking it from the budget. */
+  void sendBeyondBudget(NodeId to, Plain message) {
+    messages++;
+    bytes += Sizes.of(message) + authenticator.size();
+    effects.add(new Send(to, authenticator.seal(to, message)));
   }
 
   /** Counts a message that was not sent because the budget was exhausted. */

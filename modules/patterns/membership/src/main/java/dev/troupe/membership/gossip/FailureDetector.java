@@ -7,8 +7,6 @@ import dev.troupe.membership.gossip.Gossip.Probe;
 import dev.troupe.membership.gossip.Gossip.ProbeFor;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
@@ -43,9 +41,6 @@ final class FailureDetector {
   private final Suspicions suspicions;
   private final Verifier verifier;
   private final EffectBuffer output;
-
-  /** The members that pinged this one as a suspect, and when they got an ack. */
-  private final SortedMap<NodeId, Long> acknowledgedAt = new TreeMap<>();
 
   private Optional<Ping> pending = Optional.empty();
   private long intervalEndsAt;
@@ -130,23 +125,17 @@ final class FailureDetector {
   }
 
   /**
-   * Replies with an ack, which is signed if a proxy will forward it.
-   *
-   * <p>Members that cannot receive this one's messages all ping it repeatedly before they confirm
-   * its failure. If the budget is running low, each gets only one ack, to leave some for the rest.
+   * Replies with an ack, which is signed if a proxy will forward it. A member that is about to be
+   * removed is pinged by all others, and its own budget must not make it look dead to them.
    */
   void onPing(Probe ping, long now) {
-    NodeId from = ping.from();
-    acknowledgedAt.values().removeIf(it -> now - it >= Verdicts.ackValidity(settings));
-    boolean isRepeated = ping.number() == Verdicts.PING_NUMBER && acknowledgedAt.containsKey(from);
-    if (isRepeated && !output.hasAmpleBudget(now)) {
-      output.withhold();
-      return;
-    }
     var ack = new Alive(self, self, ping.asker(), ping.number());
-    if (output.send(from, from.equals(ping.asker()) ? ack : verifier.sign(ack), now)
-        && ping.number() == Verdicts.PING_NUMBER) {
-      acknowledgedAt.put(from, now);
+    if (!ping.from().equals(ping.asker())) {
+      output.send(ping.from(), verifier.sign(ack), now);
+    } else if (ping.number() == Verdicts.PING_NUMBER) {
+      output.sendBeyondBudget(ping.from(), ack);
+    } else {
+      output.send(ping.from(), ack, now);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.troupe.membership.gossip;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.runner.ShutdownDrain;
 import dev.troupe.membership.gossip.Gossip.Changed;
@@ -50,7 +51,7 @@ public final class GossipKeeper {
   private final Peers<Command> peers;
   private final GossipState state;
   private final Duration probeTimeout;
-  private final ConnectionCheck<Command> connections;
+  private final Optional<ConnectionCheck> connections;
   private final List<ActorRef<Event>> subscribers = new ArrayList<>();
   private final List<ActorRef<Membership>> watchers = new ArrayList<>();
   private final List<ActorRef<Gone>> leaving = new ArrayList<>();
@@ -114,8 +115,7 @@ public final class GossipKeeper {
     this.random = node.random("gossip");
     this.peers = node.discovery().peers(Gossip.KEY);
     this.probeTimeout = settings.probeTimeout();
-    this.connections =
-        ConnectionCheck.start(context.getSystem(), node.discovery(), Gossip.KEY, context.getSelf());
+    this.connections = ConnectionCheck.start(context, node.discovery());
     // The wall clock lets the member start without its disk. If the clock went back, it raises the
     // incarnation when it recovers the stored one, or finds its old entry in another view.
     long incarnation = node.wall().now().toEpochMilli();
@@ -223,7 +223,7 @@ public final class GossipKeeper {
   private void enact(List<Effect> effects) {
     for (Effect effect : effects) {
       switch (effect) {
-        case Effect.Send(var to, var message) -> peers.tell(to, message);
+        case Effect.Send(var to, var message) -> send(to, message);
         case Effect.Tell(var entry) -> subscribers.forEach(s -> s.tell(new Changed(entry)));
         case Effect.Report(var what, var details) -> node.trace().emit(what, details);
         case Effect.CheckConnection(var member) -> checkConnection(member);
@@ -238,8 +238,15 @@ public final class GossipKeeper {
 
   private void checkConnection(Entry member) {
     ActorRef<Command> self = context.getSelf();
-    connections.ifRefused(
-        member.origin(), probeTimeout, () -> self.tell(new ConnectionRefused(member)));
+    Runnable report = () -> self.tell(new ConnectionRefused(member));
+    connections.ifPresent(it -> it.ifRefused(member.origin(), probeTimeout, report));
+  }
+
+  private void send(NodeId to, PeerMessage message) {
+    peers.tell(to, message);
+    if (message.plain() instanceof Gossip.Probe) {
+      connections.ifPresent(it -> it.onPeer(to));
+    }
   }
 
   private void store(ActorRef<Remembered> in) {

@@ -108,7 +108,7 @@ public final class GossipState {
       detector.onDue(now, random);
     }
     if (now >= suspicions.dueAt()) {
-      suspicions.onDue(now, random);
+      suspicions.onDue(now);
     }
     if (now >= dissemination.roundAt()) {
       members.onRound(now);

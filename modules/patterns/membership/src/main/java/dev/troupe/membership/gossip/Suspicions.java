@@ -12,7 +12,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
 
 /**
  * SWIM's suspicion mechanism (§4.2). A member whose probe has failed {@linkplain #suspect suspects}
@@ -63,7 +62,7 @@ final class Suspicions {
     this.verifier = verifier;
     this.output = output;
     this.accusations = new Accusations(settings.accusationWindow().toNanos());
-    this.verdicts = new Verdicts(members, settings, output);
+    this.verdicts = new Verdicts(self, settings, output);
   }
 
   /** Returns the members that this one has failed to reach, or that two others accuse. */
@@ -248,8 +247,8 @@ final class Suspicions {
     return verdicts.dueAt();
   }
 
-  void onDue(long now, RandomGenerator random) {
-    verdicts.onDue(now, random).forEach(ready -> confirm(ready, now));
+  void onDue(long now) {
+    verdicts.onDue(now).forEach(ready -> confirm(ready, now));
   }
 
   /** Removes the suspect, unless the verdict was our own and its accusers have withdrawn. */

@@ -7,63 +7,50 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
 
 /**
- * The verdicts (DOWN entries) that this member has not confirmed yet. A verdict may be stale, or
- * come from the other side of a partition. So this member pings the suspect itself. If the suspect
- * responds, it gets the verdict to refute. If it stays silent until its time to refute is over, the
- * verdict is ready to be confirmed.
+ * The verdicts (DOWN entries) that this member has not confirmed yet. It has either derived them
+ * from accusations, or received them from a member that has confirmed them. Both kinds may be
+ * stale, or stem from the other side of a partition.
+ *
+ * <p>So this member pings the suspect three times, spread over the suspect's time to refute. If the
+ * suspect responds, it gets the verdict to refute. Otherwise the verdict is ready to be confirmed.
  */
 final class Verdicts {
 
-  /** The number of every ping from here. Any message of the suspect will do as an ack. */
+  /** The number in these pings, by which the suspect recognizes them. */
   static final long PING_NUMBER = 0;
 
   /** A single ping or ack may be lost. */
-  private static final int MIN_PINGS = 3;
+  private static final int PINGS = 3;
 
   private static final class Pending {
     Entry verdict;
-
-    /** Whether another member has confirmed it, rather than this one derived it. */
     boolean isReceived;
-
     long refutationDueAt;
-    long pingAt;
     int unansweredPings;
 
-    /** When the minimum number of pings have timed out. */
-    long ackDueAt;
+    /** The time of the next ping, and after the last ping, the time to confirm. */
+    long dueAt;
 
     Pending(Entry verdict, long refutationDueAt, long now) {
       this.verdict = verdict;
       this.refutationDueAt = refutationDueAt;
-      restartPings(now);
-    }
-
-    void restartPings(long at) {
-      pingAt = at;
-      unansweredPings = 0;
-      ackDueAt = GossipState.NEVER;
-    }
-
-    long readyAt() {
-      return Math.max(ackDueAt, refutationDueAt);
+      this.dueAt = now;
     }
   }
 
   private final NodeId self;
-  private final Members members;
   private final GossipSettings settings;
+  private final long probeTimeout;
   private final EffectBuffer output;
   private final SortedMap<NodeId, Pending> bySuspect = new TreeMap<>();
   private long dueAt = GossipState.NEVER;
 
-  Verdicts(Members members, GossipSettings settings, EffectBuffer output) {
-    this.self = members.self();
-    this.members = members;
+  Verdicts(NodeId self, GossipSettings settings, EffectBuffer output) {
+    this.self = self;
     this.settings = settings;
+    this.probeTimeout = settings.probeTimeout().toNanos();
     this.output = output;
   }
 
@@ -90,7 +77,8 @@ final class Verdicts {
     Pending pending = bySuspect.get(suspect);
     if (pending != null) {
       pending.refutationDueAt = now;
-      dueAt = Math.min(dueAt, now);
+      pending.dueAt = Math.min(pending.dueAt, now + probeTimeout);
+      dueAt = Math.min(dueAt, pending.dueAt);
     }
   }
 
@@ -105,13 +93,7 @@ final class Verdicts {
       output.send(suspect, forward.exchange(), now);
     }
     pending.refutationDueAt = now + settings.suspicionTime().toNanos();
-    pending.restartPings(
-        pending.unansweredPings > 0 ? now + ackValidity(settings) : pending.pingAt);
-  }
-
-  /** Returns how long after an ack the same member neither pings again, nor needs another ack. */
-  static long ackValidity(GossipSettings settings) {
-    return settings.suspicionTime().toNanos() / 2;
+    pending.unansweredPings = 0;
   }
 
   Optional<Entry> find(NodeId suspect) {
@@ -139,48 +121,33 @@ final class Verdicts {
   }
 
   /** Sends the pings that are due, and returns the suspects whose verdicts are ready. */
-  List<NodeId> onDue(long now, RandomGenerator random) {
-    boolean wasPaused = now - dueAt > settings.probeTimeout().toNanos();
+  List<NodeId> onDue(long now) {
     List<NodeId> ready = new ArrayList<>();
     dueAt = GossipState.NEVER;
     for (Pending pending : bySuspect.values()) {
-      if (wasPaused && pending.readyAt() <= now) {
-        pending.restartPings(now); // An ack may be in the mailbox.
+      if (pending.dueAt <= now) {
+        boolean wasPaused = now - pending.dueAt > probeTimeout; // An ack may be in the mailbox.
+        if (pending.unansweredPings >= PINGS && !wasPaused) {
+          ready.add(pending.verdict.origin());
+          continue;
+        }
+        ping(pending, now);
       }
-      if (pending.readyAt() <= now) {
-        ready.add(pending.verdict.origin());
-        continue;
-      }
-      if (pending.pingAt <= now) {
-        ping(pending, now, random);
-      }
-      dueAt = Math.min(dueAt, Math.min(pending.pingAt, pending.readyAt()));
+      dueAt = Math.min(dueAt, pending.dueAt);
     }
     return ready;
   }
 
-  /** In a mass failure, these pings wait for the budget, so that healthy members get their acks. */
-  private void ping(Pending pending, long now, RandomGenerator random) {
+  /** In a mass failure, these pings wait for the budget, so that other probes can go on. */
+  private void ping(Pending pending, long now) {
     var ping = new Probe(self, self, PING_NUMBER);
-    long timeoutAt = now + settings.probeTimeout().toNanos();
-    pending.pingAt = timeoutAt;
-    if (Sizes.of(ping) > output.limit(now)) {
-      return;
+    pending.dueAt = now + probeTimeout;
+    if (Sizes.of(ping) <= output.limit(now)) {
+      output.send(pending.verdict.origin(), ping, now);
+      int remaining = PINGS - ++pending.unansweredPings;
+      long lastPingAt = pending.refutationDueAt - probeTimeout;
+      long next = remaining > 0 ? now + (lastPingAt - now) / remaining : pending.refutationDueAt;
+      pending.dueAt = Math.max(pending.dueAt, next);
     }
-    output.send(pending.verdict.origin(), ping, now);
-    if (++pending.unansweredPings >= MIN_PINGS) {
-      pending.ackDueAt = Math.min(pending.ackDueAt, timeoutAt);
-    }
-    pending.pingAt = Math.max(timeoutAt, now + pause(ping, random));
-  }
-
-  /**
-   * Returns the time between two pings. All members ping a suspect at about the same time, so they
-   * leave it half of its budget for other messages than acks, as far as the probe interval allows.
-   */
-  private long pause(Probe ping, RandomGenerator random) {
-    double seconds = 2.0 * members.view().size() * Sizes.of(ping) / settings.budget();
-    double nanos = Math.min(seconds * 1e9, (double) settings.probeInterval().toNanos());
-    return (long) (nanos * random.nextDouble(0.75, 1.25));
   }
 }

@@ -26,7 +26,8 @@
  *       another's entry by forging, omitting or replaying gossip, unless {@code accusers} members
  *       collude. Rejections are counted by {@link dev.troupe.membership.gossip.Refusal}.
  *   <li>A node sends at most ten times its {@code bytes-per-second} in any ten seconds, and no
- *       message larger than {@code max-message-bytes}.
+ *       message larger than {@code max-message-bytes}. Only its acks to members that are about to
+ *       remove it are exempt.
  * </ul>
  *
  * <p><b>Not guaranteed.</b> Agreement at any given moment; use a quorum for that ({@code

@@ -168,9 +168,11 @@ class FailureDetectorTest {
   }
 
   @Test
-  void suspectThatAllMembersPingStillGossipsItsRefutation() {
+  void suspectThatAllMembersPingRespondsToAllAndStillGossips() {
     GossipState first = firstOf(5, "");
     deliverToFirst(Entries.down(1, 1, 3, 4, 5));
+    List<Send> sent = new ArrayList<>();
+    network.sent = sent::add;
 
     for (int millis = 0; millis < 2_000; millis++) {
       var pinger = node(100 + millis);
@@ -180,6 +182,10 @@ class FailureDetectorTest {
       }
     }
 
+    assertThat(sent)
+        .filteredOn(
+            it -> it.message() instanceof Gossip.Alive && !network.states.containsKey(it.to()))
+        .hasSize(2_000);
     assertThat(network.states.values())
         .allMatch(it -> it.view().find(node(1)).orElseThrow().equals(first.me()));
   }

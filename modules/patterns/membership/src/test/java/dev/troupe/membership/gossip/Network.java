@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /** Member states that exchange messages instantly and in order, on one clock. */
@@ -28,6 +29,7 @@ final class Network {
   BiFunction<NodeId, KeyRing, Signer> signers = (id, keys) -> Signer.of(keys, id, this::wall);
   Predicate<Send> delivered = send -> true;
   BiConsumer<NodeId, Effect> observer = (member, effect) -> {};
+  IntFunction<NodeId> names = Entries::node;
   long now;
 
   Network(long seed) {
@@ -39,7 +41,7 @@ final class Network {
   }
 
   GossipState start(int number, GossipSettings settings, View known, long incarnation) {
-    NodeId id = Entries.node(number);
+    NodeId id = names.apply(number);
     var state =
         new GossipState(
             id,

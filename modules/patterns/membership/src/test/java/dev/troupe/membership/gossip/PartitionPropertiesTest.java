@@ -31,13 +31,7 @@ class PartitionPropertiesTest {
     for (int seed = 0; seed < seeds; seed++) {
       Network network = started(size, seed);
       Set<Link> broken = brokenLinks(network, seed);
-      List<Link> removed = new ArrayList<>();
-      network.observer =
-          (member, effect) -> {
-            if (effect instanceof Effect.Tell(var entry) && entry.status().isGone()) {
-              removed.add(new Link(member, entry.origin()));
-            }
-          };
+      List<Link> removed = removals(network);
 
       network.delivered = it -> !broken.contains(new Link(it.message().from(), it.to()));
       network.run(ofSeconds(10 + network.random.nextInt(80)));
@@ -50,6 +44,45 @@ class PartitionPropertiesTest {
       removals += removed.size();
     }
     assertThat(removals).as("without removals it proves nothing").isGreaterThan(size);
+  }
+
+  /** Long names make every message larger, so that the members exhaust their budgets. */
+  @ParameterizedTest(name = "seed {0}, cut for {1} s")
+  @CsvSource({"1, 10", "2, 15", "3, 20"})
+  void membersWithLongNamesKeepEachOtherWhenAPartitionHeals(int seed, int seconds) {
+    int size = 80;
+    String name = "orders-%d.orders.production.svc.cluster.local";
+    var network = new Network(seed);
+    network.names = it -> new NodeId(name.formatted(it));
+    var joining =
+        Entries.settings("contacts = [%s, %s]".formatted(name.formatted(1), name.formatted(2)));
+    for (int i = 1; i <= size; i++) {
+      network.add(i, joining, View.EMPTY);
+    }
+    secondsUntil(network, () -> agree(network));
+    Set<NodeId> cutOff = Set.copyOf(List.copyOf(network.states.keySet()).subList(0, size / 3));
+    List<Link> removed = removals(network);
+
+    network.delivered = it -> cutOff.contains(it.message().from()) == cutOff.contains(it.to());
+    network.run(ofSeconds(seconds));
+    network.delivered = it -> true;
+    secondsUntil(network, () -> agree(network));
+
+    assertThat(removed)
+        .isNotEmpty()
+        .allMatch(it -> cutOff.contains(it.from()) != cutOff.contains(it.to()));
+  }
+
+  /** Returns a list that collects which member removes which. */
+  private static List<Link> removals(Network network) {
+    List<Link> removed = new ArrayList<>();
+    network.observer =
+        (member, effect) -> {
+          if (effect instanceof Effect.Tell(var entry) && entry.status().isGone()) {
+            removed.add(new Link(member, entry.origin()));
+          }
+        };
+    return removed;
   }
 
   /** Returns two or three sides, two sides with a bridge, or a cut in one direction only. */

@@ -1,12 +1,10 @@
 package dev.troupe.membership.live;
 
-import static java.net.InetSocketAddress.createUnresolved;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.membership.Membership;
 import dev.troupe.pekko.ArterySockets;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,18 +35,6 @@ class ConnectionCheckTest {
   @AfterEach
   void stop() {
     nodes.forEach(ActorTestKit::shutdownTestKit);
-  }
-
-  @Test
-  void listenerIsDirectOnlyOnItsCanonicalAddressAndPort() throws IOException {
-    var canonical = createUnresolved(HOST, 7355);
-    var wildcard = createUnresolved("0.0.0.0", 7355);
-
-    assertThat(ConnectionCheck.isSame(canonical, canonical)).isTrue();
-    assertThat(ConnectionCheck.isSame(wildcard, canonical)).isTrue();
-    assertThat(ConnectionCheck.isSame(createUnresolved(HOST, 7356), canonical)).isFalse();
-    assertThat(ConnectionCheck.isSame(createUnresolved("127.0.0.2", 7355), canonical)).isFalse();
-    assertThat(ConnectionCheck.isSame(wildcard, createUnresolved("198.51.100.7", 7355))).isFalse();
   }
 
   @Tag("slow")
