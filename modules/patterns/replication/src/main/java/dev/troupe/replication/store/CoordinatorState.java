@@ -10,6 +10,7 @@ import dev.troupe.replication.store.Store.Overloaded;
 import dev.troupe.replication.store.Store.Refused;
 import dev.troupe.time.version.Dot;
 import dev.troupe.time.version.VersionVector;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +32,12 @@ import java.util.function.Function;
 final class CoordinatorState {
 
   private static final int MAX_REPAIRING = 256;
+
+  /**
+   * A wakeup that is later than this shows that the coordinator is the slow one. The replies may be
+   * in its mailbox, and asking more replicas would only add to its load.
+   */
+  private static final long MAX_LAG = Duration.ofMillis(100).toNanos();
 
   private final NodeId self;
   private final StoreSettings settings;
@@ -359,7 +366,12 @@ final class CoordinatorState {
       effects.addAll(unhinted.remove().late());
     }
     while (!further.isEmpty() && further.element().at() <= now) {
-      effects.addAll(further.remove().read().late(suspects));
+      Further next = further.remove();
+      if (now - next.at() <= MAX_LAG) {
+        effects.addAll(next.read().late(suspects));
+      } else if (now + MAX_LAG < next.read().deadline()) {
+        further.add(new Further(next.read(), now + MAX_LAG));
+      }
     }
     while (!searches.isEmpty() && searches.getFirst().until() <= now) {
       effects.addAll(searches.removeFirst().write().searchOverdue());
