@@ -32,11 +32,6 @@ import java.util.function.Function;
 final class CoordinatorState {
 
   private static final int MAX_REPAIRING = 256;
-
-  /**
-   * A wakeup that is later than this shows that the coordinator is the slow one. The replies may be
-   * in its mailbox, and asking more replicas would only add to its load.
-   */
   private static final long MAX_LAG = Duration.ofMillis(100).toNanos();
 
   private final NodeId self;
@@ -367,10 +362,10 @@ final class CoordinatorState {
     }
     while (!further.isEmpty() && further.element().at() <= now) {
       Further next = further.remove();
-      if (now - next.at() <= MAX_LAG) {
+      if (isQueued(next, now)) {
+        further.add(new Further(next.read(), Math.min(now + MAX_LAG, next.read().deadline())));
+      } else if (next.read().deadline() > now) {
         effects.addAll(next.read().late(suspects));
-      } else if (now + MAX_LAG < next.read().deadline()) {
-        further.add(new Further(next.read(), now + MAX_LAG));
       }
     }
     while (!searches.isEmpty() && searches.getFirst().until() <= now) {
@@ -386,6 +381,17 @@ final class CoordinatorState {
       effects.addAll(request.expired(suspects));
     }
     return effects;
+  }
+
+  /**
+   * Returns whether a read is late because this coordinator is overloaded: its own wakeup is late,
+   * and the replicas are still replying to other requests. Asking more would only add to the load.
+   */
+  private boolean isQueued(Further late, long now) {
+    return now - late.at() > MAX_LAG
+        && now < late.read().deadline()
+        && !late.read().isAnswered()
+        && late.read().silent().stream().allMatch(it -> roundTrips.hasRepliedSince(it, late.at()));
   }
 
   /** A request that waits for replicas. */

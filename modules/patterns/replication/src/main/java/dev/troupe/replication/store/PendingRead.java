@@ -129,7 +129,8 @@ final class PendingRead implements CoordinatorState.Pending {
     return askOthers();
   }
 
-  private List<NodeId> silent() {
+  /** Returns the replicas that were asked, and have not replied. */
+  List<NodeId> silent() {
     return tally.missing().stream()
         .filter(questioned::contains)
         .filter(replica -> !copying.contains(replica) && !named.containsKey(replica))
