@@ -51,7 +51,7 @@ public final class GossipKeeper {
   private final Peers<Command> peers;
   private final GossipState state;
   private final Duration probeTimeout;
-  private final Optional<ConnectionCheck> connections;
+  private final Optional<ActorRef<ConnectionCheck.Command>> connections;
   private final List<ActorRef<Event>> subscribers = new ArrayList<>();
   private final List<ActorRef<Membership>> watchers = new ArrayList<>();
   private final List<ActorRef<Gone>> leaving = new ArrayList<>();
@@ -115,7 +115,7 @@ public final class GossipKeeper {
     this.random = node.random("gossip");
     this.peers = node.discovery().peers(Gossip.KEY);
     this.probeTimeout = settings.probeTimeout();
-    this.connections = ConnectionCheck.start(context, node.discovery());
+    this.connections = ConnectionCheck.spawn(context, node.discovery());
     // The wall clock lets the member start without its disk. If the clock went back, it raises the
     // incarnation when it recovers the stored one, or finds its old entry in another view.
     long incarnation = node.wall().now().toEpochMilli();
@@ -224,7 +224,7 @@ public final class GossipKeeper {
     for (Effect effect : effects) {
       switch (effect) {
         case Effect.Send(var to, var message) -> send(to, message);
-        case Effect.Tell(var entry) -> subscribers.forEach(s -> s.tell(new Changed(entry)));
+        case Effect.Tell(var entry) -> publish(entry);
         case Effect.Report(var what, var details) -> node.trace().emit(what, details);
         case Effect.CheckConnection(var member) -> checkConnection(member);
         case Effect.Depart departure -> depart();
@@ -239,13 +239,26 @@ public final class GossipKeeper {
   private void checkConnection(Entry member) {
     ActorRef<Command> self = context.getSelf();
     Runnable report = () -> self.tell(new ConnectionRefused(member));
-    connections.ifPresent(it -> it.ifRefused(member.origin(), probeTimeout, report));
+    var check =
+        new ConnectionCheck.Check(member.origin(), member.incarnation(), probeTimeout, report);
+    connections.ifPresent(it -> it.tell(check));
   }
 
   private void send(NodeId to, PeerMessage message) {
     peers.tell(to, message);
-    if (message.plain() instanceof Gossip.Probe) {
-      connections.ifPresent(it -> it.onPeer(to));
+    if (connections.isPresent() && message.plain() instanceof Gossip.Probe) {
+      state
+          .view()
+          .find(to)
+          .ifPresent(
+              it -> connections.get().tell(new ConnectionCheck.Verify(to, it.incarnation())));
+    }
+  }
+
+  private void publish(Entry entry) {
+    subscribers.forEach(it -> it.tell(new Changed(entry)));
+    if (entry.status().isGone()) {
+      connections.ifPresent(it -> it.tell(new ConnectionCheck.Remove(entry.origin())));
     }
   }
 

@@ -3,7 +3,6 @@ package dev.troupe.membership.gossip;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.membership.gossip.Effect.CheckConnection;
 import dev.troupe.membership.gossip.Effect.Report;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,9 +27,6 @@ final class Suspicions {
   /** The maximum number of a member's accusations, to keep its entry small in a mass failure. */
   static final int MAX_ACCUSED = 16;
 
-  /** How long a new incarnation's address may take to reach this node, in nanoseconds. */
-  private static final long DISCOVERY_TIME = Duration.ofSeconds(5).toNanos();
-
   private final NodeId self;
   private final GossipSettings settings;
   private final Members members;
@@ -45,9 +41,6 @@ final class Suspicions {
 
   /** The silent members that have refused a connection, so that they cannot be merely paused. */
   private final SortedSet<NodeId> exited = new TreeSet<>();
-
-  /** When each incarnation became known, while that is less than the discovery time ago. */
-  private final SortedMap<NodeId, Long> newSince = new TreeMap<>();
 
   Suspicions(
       GossipSettings settings,
@@ -116,13 +109,9 @@ final class Suspicions {
     review(member.origin(), now);
   }
 
-  /**
-   * Suspects a member whose process no longer listens, and spares it the wait for a refutation. A
-   * new incarnation is exempt, because this node may still have the address of the previous one.
-   */
+  /** Suspects a member whose process no longer listens, and skips the wait for a refutation. */
   void onConnectionRefused(Entry member, long now) {
-    if (isCurrent(new Accusation(self, member.origin(), member.incarnation()))
-        && !newSince.containsKey(member.origin())) {
+    if (isCurrent(new Accusation(self, member.origin(), member.incarnation()))) {
       exited.add(member.origin());
       suspect(member, now);
       verdicts.endRefutation(member.origin(), now);
@@ -184,9 +173,6 @@ final class Suspicions {
     members.accept(entry, now);
     silentSince.remove(origin);
     exited.remove(origin);
-    if (before.filter(it -> it.incarnation() == entry.incarnation()).isEmpty()) {
-      newSince.put(origin, now);
-    }
     if (entry.status().isGone() || verdicts.find(origin).filter(entry::isNewerThan).isPresent()) {
       verdicts.remove(origin);
     }
@@ -224,7 +210,6 @@ final class Suspicions {
 
   /** Applies what depends on the passing of time: expired accusations, and long silences. */
   void onRound(long now) {
-    newSince.values().removeIf(since -> now - since >= DISCOVERY_TIME);
     withdraw(own -> !accusations.against(own.accused(), own.incarnation(), now).contains(own), now);
     accusations.accused().forEach(it -> review(it, now));
     verdicts.suspects().stream()

@@ -1,9 +1,11 @@
 package dev.troupe.membership.live;
 
+import dev.troupe.core.Wire;
 import dev.troupe.core.actor.Actors;
 import dev.troupe.core.node.Discovery;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
+import dev.troupe.core.node.ProtocolKey;
 import dev.troupe.pekko.ArterySockets;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -11,85 +13,145 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
 
 /**
  * Tells a process that has exited from one that is paused, by opening a TCP connection to it. The
  * kernel accepts the connection for a paused process, and refuses it once the process has exited.
  *
- * <p>A proxy also refuses connections while it restarts. So only those nodes are checked that have
- * found no proxy in front of them, with {@code DirectListener}. Thread-safe.
+ * <p>A proxy also refuses connections while it restarts, and settings cannot show a sidecar or a
+ * gateway on the way. So while a peer is alive, this actor sends it the addresses and ports at both
+ * ends of this node's connections to it. If the peer has accepted a connection with the same ends,
+ * the path is direct. Only then is that incarnation of the peer ever checked from here.
  */
 @API(status = API.Status.INTERNAL)
 public final class ConnectionCheck {
+  private static final ProtocolKey<Command> KEY = new ProtocolKey<>("connections", Command.class);
   private static final String SETTING = "troupe.gossip.trust-refused-connections";
 
   /** The kernel's own timeout, which is longer, would look like a refusal. */
   private static final int MAX_TIMEOUT_MILLIS = 1_000;
 
-  private final ActorRef<DirectListener.Command> listener;
-  private final Peers<DirectListener.Command> direct;
-  private final Set<NodeId> inFlight = ConcurrentHashMap.newKeySet(); // never iterated
+  /** The messages of this actor. */
+  public sealed interface Command {}
 
-  private ConnectionCheck(ActorContext<?> parent, Discovery discovery) {
-    this.listener = parent.spawn(Actors.resuming(DirectListener.create(discovery)), "listener");
-    this.direct = discovery.peers(DirectListener.DIRECT);
+  /** Finds out whether the path to this incarnation is direct, unless that is known. */
+  public record Verify(NodeId peer, long incarnation) implements Command {}
+
+  /** Runs the action, on another thread, if the path is direct and a connection is refused. */
+  public record Check(NodeId peer, long incarnation, Duration timeout, Runnable onRefusal)
+      implements Command {}
+
+  /** The peer has left or failed. */
+  public record Remove(NodeId peer) implements Command {}
+
+  record Compare(NodeId peer, long incarnation, List<String> ends, ActorRef<Compared> replyTo)
+      implements Command, Wire {}
+
+  record Compared(NodeId peer, long incarnation, boolean direct, ActorRef<Command> by)
+      implements Command, Wire {}
+
+  private final ActorContext<Command> context;
+  private final ActorSystem system;
+  private final Peers<Command> peers;
+  private final Map<NodeId, Compared> paths = new HashMap<>(); // never iterated
+
+  private ConnectionCheck(ActorContext<Command> context, Discovery discovery) {
+    context.setLoggerName(ConnectionCheck.class);
+    this.context = context;
+    this.system = context.getSystem().classicSystem();
+    this.peers = discovery.peers(KEY);
   }
 
-  /** Starts the check, unless it is turned off or Artery does not use TCP. */
-  public static Optional<ConnectionCheck> start(ActorContext<?> parent, Discovery discovery) {
-    ActorSystem<?> system = parent.getSystem();
-    return usesTcp(system) && system.settings().config().getBoolean(SETTING)
-        ? Optional.of(new ConnectionCheck(parent, discovery))
-        : Optional.empty();
+  /** Spawns the actor, unless the check is turned off or Artery does not use TCP. */
+  public static Optional<ActorRef<Command>> spawn(ActorContext<?> parent, Discovery discovery) {
+    ActorSystem system = parent.getSystem().classicSystem();
+    if (!usesTcp(system) || !system.settings().config().getBoolean(SETTING)) {
+      return Optional.empty();
+    }
+    Behavior<Command> behavior =
+        Behaviors.setup(
+            context -> {
+              discovery.announce(KEY, context.getSelf());
+              return Behaviors.receiveMessage(new ConnectionCheck(context, discovery)::receive);
+            });
+    return Optional.of(parent.spawn(Actors.resuming(behavior), KEY.name()));
   }
 
-  private static boolean usesTcp(ActorSystem<?> system) {
+  private static boolean usesTcp(ActorSystem system) {
     try {
-      return ArterySockets.listener(system.classicSystem()).isPresent();
+      return ArterySockets.listener(system).isPresent();
     } catch (LinkageError unknownPekkoVersion) {
       return false;
     }
   }
 
-  /** Names a peer that can help this node to find out whether others may check it. */
-  public void onPeer(NodeId peer) {
-    listener.tell(new DirectListener.Verify(peer));
+  private Behavior<Command> receive(Command command) {
+    switch (command) {
+      case Verify verify -> verify(verify);
+      case Compare compare -> compare(compare);
+      case Compared path -> {
+        paths.put(path.peer(), path);
+        context.getLog().debug("A refusal by {} proves its exit: {}", path.peer(), path.direct());
+      }
+      case Check check ->
+          path(check.peer(), check.incarnation())
+              .filter(Compared::direct)
+              .ifPresent(path -> connect(path.by().path().address(), check));
+      case Remove(var peer) -> paths.remove(peer);
+    }
+    return Behaviors.same();
   }
 
-  /** Runs an action, on another thread, if the node may be checked and refuses a connection. */
-  public void ifRefused(NodeId node, Duration timeout, Runnable action) {
-    if (inFlight.add(node)) {
-      Thread.ofVirtual()
-          .name("troupe-connection-check")
-          .start(
-              () -> {
-                try {
-                  direct
-                      .lookUp(node)
-                      .toCompletableFuture()
-                      .join()
-                      .filter(it -> refuses(it.path().address(), timeout))
-                      .ifPresent(it -> action.run());
-                } finally {
-                  inFlight.remove(node);
-                }
-              });
+  private Optional<Compared> path(NodeId peer, long incarnation) {
+    return Optional.ofNullable(paths.get(peer)).filter(it -> it.incarnation() == incarnation);
+  }
+
+  private void verify(Verify verify) {
+    if (path(verify.peer(), verify.incarnation()).isPresent()) {
+      return;
+    }
+    Optional<ActorRef<Command>> peer =
+        peers.find(verify.peer()).filter(it -> it.path().address().hasGlobalScope());
+    List<String> ends =
+        peer.map(it -> ArterySockets.outboundEnds(system, it.path().address())).orElse(List.of());
+    if (!ends.isEmpty()) {
+      ActorRef<Compared> self = context.getSelf().narrow();
+      peer.orElseThrow().tell(new Compare(verify.peer(), verify.incarnation(), ends, self));
     }
   }
 
-  private static boolean refuses(Address node, Duration timeout) {
-    if (node.hasLocalScope()) {
-      return false;
-    }
-    var endpoint = ArterySockets.endpoint(node);
+  /** Other kernels than Linux refuse a connection when the backlog of a paused process is full. */
+  private void compare(Compare request) {
+    boolean isDirect =
+        System.getProperty("os.name").equals("Linux")
+            && ArterySockets.inboundEnds(system).stream().anyMatch(request.ends()::contains);
+    request
+        .replyTo()
+        .tell(new Compared(request.peer(), request.incarnation(), isDirect, context.getSelf()));
+  }
+
+  private static void connect(Address node, Check check) {
+    Runnable task =
+        () -> {
+          if (refuses(ArterySockets.endpoint(node), check.timeout())) {
+            check.onRefusal().run();
+          }
+        };
+    Thread.ofVirtual().name("troupe-connection-check").start(task);
+  }
+
+  private static boolean refuses(InetSocketAddress endpoint, Duration timeout) {
     try (var socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(
           new InetSocketAddress(endpoint.getHostString(), endpoint.getPort()),

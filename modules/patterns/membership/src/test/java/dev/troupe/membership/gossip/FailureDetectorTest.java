@@ -156,13 +156,12 @@ class FailureDetectorTest {
   }
 
   @Test
-  void refusedConnectionSaysNothingAboutAMemberThatHasJustRestarted() {
+  void refusedConnectionSaysNothingAboutALaterIncarnation() {
     GossipState first = firstOf(5, "");
     network.run(ofSeconds(10));
     deliverToFirst(Entries.up(2, 9, 1));
 
     first.connectionRefused(Entries.up(2, 1, 1), network.now);
-    first.connectionRefused(Entries.up(2, 9, 1), network.now);
 
     assertThat(first.suspects(network.now)).isEmpty();
   }

@@ -2,6 +2,10 @@ package dev.troupe.membership.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.membership.Membership;
 import dev.troupe.pekko.ArterySockets;
@@ -11,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.InternalActorRef;
@@ -20,10 +25,12 @@ import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Tcp;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.slf4j.LoggerFactory;
 
 /** Runs gossip over Artery on loopback, with a suspicion timeout that no test waits for. */
 class ConnectionCheckTest {
@@ -32,8 +39,27 @@ class ConnectionCheckTest {
 
   private final List<ActorTestKit> nodes = new ArrayList<>();
 
+  private final Logger logger = (Logger) LoggerFactory.getLogger(ConnectionCheck.class);
+  private final List<String> paths = new CopyOnWriteArrayList<>();
+
+  @BeforeEach
+  void recordPaths() {
+    var appender =
+        new AppenderBase<ILoggingEvent>() {
+          @Override
+          protected void append(ILoggingEvent event) {
+            paths.add(event.getFormattedMessage());
+          }
+        };
+    appender.start();
+    logger.addAppender(appender);
+    logger.setLevel(Level.DEBUG);
+  }
+
   @AfterEach
   void stop() {
+    logger.detachAndStopAllAppenders();
+    logger.setLevel(null);
     nodes.forEach(ActorTestKit::shutdownTestKit);
   }
 
@@ -57,6 +83,9 @@ class ConnectionCheckTest {
       nodes.forEach(it -> Cluster.get(classic(it)).joinSeedNodes(List.of(seed)));
       nodes.forEach(it -> Membership.get(it.system()));
       await(first, () -> assertThat(suspicions(first)).hasSize(5).doesNotContainValue(true));
+
+      await(first, () -> assertThat(paths).as("one for each pair").hasSizeGreaterThanOrEqualTo(20));
+      assertThat(paths).allMatch(it -> it.contains("proxied") == it.endsWith("false"));
 
       silence(proxied);
       silence(paused);
