@@ -5,6 +5,7 @@ import dev.troupe.core.actor.PerSystem;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.node.MonotonicClock;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.retention.Plugins;
 import dev.troupe.core.settings.SettingsException;
@@ -43,6 +44,7 @@ public final class Replication implements Extension {
   private final ActorRef<Store.Command> store;
   private final Ring ring;
   private final Duration timeout;
+  private final MonotonicClock clock;
   private final Deadline startup;
   final StoreCalls calls;
 
@@ -83,6 +85,7 @@ public final class Replication implements Extension {
     this.updates = new StoreCalls(system, settings);
     this.calls = new StoreCalls(system, settings);
     this.timeout = settings.timeout().multipliedBy(2); // the coordinator's own comes first
+    this.clock = troupe.node().monotonic();
     this.startup = Deadline.in(system, Duration.ofSeconds(10));
   }
 
@@ -114,7 +117,9 @@ public final class Replication implements Extension {
 
   /** Retries during the first seconds, while the replicas are recovering and being discovered. */
   CompletionStage<Store.GetReply> read(String key, Level level) {
-    return this.<Store.GetReply>ask(replyTo -> new Store.Get(key, level, replyTo))
+    long deadline = clock.nanos() + timeout.toNanos();
+    return this.<Store.GetReply>ask(
+            replyTo -> new Store.GetBefore(deadline, new Store.Get(key, level, replyTo)))
         .thenCompose(
             reply ->
                 reply instanceof Store.NotEnough && !startup.hasPassed()

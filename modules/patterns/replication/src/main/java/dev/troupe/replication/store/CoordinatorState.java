@@ -10,7 +10,6 @@ import dev.troupe.replication.store.Store.Overloaded;
 import dev.troupe.replication.store.Store.Refused;
 import dev.troupe.time.version.Dot;
 import dev.troupe.time.version.VersionVector;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,7 +31,6 @@ import java.util.function.Function;
 final class CoordinatorState {
 
   private static final int MAX_REPAIRING = 256;
-  private static final long MAX_LAG = Duration.ofMillis(100).toNanos();
 
   private final NodeId self;
   private final StoreSettings settings;
@@ -361,12 +359,7 @@ final class CoordinatorState {
       effects.addAll(unhinted.remove().late());
     }
     while (!further.isEmpty() && further.element().at() <= now) {
-      Further next = further.remove();
-      if (isQueued(next, now)) {
-        further.add(new Further(next.read(), Math.min(now + MAX_LAG, next.read().deadline())));
-      } else if (next.read().deadline() > now) {
-        effects.addAll(next.read().late(suspects));
-      }
+      effects.addAll(further.remove().read().late(suspects));
     }
     while (!searches.isEmpty() && searches.getFirst().until() <= now) {
       effects.addAll(searches.removeFirst().write().searchOverdue());
@@ -381,17 +374,6 @@ final class CoordinatorState {
       effects.addAll(request.expired(suspects));
     }
     return effects;
-  }
-
-  /**
-   * Returns whether a read is late because this coordinator is overloaded: its own wakeup is late,
-   * and the replicas are still replying to other requests. Asking more would only add to the load.
-   */
-  private boolean isQueued(Further late, long now) {
-    return now - late.at() > MAX_LAG
-        && now < late.read().deadline()
-        && !late.read().isAnswered()
-        && late.read().silent().stream().allMatch(it -> roundTrips.hasRepliedSince(it, late.at()));
   }
 
   /** A request that waits for replicas. */

@@ -129,8 +129,7 @@ final class PendingRead implements CoordinatorState.Pending {
     return askOthers();
   }
 
-  /** Returns the replicas that were asked, and have not replied. */
-  List<NodeId> silent() {
+  private List<NodeId> silent() {
     return tally.missing().stream()
         .filter(questioned::contains)
         .filter(replica -> !copying.contains(replica) && !named.containsKey(replica))

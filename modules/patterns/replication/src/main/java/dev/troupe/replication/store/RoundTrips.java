@@ -23,7 +23,6 @@ final class RoundTrips {
     long newestRequest = NONE;
     long timedRequest = NONE;
     long sentAt;
-    long repliedAt = Long.MIN_VALUE;
   }
 
   private final SortedMap<NodeId, Link> links = new TreeMap<>();
@@ -48,9 +47,6 @@ final class RoundTrips {
 
   void replied(NodeId replica, long request, long now) {
     Link link = links.get(replica);
-    if (link != null) {
-      link.repliedAt = now;
-    }
     if (link != null && link.timedRequest == request && now - link.sentAt <= limit) {
       link.timedRequest = NONE;
       link.samples.addLast(now - link.sentAt);
@@ -59,12 +55,6 @@ final class RoundTrips {
       }
       link.shortest = Collections.min(link.samples);
     }
-  }
-
-  /** Returns whether the replica has replied to any request after that time. */
-  boolean hasRepliedSince(NodeId replica, long time) {
-    Link link = links.get(replica);
-    return link != null && link.repliedAt > time;
   }
 
   /** Returns the time to allow for a reply: twice the round trip, for jitter. Zero if unknown. */

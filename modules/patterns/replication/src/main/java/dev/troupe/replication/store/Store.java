@@ -139,6 +139,16 @@ public final class Store {
 
   public record Back(NodeId node) implements Command {}
 
+  /**
+   * A local read, which is dropped if its caller has stopped waiting while it was in the mailbox.
+   *
+   * @param deadline in nanoseconds of the node's monotonic clock
+   * @hidden
+   */
+  @API(status = API.Status.INTERNAL)
+  @SuppressWarnings("InvalidBlockTag") // Javadoc allows that tag on a type.
+  public record GetBefore(long deadline, Get get) implements Command {}
+
   /** From the coordinator's timer: some requests are due. */
   record Wakeup() implements Command {
     static final String TIMER = "wakeup";

@@ -194,6 +194,11 @@ public final class StoreKeeper {
       case PutFenced fenced -> putFenced(fenced, Optional.empty());
       case Get(var key, var level, var replyTo) ->
           enact(state.read(begin(replyTo), key, level, now()));
+      case Store.GetBefore(var deadline, Get(var key, var level, var replyTo)) -> {
+        if (now() - deadline < 0) {
+          enact(state.read(begin(replyTo), key, level, now()));
+        }
+      }
       case GetAfter(var key, var seen, var level, var replyTo) ->
           enact(state.read(begin(replyTo), key, seen, level, now()));
       case Heard(var reply) -> {

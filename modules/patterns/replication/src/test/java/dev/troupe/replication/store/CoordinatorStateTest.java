@@ -260,36 +260,6 @@ class CoordinatorStateTest {
   }
 
   @Test
-  void coordinatorThatIsLateItselfStillAsksAnotherReplica() {
-    outside.read(1, "k", Level.ALL, 0); // The first read would ask all replicas at any level.
-    assertThat(outside.read(2, "k", Level.QUORUM, 0)).hasSize(2);
-
-    assertThat(outside.wakeup(5 * LATE)).singleElement().isInstanceOf(Effect.SendFetch.class);
-  }
-
-  @Test
-  void lateCoordinatorAsksNoOtherReplicaWhileAllReplyToOtherRequests() {
-    outside.read(1, "k", Level.ALL, 0);
-    outside.read(2, "k", Level.QUORUM, 0);
-    for (NodeId replica : homes) {
-      outside.roundTrips().sent(replica, 1, 0);
-      outside.roundTrips().replied(replica, 1, 4 * LATE);
-    }
-
-    assertThat(outside.wakeup(5 * LATE)).isEmpty();
-    assertThat(outside.wakeup(9 * LATE)).singleElement().isInstanceOf(Effect.SendFetch.class);
-  }
-
-  @Test
-  void readThatHasTimedOutAsksNoMoreReplicas() {
-    outside.read(1, "k", Level.ALL, 0);
-    outside.read(2, "k", Level.QUORUM, 0);
-
-    assertThat(outside.wakeup(PATIENCE)).hasSize(2).hasOnlyElementsOfType(Answer.class);
-    assertThat(outside.wakeAt()).isEmpty();
-  }
-
-  @Test
   void readThatMissesItsLevelFails() {
     outside.read(1, "k", Level.QUORUM, 0);
     outside.heard(new Fetched(1, homes.get(2), milk()));
