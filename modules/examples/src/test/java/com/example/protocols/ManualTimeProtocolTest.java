@@ -53,7 +53,11 @@ import org.junit.jupiter.api.Test;
 class ManualTimeProtocolTest {
 
   private static final Heartbeat.Metadata METADATA = new Heartbeat.Metadata(0, "worker", "1.0");
-  private static final Duration STEP = ofSeconds(1);
+
+  /**
+   * A gossip member takes a jump beyond its probe timeout for its own pause, and accuses no one.
+   */
+  private static final Duration STEP = Duration.ofMillis(250);
 
   private static final Config SETTINGS =
       ConfigFactory.parseString(
