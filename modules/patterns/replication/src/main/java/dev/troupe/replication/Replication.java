@@ -117,9 +117,11 @@ public final class Replication implements Extension {
 
   /** Retries during the first seconds, while the replicas are recovering and being discovered. */
   CompletionStage<Store.GetReply> read(String key, Level level) {
-    long deadline = clock.nanos() + timeout.toNanos();
+    // The deadline is computed once the ask's timer runs, so that it is never the earlier one.
     return this.<Store.GetReply>ask(
-            replyTo -> new Store.GetBefore(deadline, new Store.Get(key, level, replyTo)))
+            replyTo ->
+                new Store.GetBefore(
+                    clock.nanos() + timeout.toNanos(), new Store.Get(key, level, replyTo)))
         .thenCompose(
             reply ->
                 reply instanceof Store.NotEnough && !startup.hasPassed()
