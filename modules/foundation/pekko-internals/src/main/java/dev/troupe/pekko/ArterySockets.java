@@ -84,6 +84,13 @@ public final class ArterySockets {
         .toList();
   }
 
+  /** Returns the server's IP address and port, from a connection's ends as listed above. */
+  public static InetSocketAddress serverOf(String ends) {
+    int colon = ends.lastIndexOf(':');
+    return new InetSocketAddress(
+        ends.substring(ends.indexOf(' ') + 1, colon), Integer.parseInt(ends.substring(colon + 1)));
+  }
+
   /** A socket that is not connected yet has no ends. */
   private static Stream<String> ends(SocketAddress client, SocketAddress server) {
     return client instanceof InetSocketAddress from && server instanceof InetSocketAddress to

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.DeadLetterSuppression;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -32,7 +32,8 @@ import org.apiguardian.api.API;
  * <p>A proxy also refuses connections while it restarts, and settings cannot show a sidecar or a
  * gateway on the way. So while a peer is alive, this actor sends it the addresses and ports at both
  * ends of this node's connections to it. If the peer has accepted a connection with the same ends,
- * the path is direct. Only then is that incarnation of the peer ever checked from here.
+ * the path is direct. Only then is that incarnation of the peer ever checked from here, and only at
+ * that IP address, since its host name may lead elsewhere by then.
  */
 @API(status = API.Status.INTERNAL)
 public final class ConnectionCheck {
@@ -56,10 +57,13 @@ public final class ConnectionCheck {
   public record Remove(NodeId peer) implements Command {}
 
   record Compare(NodeId peer, long incarnation, List<String> ends, ActorRef<Compared> replyTo)
-      implements Command, Wire {}
+      implements Command, Wire, DeadLetterSuppression {}
 
-  record Compared(NodeId peer, long incarnation, boolean direct, ActorRef<Command> by)
-      implements Command, Wire {}
+  /**
+   * @param sharedEnds those of a connection that both nodes see alike; empty behind a proxy
+   */
+  record Compared(NodeId peer, long incarnation, Optional<String> sharedEnds)
+      implements Command, Wire, DeadLetterSuppression {}
 
   private final ActorContext<Command> context;
   private final ActorSystem system;
@@ -102,12 +106,13 @@ public final class ConnectionCheck {
       case Compare compare -> compare(compare);
       case Compared path -> {
         paths.put(path.peer(), path);
-        context.getLog().debug("A refusal by {} proves its exit: {}", path.peer(), path.direct());
+        boolean isDirect = path.sharedEnds().isPresent();
+        context.getLog().debug("A refusal by {} proves its exit: {}", path.peer(), isDirect);
       }
       case Check check ->
           path(check.peer(), check.incarnation())
-              .filter(Compared::direct)
-              .ifPresent(path -> connect(path.by().path().address(), check));
+              .flatMap(Compared::sharedEnds)
+              .ifPresent(ends -> connect(ArterySockets.serverOf(ends), check));
       case Remove(var peer) -> paths.remove(peer);
     }
     return Behaviors.same();
@@ -133,29 +138,28 @@ public final class ConnectionCheck {
 
   /** Other kernels than Linux refuse a connection when the backlog of a paused process is full. */
   private void compare(Compare request) {
-    boolean isDirect =
+    Optional<String> shared =
         System.getProperty("os.name").equals("Linux")
-            && ArterySockets.inboundEnds(system).stream().anyMatch(request.ends()::contains);
-    request
-        .replyTo()
-        .tell(new Compared(request.peer(), request.incarnation(), isDirect, context.getSelf()));
+            ? ArterySockets.inboundEnds(system).stream()
+                .filter(request.ends()::contains)
+                .findFirst()
+            : Optional.empty();
+    request.replyTo().tell(new Compared(request.peer(), request.incarnation(), shared));
   }
 
-  private static void connect(Address node, Check check) {
+  private static void connect(InetSocketAddress server, Check check) {
     Runnable task =
         () -> {
-          if (refuses(ArterySockets.endpoint(node), check.timeout())) {
+          if (refuses(server, check.timeout())) {
             check.onRefusal().run();
           }
         };
     Thread.ofVirtual().name("troupe-connection-check").start(task);
   }
 
-  private static boolean refuses(InetSocketAddress endpoint, Duration timeout) {
+  private static boolean refuses(InetSocketAddress server, Duration timeout) {
     try (var socket = new Socket(Proxy.NO_PROXY)) {
-      socket.connect(
-          new InetSocketAddress(endpoint.getHostString(), endpoint.getPort()),
-          Math.clamp(timeout.toMillis(), 1, MAX_TIMEOUT_MILLIS));
+      socket.connect(server, Math.clamp(timeout.toMillis(), 1, MAX_TIMEOUT_MILLIS));
       return false;
     } catch (ConnectException refused) {
       return true;
