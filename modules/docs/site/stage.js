@@ -2,13 +2,13 @@
 // Run in the project's root: node stage.js WORK
 import fs from 'node:fs';
 import path from 'node:path';
-import { read, references } from './references.js';
 
 const DOCS = 'modules/docs';
 const work = process.argv[2];
 const pages = `${work}/pages`;
-const generate = references(`${work}/generated`);
 const staged = new Set();
+
+const read = file => fs.readFileSync(file, 'utf8');
 
 function write(file, content) {
   fs.mkdirSync(path.dirname(`${pages}/${file}`), { recursive: true });
@@ -42,7 +42,7 @@ function stagePage(file) {
   if (!staged.has(file)) {
     staged.add(file);
     const text = withLinks(isFolder ? listing(file) : read(file), path.dirname(source));
-    write(address, inManual ? withGenerated(text) : `---\nsearch: false\n---\n${text}`);
+    write(address, inManual ? withReplays(text) : `---\nsearch: false\n---\n${text}`);
   }
   return address;
 }
@@ -57,11 +57,9 @@ function withLinks(text, folder) {
     link ? `](${publish(path.join(folder, link))}` : match);
 }
 
-function withGenerated(text) {
-  return text
-    .replace(/`scripts\/troupe run ([a-z-]+)`/g, (command, name) =>
-      isPublished(`replays/${name}.html`) ? `${command} ([watch the replay](/replays/${name}.html))` : command)
-    .replace(/^<!-- generated: (\w+) -->$/gm, (marker, name) => generate[name]());
+function withReplays(text) {
+  return text.replace(/`scripts\/troupe run ([a-z-]+)`/g, (command, name) =>
+    isPublished(`replays/${name}.html`) ? `${command} ([watch the replay](/replays/${name}.html))` : command);
 }
 
 fs.rmSync(pages, { recursive: true, force: true });

@@ -3,9 +3,9 @@ package dev.troupe.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.checkers.Checker;
+import dev.troupe.core.GeneratedPages;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.Vocabulary;
-import dev.troupe.scenarios.diagrams.Pages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class WorkloadsPageTest {
     for (String kind : new TreeSet<>(kinds.keySet())) {
       describe(kind, kinds.get(kind), shipped);
     }
-    Pages.assertShows(PAGE, WorkloadsPageTest.class, text + "\n");
+    GeneratedPages.assertShows(PAGE, WorkloadsPageTest.class, text + "\n");
   }
 
   @Test

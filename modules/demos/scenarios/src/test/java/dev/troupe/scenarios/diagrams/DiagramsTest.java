@@ -1,5 +1,6 @@
 package dev.troupe.scenarios.diagrams;
 
+import dev.troupe.core.GeneratedPages;
 import dev.troupe.harness.script.Script;
 import dev.troupe.scenarios.ScenarioRunner;
 import dev.troupe.scenarios.ScenarioRunner.CompletedRun;
@@ -78,7 +79,7 @@ class DiagramsTest {
     for (int part = 1; part < parts.length; part++) {
       drawn.append(draw(parts[part], name, part == 1 ? twin : pattern));
     }
-    Pages.assertShows(name, DiagramsTest.class, drawn.toString());
+    GeneratedPages.assertShows(name, DiagramsTest.class, drawn.toString());
   }
 
   private static CompletedRun run(Script script, boolean isWhole, boolean isTwin, long seed) {

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.core.GeneratedPages;
 import dev.troupe.membership.heartbeat.HeartbeatSettings;
 import dev.troupe.membership.phi.PhiAccrual;
 import java.io.IOException;
@@ -66,7 +67,7 @@ class PhiCurveTest {
             points(jittery),
             THRESHOLD,
             THRESHOLD);
-    Pages.assertShows("phi-accrual-failure-detector", PhiCurveTest.class, plot);
+    GeneratedPages.assertShows("phi-accrual-failure-detector", PhiCurveTest.class, plot);
   }
 
   /** Fills a detector's window, and returns its phi by the milliseconds since the last arrival. */

@@ -1,4 +1,4 @@
-package dev.troupe.scenarios.diagrams;
+package dev.troupe.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,12 +9,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The generated parts of the manual's pages. */
-public final class Pages {
+public final class GeneratedPages {
 
-  private Pages() {}
+  private GeneratedPages() {}
 
   /** Checks the page of a pattern. */
-  static void assertShows(String name, Class<?> generator, String drawn) throws IOException {
+  public static void assertShows(String name, Class<?> generator, String drawn) throws IOException {
     assertShows(Path.of("../../docs/patterns", name + ".md"), generator, drawn);
   }
 
