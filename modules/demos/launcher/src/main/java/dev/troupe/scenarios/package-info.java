@@ -15,6 +15,17 @@
  *   <li>{@code sweep} runs one script with many seeds, and {@code shrink} minimizes a failure.
  * </ul>
  *
+ * <p>The history records the faults too, so a check knows which nodes could communicate at any
+ * time. It compares a failure detector's verdict or a member's view with that ground truth, never
+ * with another node's view. A check skips only the cases that a fault explains, and says how many.
+ * Lost data is never excused: {@code empty-disk} and {@code old-disk} break a workload that has no
+ * replicas.
+ *
+ * <p>The scenarios of Pekko's own cluster have a fixed size, so their resolver uses {@code
+ * static-quorum}. Except for {@code shopping} and a user's own workload, scenarios run with {@code
+ * troupe-loopback.conf}: faster failure detection and gossip than Pekko's defaults, and no leader
+ * timeout.
+ *
  * <p>To add a scenario, write its script. If it needs a new check, condition or twin, add that to
  * its job. If it needs a new workload, write a job and list it in {@code BuiltInJobs}.
  */

@@ -37,6 +37,28 @@
  * and {@code refuse} resets and refuses connections. Where faults overlap on a node or link, the
  * most severe one applies until it is healed.
  *
+ * <p><b>Details of faults.</b>
+ *
+ * <ul>
+ *   <li>{@code for} is at most 24 h. A {@code jump} or an {@code outage} is at most 366 days.
+ *   <li>{@code crash} is deprecated: it means {@code kill} on real JVMs, but {@code power-cut} in
+ *       the simulation.
+ *   <li>Clock faults persist across restarts. Pekko's timers ignore them on real JVMs, but follow
+ *       the node's clock in the simulation.
+ *   <li>A node whose disk fails exits, and is restarted with increasing backoff. As on Linux, data
+ *       that a failed fsync did not write stays lost.
+ *   <li>A node that rejects the settings of {@code reconfigure} stays down on a real JVM. The
+ *       simulation reports the fault as not injected.
+ *   <li>A check that limits a waiting time, such as {@code everybody-is-served}, counts an {@code
+ *       idle} period as waiting, so leave it out of such a script.
+ *   <li>Of the built-in workloads, only {@code telling} has callbacks that can fail, and only
+ *       {@code telling} and {@code noting} have an actor for {@code restart-actor}.
+ * </ul>
+ *
+ * <p>Setting a key twice is an error, except in {@code settings}: HOCON would keep only the second
+ * value, and the run would pass without the faults of the first. A script's {@code settings}
+ * override those of the workload, except for the one that turns the pattern off in the twin.
+ *
  * <p><b>Sources.</b> HOCON's specification; Jepsen's nemesis for the kinds of faults.
  */
 @API(status = API.Status.INTERNAL)
