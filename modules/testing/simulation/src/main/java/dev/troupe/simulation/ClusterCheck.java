@@ -38,6 +38,48 @@ import org.apiguardian.api.API;
  *
  * <p>A substitute keeps the weaknesses of the original: a store on a node's disk stays there, and
  * the seed nodes keep their number. All packages get simulated time and randomness.
+ *
+ * <ul>
+ *   <li>The simulated database replaces a journal, snapshot store or state store in a database, and
+ *       stands in if none is set. LevelDB and the local snapshot store stay on each node's disk. A
+ *       journal in memory, or a plugin id that does not exist, fails the check.
+ *   <li>If the settings do not say how nodes find each other, there are three seed nodes. Cluster
+ *       Bootstrap needs a discovery method, and then finds every running node. So the check passes
+ *       a single required contact point, which can form two clusters in production.
+ *   <li>{@code Date}, {@code Calendar}, {@code Year} and {@code YearMonth} read the real clock.
+ *       Threads, sockets and the method reference {@code LocalDate::now} fail the check.
+ * </ul>
+ *
+ * <p><b>At all times,</b> no node may be in a restart loop, every stored event must be readable,
+ * and no actor may fail. A failure of the journal may stop an entity, or another actor that its
+ * parent watches. No assertion may fail in a step, job, outbox, view or supervised actor, even if a
+ * retry then succeeds. List expected exceptions with {@code customize(world ->
+ * world.allowFailure(...))}.
+ *
+ * <p><b>Full health</b> means that:
+ *
+ * <ul>
+ *   <li>all nodes are up, Distributed Data runs, and so does each singleton that has not stopped by
+ *       itself;
+ *   <li>each sharded type and each daemon process has a node with the role that it needs;
+ *   <li>each endless stream that has failed was started again by the line of code that started it;
+ *   <li>Pekko Projections run, and have caught up;
+ *   <li>new requests succeed, for every id and through every node.
+ * </ul>
+ *
+ * <p><b>In the final minute,</b> no node may exit, and no request, SQL statement, supervised actor,
+ * stream, projection, saga step, job, outbox or view may fail. No saga may wait for a deploy or
+ * become parked. No outbox, view or job queue may have dead letters, or work that has waited for
+ * over a minute; a queue on which no node works is only named in the report. A failure may be a
+ * late result of the last stage, so it starts the minute again, until the {@linkplain
+ * #recoveryTimeout recovery timeout} has passed. The check also waits up to 15 minutes for a
+ * restart or retry that is in its backoff.
+ *
+ * <p><b>Accepted overlaps.</b> No setting keeps an old instance of an actor from briefly running
+ * beside its replacement if its node was removed while it was paused, if Troupe's downing provider
+ * has removed its node, or if it is a singleton on a node that shuts down. The check only counts
+ * these overlaps, and the conflicting writes that they cause. Protect effects with a fencing token,
+ * and add an invariant with {@link #onStart}.
  */
 @API(status = API.Status.EXPERIMENTAL)
 public final class ClusterCheck {

@@ -25,6 +25,10 @@ import org.apiguardian.api.API;
  * classes. It can be used wherever a guardian can, so old and new code can run in one cluster.
  * Immutable; load it once for all seeds.
  *
+ * <p>A node that is added later takes its roles from its release, since the builder's {@code roles}
+ * and {@code nodeConfig} belong to one node id. All nodes share static fields, so a main method
+ * must not keep its system in one.
+ *
  * <p>These rules apply to a main method that:
  *
  * <ul>

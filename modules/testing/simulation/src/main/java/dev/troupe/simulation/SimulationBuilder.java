@@ -266,6 +266,24 @@ public final class SimulationBuilder {
    * there, whatever its URL, and Pekko Projections uses its H2 dialect. Upserts, {@code RETURNING},
    * {@code jsonb} and {@code timestamptz} are translated. A statement takes no simulated time.
    *
+   * <p>The translation covers {@code ON CONFLICT (columns)}, {@code CREATE INDEX CONCURRENTLY} and
+   * intervals such as {@code interval '1 day'}. Test SQL beyond these limits against a real
+   * database:
+   *
+   * <ul>
+   *   <li>As in PostgreSQL, an upsert needs a unique index on its columns, and a failed statement
+   *       aborts its transaction.
+   *   <li>An upsert must have distinct keys, must not use {@code DEFAULT}, and may have parameters
+   *       only in {@code VALUES}. {@code excluded} has only the columns that the statement lists.
+   *   <li>{@code RETURNING} takes column names without a table name.
+   *   <li>The operators of {@code jsonb}, partial indexes, {@code text[]}, extensions and most of
+   *       the {@code pg_} functions are not supported.
+   * </ul>
+   *
+   * <p>Other connection pools start threads, which fails the run. The test reads the tables through
+   * {@code sim.database().connect()}. While that database is stopped or partitioned, nodes get no
+   * new connection.
+   *
    * @param scripts resources on the class path that create the tables
    */
   @API(status = API.Status.EXPERIMENTAL)

@@ -23,6 +23,9 @@ import java.util.function.BooleanSupplier;
 /**
  * The blocking calls that take simulated time on a {@link SimulatedThread}. Each public method has
  * the name and the parameters of the one that it replaces, after its receiver.
+ *
+ * <p>Any other kind of wait fails the run. So a step or job must not sleep inside a {@code
+ * synchronized} block that another call needs.
  */
 public final class Waits {
   private interface Wait {

@@ -31,7 +31,7 @@ class BillingTest {
     assertThat(found)
         .hasMessageContainingAll(
             "Faults (1 of", "forms a NEW cluster", "troupe.cluster.formation = on");
-    Examples.isToldByTheManual(found);
+    Examples.isPrintedIn("../../docs/test/simulation.md", found);
   }
 
   @Test

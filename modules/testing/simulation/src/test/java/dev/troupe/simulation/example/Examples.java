@@ -43,14 +43,13 @@ final class Examples {
     return results.getFirst().getThrowable();
   }
 
-  static void isToldByTheManual(Throwable found) throws IOException {
+  static void isPrintedIn(String page, Throwable found) throws IOException {
     String told =
         found
             .getMessage()
             .replaceFirst("file:.*/target/", "file:///.../target/")
             .replace(CHECKS, "");
-    assertThat(withoutNumbers(Files.readString(Path.of("../../docs/test/simulation.md"))))
-        .contains(withoutNumbers(told));
+    assertThat(withoutNumbers(Files.readString(Path.of(page)))).contains(withoutNumbers(told));
   }
 
   private static String withoutNumbers(String text) {

@@ -21,7 +21,7 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
-/** The example of this module's manual page; {@link TicketsTest} runs it. */
+/** The example of this module's README; {@link TicketsTest} runs it. */
 final class Tickets {
 
   record Next(ActorRef<Ticket> replyTo) implements Wire {}

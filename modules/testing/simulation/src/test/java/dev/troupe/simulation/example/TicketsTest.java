@@ -15,7 +15,7 @@ class TicketsTest {
   void theExampleFindsItsBugAndReplaysIt() throws IOException {
     Throwable found = Examples.run(Tickets.class, "noTicketIsGivenTwice").orElseThrow();
     assertThat(found).hasMessageContaining("invariant 'no ticket is given twice' is broken");
-    Examples.isToldByTheManual(found);
+    Examples.isPrintedIn("README.md", found);
     String flags = found.getMessage().replaceAll("(?s).*(-Dtroupe.seed=.*) -Dsurefire.*", "$1");
     Map<String, String> properties = new TreeMap<>();
     for (String flag : flags.replace(Examples.CHECKS, "").split(" ")) {
