@@ -99,6 +99,11 @@
  * waiting for the disk, with the wall-clock time in milliseconds as its incarnation, and raises
  * that above the stored one, and above its old entry in other views.
  *
+ * <p>If the disk is full or fails, the member logs a warning and keeps running. A member that
+ * starts without its folder, with that of another node, or without {@code troupe-journal} on the
+ * class path needs a running contact. An old copy of its own folder does no harm: the member also
+ * tries the nodes that are stored there, for up to {@code tombstone-ttl}.
+ *
  * <p><b>Settings.</b> {@code troupe.gossip} in {@code reference.conf}.
  *
  * <p><b>Scenarios.</b> {@code rumour}, {@code churn}, {@code poison}.

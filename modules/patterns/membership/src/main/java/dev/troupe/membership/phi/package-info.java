@@ -20,7 +20,8 @@
  *
  * <p><b>Persisted.</b> Nothing, because intervals from before a restart are not representative.
  *
- * <p><b>Settings.</b> {@code troupe.phi} in {@code reference.conf}.
+ * <p><b>Settings.</b> {@code troupe.phi} in {@code reference.conf}, for a detector that you create
+ * yourself. Those of the heartbeat actor use a profile of {@code troupe.heartbeat}.
  *
  * <p><b>In Pekko Cluster.</b> Set {@code pekko.cluster.failure-detector.implementation-class} to
  * {@link dev.troupe.membership.live.PekkoPhiDetector}.

@@ -1,0 +1,2 @@
+/** The saga of the README, and its test. */
+package com.example.guides.readme;
