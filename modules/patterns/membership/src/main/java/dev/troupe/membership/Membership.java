@@ -50,6 +50,9 @@ import org.apiguardian.api.API;
  * troupe.heartbeat.nodes} is set, it runs only the protocols whose setting is, and {@code
  * troupe.conf} starts it with the actor system. A stage fails with {@link RejectedException} if it
  * needs a protocol that does not run.
+ *
+ * <p>A gossip or heartbeat actor that you spawn yourself replaces that of the extension. A node
+ * that shuts down gracefully gossips that it is leaving.
  */
 @API(status = API.Status.STABLE)
 public final class Membership implements Extension {

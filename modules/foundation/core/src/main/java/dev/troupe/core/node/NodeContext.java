@@ -3,7 +3,13 @@ package dev.troupe.core.node;
 import dev.troupe.core.trace.Trace;
 import java.util.random.RandomGenerator;
 
-/** Everything that a protocol may use of its node. Not thread-safe, except where stated. */
+/**
+ * Everything that a protocol may use of its node. Not thread-safe, except where stated.
+ *
+ * <p>A protocol has no other source of time, randomness or peers, so the same classes run in a real
+ * cluster and in the simulation. Get it from {@code Troupe.get(system).node()}, or create one with
+ * {@code LiveNode.of}.
+ */
 public interface NodeContext {
 
   /** Returns the node's stable id. */
