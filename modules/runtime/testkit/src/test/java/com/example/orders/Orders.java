@@ -6,7 +6,7 @@ import dev.troupe.transactions.typedsaga.Sagas;
 import java.io.IOException;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** The saga of the README and of the manual's first page. */
+/** A saga that charges a card and ships a parcel. */
 final class Orders {
   record Order(long cents, String address) {}
 

@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The test of the README and of the manual's first page. */
+/** Tests a saga with the JUnit extension. */
 @ExtendWith(TroupeExtension.class)
 class OrdersTest {
 
