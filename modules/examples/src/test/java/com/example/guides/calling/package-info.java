@@ -1,0 +1,2 @@
+/** The programs of the page <i>Calling other systems</i>. */
+package com.example.guides.calling;
