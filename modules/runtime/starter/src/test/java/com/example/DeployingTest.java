@@ -157,11 +157,19 @@ class DeployingTest {
   }
 
   private static List<List<String>> table() throws IOException {
-    return Files.readAllLines(Path.of("../../docs/operate/deploying.md")).stream()
-        .takeWhile(line -> !line.equals("## Adding and removing work"))
+    return Files.readAllLines(Path.of("../../docs/guides/changing-your-application.md")).stream()
+        .dropWhile(line -> !line.equals("### What each change does"))
+        .takeWhile(line -> !line.startsWith("## "))
         .filter(line -> line.startsWith("| "))
         .map(line -> List.of(line.substring(2).split(" \\| ")))
         .toList();
+  }
+
+  private static String cell(boolean newReadsOld, boolean oldReadsNew) {
+    if (newReadsOld) {
+      return oldReadsNew ? "safe" : "the old release stops";
+    }
+    return oldReadsNew ? "the new release stops" : "both stop";
   }
 
   static Stream<List<String>> rows() throws IOException {
@@ -231,7 +239,7 @@ class DeployingTest {
     }
 
     assertThat(outcomes.values())
-        .map(it -> it.get(1) + ", " + it.get(2))
+        .map(it -> cell(it.get(1).equals("works"), it.get(2).equals("works")))
         .containsExactlyElementsOf(expected.values());
     assertThat(outcomes.values()).allMatch(it -> it.get(3).equals(it.get(1)));
   }
