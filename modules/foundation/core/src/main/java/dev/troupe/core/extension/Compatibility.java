@@ -25,6 +25,40 @@ import org.apiguardian.api.API;
  * A test that fails if a change of your records or sagas is unsafe to deploy. It keeps the shapes
  * of the types, the types of each queue and participant, and the steps of each saga's versions, in
  * a file, which you commit.
+ *
+ * <p>It fails for these changes:
+ *
+ * <ul>
+ *   <li>A field is renamed, gets another type, or is removed without {@code JsonIgnoreProperties}.
+ *       A primitive field cannot be removed without a migration, because the previous release needs
+ *       it.
+ *   <li>A new field is primitive, or the record's constructor rejects null for it. Both are allowed
+ *       directly in a state.
+ *   <li>One release adds a field beside a removed one, which looks like a renaming.
+ *   <li>An enum constant or a subtype is removed, or a class that is the key of a map gets a second
+ *       field.
+ *   <li>A new migration leaves a changed field unconverted. Or its class is also stored inside
+ *       another class, which gets no new migration.
+ *   <li>A class that you list in the call is renamed or moved without a migration. Pekko stores the
+ *       class's name.
+ *   <li>A queue or participant has another class or is gone, or a {@code statePer} returns another
+ *       key.
+ *   <li>A saga's steps or their participants change without a new version, or an old version is
+ *       gone.
+ *   <li>A signal has another class, even in a new version of its saga.
+ * </ul>
+ *
+ * <p>If the recorded form was never deployed, or no stored data has it any more, delete its line or
+ * section from the file.
+ *
+ * <p>It misses a change of meaning, such as a new order of an enum that is stored as a number, and
+ * a change inside a custom serializer. It also misses the fields of a reverted release if you have
+ * reverted the file too, and some changes of {@code statePer}, such as from one enum field to
+ * another.
+ *
+ * <p>It calls your constructors, migrations and {@code statePer} with made-up values. If your code
+ * rejects those, it logs {@code Not checked}; cover that change in a test of your own. If you later
+ * add such a validation to a participant's data, delete the line of that participant's key.
  */
 @API(status = API.Status.STABLE)
 public final class Compatibility {

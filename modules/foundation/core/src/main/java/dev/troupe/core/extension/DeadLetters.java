@@ -11,6 +11,13 @@ import org.apiguardian.api.API;
  * A job queue, a saga definition, an outbox and a view each return theirs from {@code
  * deadLetterQueue()}. Thread-safe. Each stage has a timeout, and fails with a {@link
  * TroupeException}.
+ *
+ * <p>An old item needs a {@linkplain #confirmed confirmation} to be retried, because the
+ * idempotency keys of its earlier attempts may have expired. A job's age counts from its very first
+ * attempt, even after a redrive. A step's age counts from the end of the steps before it, and an
+ * outbox message's from its event. If you have set a shorter TTL for one kind of key, that TTL is
+ * the limit, but at least 48 hours. The messages {@code Job.Revive} and {@code Saga.Resume} of the
+ * actor protocols ask for no confirmation.
  */
 @API(status = API.Status.STABLE)
 public interface DeadLetters {

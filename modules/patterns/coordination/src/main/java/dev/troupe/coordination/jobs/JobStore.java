@@ -21,6 +21,11 @@ import org.apiguardian.api.API;
  * are due first. Each lane, and the due times together, may use half of what is free in half of the
  * job pool. So one busy queue gets much, and a thousand get a little each.
  *
+ * <p>The leader loads ready jobs ahead of the workers' claims, and delayed jobs a second before
+ * they are due. A claim waits if the job that should run next may still be in rows, so ready jobs
+ * keep their exact priority and order. Delayed jobs become ready in the order of their due times, a
+ * few hundred at a time, whatever their priority. The queues take turns.
+ *
  * @param maxBytes of the job pool
  */
 @API(status = API.Status.INTERNAL)

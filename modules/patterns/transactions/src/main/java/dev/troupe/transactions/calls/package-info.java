@@ -11,6 +11,8 @@
  * other members, and adopts a call that one of them has. If none has it, as after a crash, the
  * function runs again with the same idempotency key, which reveals the earlier attempt's result.
  *
+ * <p>A tracker that has not replied for a minute counts as not having the call.
+ *
  * <p>A success that no shard collects in time is sent to its saga by key, until a shard has stored
  * it. So is the success of an abandoned call. A planned shutdown waits for that.
  *

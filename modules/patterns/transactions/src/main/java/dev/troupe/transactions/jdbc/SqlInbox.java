@@ -12,6 +12,12 @@ import org.apiguardian.api.API;
  * Deduplicates messages inside the consumer's own transaction, on PostgreSQL or H2. The id commits
  * together with the message's effects, so those are applied exactly once. All methods block.
  *
+ * <p>An inbox can also cancel a saga's step by its key, for {@code compensatedBy}. In one
+ * transaction, add the compensation's own idempotency key, and then its {@code stepId()}. Undo the
+ * step only if the first is new and the second is not. If the step's id is new, the step has not
+ * committed, and will now skip its work. A compensation cannot see a step whose id was evicted, so
+ * keep the ids for longer than any saga runs or stays parked.
+ *
  * @param consumer a stable name; each consumer has its own ids
  */
 @API(status = API.Status.STABLE)

@@ -29,5 +29,25 @@
  * cluster singleton, and so would not run while the oldest member lacks the name. A partition moves
  * only after its host has reported it stopped, or was removed a down-removal margin ago. With a
  * singleton lease, all partitions stay on the coordinator's node and stop before it does.
+ *
+ * <p>Cluster Sharding could not replace this placement in a rolling upgrade either. With a role, it
+ * starts a second instance beside that of the previous release. {@code ClusterShardingTest} shows
+ * both problems.
+ *
+ * <p><b>Moving a shard.</b> A saga's shard first withdraws the calls that wait for a permit. For
+ * pivots and steps with a compensation, it records that they were never made. Its host waits up to
+ * 20 s for these writes, or 3 s in a shutdown. On its next host, the shard replays its events from
+ * the last snapshot, and restarts its timers. The cluster journal rejects writes of the previous
+ * instance.
+ *
+ * <p><b>Following the leader.</b> With {@code troupe.saga.placement = leader}, each host asks the
+ * journal once a second which shards' groups its node leads, and reports any change. The
+ * coordinator pins those shards to that host until another host reports them, so the gap between
+ * two leaders moves nothing. Nodes may differ in this setting during a deploy: the leader's value
+ * decides whether shards are pinned, and the coordinator's value decides their number.
+ *
+ * <p><b>Time.</b> A host that has not yet agreed on the time with the other nodes leaves the shards
+ * to them. If it is assigned shards anyway, {@code CalendarWait} delays their start for as long as
+ * another node reports a different time, or has not replied.
  */
 package dev.troupe.transactions.placement;

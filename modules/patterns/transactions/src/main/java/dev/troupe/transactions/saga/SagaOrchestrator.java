@@ -26,6 +26,11 @@ import org.apiguardian.api.API;
  * runs on one node and restarts on another. That node must be able to read the events, so use the
  * cluster journal or a database. The cluster journal fences an owner that was replaced, so no step
  * runs twice. An owner can also run an outbox.
+ *
+ * <p><b>Versions.</b> To deploy a new version, pass both with {@code Definitions.of(v1, v2)}, and
+ * restart the nodes in any order. Unlike in the extension, a node always starts its newest version,
+ * and the journal does not record the versions. The function that builds a step's request runs in
+ * an actor, so it must not block.
  */
 public final class SagaOrchestrator {
 

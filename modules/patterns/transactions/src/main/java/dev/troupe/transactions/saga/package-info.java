@@ -11,7 +11,27 @@
  * when a request is sent again. {@code Progress} is one saga's state. {@code SagaShard}, the
  * event-sourced actor, persists the machine's events, and then performs its actions. {@code
  * typedsaga.Sagas} is the entry point, the package {@code calls} runs steps, and {@code placement}
- * assigns shards to nodes. The manual's page <i>The saga engine</i> explains storage and placement.
+ * assigns shards to nodes. The package {@code passivation} stores idle and finished sagas.
+ *
+ * <p><b>One saga in the extension.</b> Its key selects one of its definition's shards, of which
+ * there are 16 by default. {@code Sagas.run} sends the start through the local {@code
+ * PartitionHost} to that {@code SagaShard}. For each message, the machine decides, the shard
+ * persists the events, and {@code ActionRunner} then starts timers, replies, and passes requests to
+ * the node's {@code CallTracker}. A call's outcome returns as another input. Queued messages share
+ * one write, which the cluster journal stores as one {@code EventBatch}.
+ *
+ * <p>So a saga of three steps takes four sequential commits: one for its start, and one for each
+ * result. A step of a {@code SagaParticipant} takes another, because the participant's state
+ * belongs to another key, and so usually to another node. The saga must not act on a result before
+ * that state is durable. The shard keeps reply addresses only in memory, so {@code Sagas.run}
+ * resends a request that seems lost.
+ *
+ * <p>Further decisions have classes of their own: {@code Crashes} (a step that kills its node),
+ * {@code Signals} and {@code UnusedSignals}, {@code Interventions} (what a client or an operator
+ * can change), and {@code LateSuccesses}. A list and a repetition are hidden steps, whose results
+ * change the saga's own list of steps: {@code Elements} replaces {@code charge} with {@code
+ * charge[0]}, {@code charge[1]} and so on, and {@code Rounds} replaces it with {@code charge#2}. So
+ * the planner sees only ordinary steps.
  *
  * <p><b>Guarantees.</b> Whatever crashes, an acknowledged saga ends in one of three ways. It is
  * completed: every step was performed. It is compensated: every step that may have been performed

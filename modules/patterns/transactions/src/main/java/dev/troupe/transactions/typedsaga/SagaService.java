@@ -14,6 +14,14 @@ import org.apiguardian.api.API;
 /**
  * A participant whose state is elsewhere, such as in a sharded entity. Troupe stores nothing for
  * it, so the callee must follow the rules of {@link Participant}.
+ *
+ * <p>Start it with {@code Transactions.service}, and name it in a flow with {@code Step.of}. Pass
+ * {@link Call#idempotencyKey} to the callee. A compensation can arrive before its action.
+ *
+ * <p>If a saga's node lacks the service, the saga calls it on another node. That node does not know
+ * the step's timeout: it interrupts no call, and abandons one according to {@code
+ * troupe.saga.call-timeout}. The service can then also get a few more calls than the retry policy
+ * allows. If either matters, start the service on every node that runs the saga.
  */
 @API(status = API.Status.STABLE)
 @FunctionalInterface

@@ -26,6 +26,12 @@ import org.apache.pekko.actor.typed.ActorRef;
  * Compares this build's versions of a definition with those in the journal. The version that it
  * starts is recorded before its first saga, so a build that has started none binds no later build.
  * A record never changes, so the check ends once that version has one. Thread-safe.
+ *
+ * <p>If two builds differ, the first to start a saga wins. A start waits a second for the record,
+ * and then goes on without it, so that the crash of the catalog's node delays no other shard. Until
+ * the version is recorded, each node that would start it offers its steps every ten seconds. Each
+ * start carries its version and the names of its steps, so even a shard without that version can
+ * store it.
  */
 final class VersionCheck implements SagaStarts.Version {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);

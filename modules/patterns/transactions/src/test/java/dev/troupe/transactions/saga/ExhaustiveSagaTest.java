@@ -19,6 +19,22 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Runs the real {@link SagaMachine} through every order of events, for small flows that cover each
  * kind of step. The bound is the number of faults in a run: see {@link World.Cost}.
+ *
+ * <p>Each request has two attempts. The quick tests allow two faults, and the long ones three
+ * ({@code -Dtroupe.faults}). In each state, the saga's status is compared with a provider's ledger,
+ * and with the replies that its callers have got:
+ *
+ * <ul>
+ *   <li>Each effect stands once if the saga is completed, and the current round sums to zero if it
+ *       is compensated.
+ *   <li>A rejection, a person, a time or a limit that the user has set precedes every compensation.
+ *   <li>Every accepted signal is booked, refunded or a dead letter.
+ *   <li>No step is called more often than its attempts and the limit of crashes allow.
+ * </ul>
+ *
+ * <p>Every state must lead to a final one without a further fault, and nothing may repeat without
+ * time passing. A violation is printed with a shortest history. The receivers, including {@code
+ * CallTracker}, are substitutes, and storage is not involved; the sweeps cover those.
  */
 class ExhaustiveSagaTest {
   private static final Signal<Long> PAID = new Signal<>("paid", Long.class);
