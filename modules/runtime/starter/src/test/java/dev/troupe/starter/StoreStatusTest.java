@@ -101,7 +101,7 @@ class StoreStatusTest {
     }
   }
 
-  /** Follows "A node of the store is gone" in operate/resizing.md. */
+  /** Follows "A lost disk" in operate/losing-and-adding-nodes.md. */
   @Test
   void replacedVoterIsMissingFromTheStoreUntilANodeWithItsNameHasCopiedIt() {
     try (var sim = start(3, "", Replication::get)) {
