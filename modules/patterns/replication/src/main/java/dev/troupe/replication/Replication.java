@@ -32,6 +32,11 @@ import org.apiguardian.api.API;
 /**
  * The Pekko extension for the Dynamo-style store. Get it on every node when the node starts,
  * because that starts the node's replicas. They always use its embedded journal. Thread-safe.
+ *
+ * <p>The replicas are on {@code troupe.store.nodes}, and other nodes only coordinate requests. In a
+ * Pekko cluster you must set that list. It does not default to {@code troupe.voters}, because the
+ * voters can change, and this extension's nodes cannot. A store on a single node keeps one replica
+ * of each key, and cannot grow to three.
  */
 @API(status = API.Status.STABLE)
 public final class Replication implements Extension {

@@ -16,5 +16,9 @@
  * retry-given-up}, {@code late-dropped}.
  *
  * <p><b>Settings.</b> {@code troupe.resilience} in {@code reference.conf}.
+ *
+ * <p><b>Late results.</b> A result that arrives after its timeout or a cancellation is discarded.
+ * It is closed if it is an {@code InputStream}, a {@code Reader}, a {@code Stream}, or an {@code
+ * HttpResponse} with such a body.
  */
 package dev.troupe.resilience;

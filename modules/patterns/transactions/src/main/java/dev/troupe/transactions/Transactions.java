@@ -29,6 +29,11 @@ import org.apiguardian.api.API;
  * journal, each name runs once, and sagas and participants spread over those nodes. Otherwise each
  * node runs its own outboxes and views, and sagas need a single node. Starting a name again returns
  * a handle to the running one.
+ *
+ * <p>Each name is coordinated by the oldest node that has started it. So nodes can run different
+ * names, and a release can add or remove one. If you set {@code pekko.cluster.singleton.role} or
+ * {@code use-lease}, each name runs as a cluster singleton instead, and every eligible node must
+ * start it. If the journal fails, the affected actor is restarted with backoff.
  */
 @API(status = API.Status.STABLE)
 public final class Transactions implements Extension {

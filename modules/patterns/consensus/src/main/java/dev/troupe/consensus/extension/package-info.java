@@ -30,5 +30,27 @@
  *
  * <p>If a follower that the quorum needs stalls, commits wait once for the next batch to another
  * follower. Reads are not delayed.
+ *
+ * <p><b>Groups.</b> A group's voters are {@code troupe.voters}, unless {@code
+ * troupe.replicated-log.groups.NAME.voters} lists others. If the embedded journal fails, the node
+ * shuts down. Coordinated shutdown transfers each leadership to another voter.
+ *
+ * <p><b>Timeouts.</b> A call of a state machine fails if it gets no reply within 10 s, which is
+ * twice {@code troupe.replicated-log.timeout}. Its command may still have been applied. With {@code
+ * troupe.conf}:
+ *
+ * <ul>
+ *   <li>An election starts 1.5 to 1.9 s after a leader is killed, and a split vote adds up to 0.8
+ *       s. A pause of up to 1.2 s causes no election.
+ *   <li>A leader without a majority stops acting when its lease expires, after 350 ms. It steps
+ *       down only after 3.7 s, or after up to 5.9 s while late responses still arrive. It also
+ *       steps down if for 10 s all responses come too late to renew its lease. Raise the timeouts
+ *       if your network is that slow.
+ *   <li>A new group waits 2.6 to 5.2 s before it repeats a vote, because JVMs that have just
+ *       started respond slowly.
+ *   <li>While any lease has a TTL below 10 s, the coordination service ignores {@code
+ *       leader-timeout}, so that the short leases survive an election. It then replaces a killed
+ *       leader in about 0.5 s, but can mistake a busy leader for a dead one.
+ * </ul>
  */
 package dev.troupe.consensus.extension;

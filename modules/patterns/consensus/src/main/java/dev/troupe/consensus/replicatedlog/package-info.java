@@ -110,5 +110,22 @@
  * transfer); hashicorp/raft #113 and akka-raft #66 (a late message truncates acknowledged entries),
  * #661 (a vote that is only partly persisted); CCF #8094 (stepping down loses the vote); swarmkit
  * #238 (a snapshot without the configuration).
+ *
+ * <p><b>Changing a limit.</b> All members must reject the same commands, so some limits are
+ * recorded in the log: {@code max-sessions}, {@code responses-per-session}, and those of the state
+ * machine, such as {@code troupe.coordination.max-bytes}. Change the setting in a rolling restart.
+ * Once all voters run with the same new value, the leader records it and logs {@code
+ * limits-adopted}. To change a limit without a restart, use {@code ChangeRules} or {@code PUT
+ * /groups/NAME/rules}. That value overrides the setting until you next change the setting on all
+ * voters, and a starting node warns if the two differ. If the coordination group was created by a
+ * release without {@code max-bytes}, each of its pools may grow by 32 MiB beyond the size that it
+ * had at feature level 2, until you change that setting.
+ *
+ * <p><b>Old volumes.</b> Members report to each other how far they have written, and store those
+ * reports once a second. A voter on an old copy of its volume logs {@code disk-outdated} when it
+ * meets a member that knows of a later write, and rejoins as if its disk were empty. But if it
+ * first finds a majority without such a member, it votes. So start it on an empty disk instead. A
+ * power failure without {@code fsync = always} has the same effect as an old copy. A voter on the
+ * volume of another cluster, or on one from before a restore, is ignored and stops.
  */
 package dev.troupe.consensus.replicatedlog;

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * The local dates and times that a cron expression matches. The job queue's page has the grammar.
- * Two expressions are equal if they match the same times, however they are spelled.
+ * The local dates and times that a cron expression matches. {@code JobQueue.schedule} has the
+ * grammar. Two expressions are equal if they match the same times, however they are spelled.
  *
  * @param times the seconds of the day
  * @param dates the days of the {@link #CYCLE}

@@ -213,10 +213,52 @@ public final class JobQueue<T> {
    * <p>A time that daylight saving skips ticks when the clocks change, and one that it repeats
    * ticks the first time. If it matches every hour, the ticks keep their interval instead.
    *
+   * <p><b>Grammar.</b> An expression has five fields, as in crontab: minute, hour, day of the
+   * month, month, and day of the week. A sixth field in front is the second, as in Spring. Each
+   * field is a list of these items, separated by commas:
+   *
+   * <ul>
+   *   <li>{@code *} or {@code ?}: every value.
+   *   <li>{@code 5}, {@code MAR}, {@code FRI}: one value. Sunday is {@code 0}, {@code 7} or {@code
+   *       SUN}.
+   *   <li>{@code 9-17}: an ascending range.
+   *   <li>{@code 9-17/2}, {@code 9/2}, <code>*&#47;2</code>: every second value of the range, from
+   *       9 on, or from the first value on. The first day of the week is Sunday.
+   *   <li>{@code L}, {@code L-3}: the last day of the month, or three days before it.
+   *   <li>{@code 15W}, {@code LW}: the day from Monday to Friday that is nearest to that day,
+   *       within the month.
+   *   <li>{@code FRIL}, {@code FRI#2}: the last or the second Friday of the month.
+   * </ul>
+   *
+   * <p>An expression that matches no date is invalid. A nickname ticks at the start of its period:
+   * {@code @hourly}, {@code @daily} (or {@code @midnight}), {@code @weekly}, {@code @monthly}, and
+   * {@code @yearly} (or {@code @annually}).
+   *
+   * <p>If both day fields are restricted, five fields tick when either matches, and six fields when
+   * both match. So {@code 0 7 1-7 * MON} ticks on seven days and on every Monday, but {@code 0 0 7
+   * 1-7 * MON} only on the first Monday.
+   *
+   * <p><b>Other schedulers</b> read some expressions differently. For those, each node logs a
+   * warning with the next three ticks, and with a spelling that ends the warning.
+   *
+   * <ul>
+   *   <li>{@code 0 45 5 ? * 2-6} means Tuesday to Saturday, as in Spring. In Quartz it means Monday
+   *       to Friday, because its Sunday is 1. Write names, such as {@code MON-FRI}.
+   *   <li>{@code 0 0 7 ? * L} means Sunday, but Saturday in Quartz.
+   *   <li>{@code 0 0 7 ? * MON-FRI/2} means Monday, Wednesday and Friday, but Quartz ignores a step
+   *       after a name. List the days.
+   *   <li><code>0 0 7 * * *&#47;2</code> means Sunday, Tuesday, Thursday and Saturday, but Spring
+   *       begins on Monday. List the days.
+   *   <li><code>0 7 *&#47;2 * MON</code> means odd days and every Monday, but only odd Mondays in
+   *       Vixie cron. Write {@code 0 7 1-31/2 * MON} for the first, or six fields for the second.
+   * </ul>
+   *
+   * <p>If you add a schedule that you once removed, it enqueues its latest missed tick at once. To
+   * prevent that, first delete the key {@code troupe/schedules/QUEUE/ID}.
+   *
    * @param id a stable name within the queue, of letters, digits, '-' and '_'
    * @param cron five fields as in crontab, six that begin with the second, or a nickname such as
-   *     {@code @daily}. The job queue's page has the grammar. A warning is logged if Quartz, Spring
-   *     or Vixie cron would run it on other days
+   *     {@code @daily}
    * @param payload gets the time of the tick; several nodes may call it, and it is retried if it
    *     throws
    * @return stops the schedule on this node

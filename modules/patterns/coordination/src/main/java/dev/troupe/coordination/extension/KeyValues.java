@@ -136,6 +136,16 @@ public final class KeyValues<T> {
    * source emits nothing until the key is corrected or deleted. The log and the journal's status
    * name such a key. A key that has only ever held another type, such as a text among records, is
    * named there too, but left out.
+   *
+   * <p>Give each type its own prefix, because a watch sees only the names of fields. A record
+   * counts as a version of this type if it has a migration, or if the two share at least half the
+   * fields of the smaller. So a new watch also leaves out a version whose fields were mostly
+   * renamed without a migration.
+   *
+   * <p>A version that lacks a field of this type, and has an unknown one, is unreadable unless the
+   * missing field is an {@code Optional}. So use {@code Optional} for a field that is new, or that
+   * {@code @JsonInclude} can omit. If you have removed the unknown field, name it in
+   * {@code @JsonIgnoreProperties}.
    */
   public Source<SortedMap<String, T>, NotUsed> watch(String prefix) {
     return Source.<SortedMap<String, T>, NotUsed>fromMaterializer(

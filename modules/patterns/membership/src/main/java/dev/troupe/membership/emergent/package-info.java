@@ -25,5 +25,10 @@
  * <p><b>Persisted.</b> Nothing. <b>Settings.</b> None.
  *
  * <p><b>Scenario.</b> {@code churn}.
+ *
+ * <p><b>Starting during a partition.</b> A member whose disk lacks the latest join order has to
+ * estimate its position. If its clock is behind, or all its contacts have restarted with it, it can
+ * displace the leader when the partition heals. A node that no contact answers waits for {@code
+ * troupe.gossip.join-timeout} (10 s), and then starts its own cluster and leads it.
  */
 package dev.troupe.membership.emergent;

@@ -9,8 +9,9 @@
  * stage completes, successfully or not.
  *
  * <p><b>Not guaranteed.</b> The balancer does not detect failed nodes; pass the live ones to {@code
- * among}. A node that fails fast looks idle, so put a circuit breaker around each. A call that
- * never completes is counted indefinitely, so give each a timeout.
+ * among}. A node that fails fast looks idle and attracts calls, also behind an open circuit
+ * breaker, so leave it out until it has recovered. A call that never completes is counted
+ * indefinitely, so give each a timeout.
  *
  * <p><b>As a router.</b> {@link dev.troupe.resilience.Exchange} puts a balancer in front of several
  * actors of one protocol.

@@ -51,5 +51,9 @@
  * <p><b>Sources.</b> DeCandia et al., <i>Dynamo</i>, SOSP 2007, §6.2; Ongaro, <i>Consensus:
  * bridging theory and practice</i>, 2014, §4.3, for joint quorums; Joshi's Fixed Partitions and
  * Key-Range Partitions.
+ *
+ * <p><b>The agreed ring</b> is stored in the coordination service's keys with the prefix {@code
+ * troupe/store/}. Do not modify them. After a restart, a node looks for the voters in {@code
+ * troupe.store.nodes}, so keep that list current.
  */
 package dev.troupe.replication.partition;

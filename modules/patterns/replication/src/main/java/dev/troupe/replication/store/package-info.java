@@ -86,5 +86,12 @@
  * <p><b>Settings.</b> {@code troupe.store} in {@code reference.conf}.
  *
  * <p><b>Scenarios.</b> {@code shopping-cart}, {@code stale-read}, {@code down-for-a-while}.
+ *
+ * <p><b>The size of a context.</b> A replica takes a new name with a new disk, or if it restarts
+ * and writes while another replica is still down. A rolling restart adds none. A request may have
+ * 64 KiB of context, which is about 2,000 names.
+ *
+ * <p><b>Overload.</b> Calls that the store could not answer in time fail at once with {@code
+ * UnavailableException}, or with 503 over HTTP. Each consistency level is limited separately.
  */
 package dev.troupe.replication.store;

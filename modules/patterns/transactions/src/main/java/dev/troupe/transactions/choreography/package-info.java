@@ -49,5 +49,20 @@
  *
  * <p><b>Scenario.</b> {@code order-choreography}; in its naive twin an event is sent once without
  * retrying.
+ *
+ * <p><b>Cost and limits.</b> Every participant writes every event of a saga to disk; events that
+ * arrive during one write share the next. A saga's data, and each result, may have 64 kB. A query
+ * omits the results beyond 248 kB in all. From the second resend to an unavailable participant on,
+ * each counts as a failed attempt in the log and the metrics. Several owner nodes can share one
+ * journal.
+ *
+ * <p><b>Deploying.</b> Pass both versions, as in {@code new Ensemble(v2, ...).withVersions(v1)},
+ * and restart the nodes in any order. A node always starts its newest version. A saga whose version
+ * is missing or was edited is parked, and continues when that version is deployed again. After a
+ * rollback to a version with fewer participants, the unsent events for the missing ones become dead
+ * letters, which are sent when the newer version returns.
+ *
+ * <p><b>A lost disk.</b> Sagas whose events were lost stall. Abandoning one compensates nothing, so
+ * reconcile it with the participants' data.
  */
 package dev.troupe.transactions.choreography;

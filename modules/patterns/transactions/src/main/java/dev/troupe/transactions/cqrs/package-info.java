@@ -74,5 +74,53 @@
  *   <li>MariaDB, MySQL: Not supported. The view changes nothing and logs the reason, and queries
  *       are rejected.
  * </ul>
+ *
+ * <p><b>Parameters</b> of a {@code ViewBuilder}'s statements can also be an {@code Instant}, a
+ * {@code Duration}, an array, or a string for a {@code UUID} column, on PostgreSQL as on H2.
+ *
+ * <p><b>Versions.</b> If a deploy is rolled back before the new generation takes over, that
+ * generation is discarded. After a later rollback, the old version must be rebuilt, and queries
+ * fail with {@code NotBuiltException} until then. A rebuild that fails at an event does not take
+ * over until that event succeeds or is dropped, even if the old generation has applied or skipped
+ * it.
+ *
+ * <p><b>Retries.</b> A failing event is retried for at least 12 hours by default. No attempt is
+ * used while the database is down, full or deadlocked, or while the node cannot deserialize the
+ * event. With event adapters, or a journal that is not Troupe's, an unreadable event stops the
+ * whole view. A view spends at most a tenth of its time on retries that fail, so they can come less
+ * often than the policy says.
+ *
+ * <p><b>Slow events.</b> Other entities overtake an event after {@code straggler-after} (1 s), and
+ * it is cancelled after {@code apply-timeout} (10 s). Do slow work before the first SQL statement,
+ * because a slow call that has used its connection must be rolled back to free its locks. That
+ * happens after two seconds, or at {@code apply-timeout} if a statement is still running. The event
+ * then runs again in a transaction of its own, for at most {@code database-timeout} (20 s). If that
+ * conflicts with other events, it runs once more while they wait. These rollbacks use no attempt.
+ *
+ * <p><b>When workers help.</b> Different entities must write different rows, because one node has
+ * to repeat the transactions that conflict. An event that is slow on a worker is rolled back, and
+ * applied by the node that reads the journal. A node whose worker times out gets no events for a
+ * minute.
+ *
+ * <p><b>Stalls.</b> After 30 s without progress, the writing node logs {@code view-stalled}, sets
+ * the metric {@code troupe.view.stalled}, and gives the reason in its status. The view retries by
+ * itself if the database does not reply within 20 s, or a lock is not free within 5 s. Those
+ * timeouts do not cover opening a connection, so set one in your pool. Give a shared pool {@code
+ * max-concurrent-queries} connections per view, and a few more for the writers.
+ *
+ * <p><b>One database.</b> A node that uses another database than the view's writer fails its
+ * queries, or returns stale rows if it once wrote the view. Share one database, or use {@code
+ * ViewBuilder.startOnThisNode}. {@code ReadModel.queryAfter} scans the events that the view has not
+ * read yet, so use it only where you need it.
+ *
+ * <p><b>Which journal is read.</b> A view reads the read journal of the default journal, unless you
+ * set {@code troupe.cqrs.read-journal}. Without that setting, the low-level {@code ReadModel.start}
+ * reads the embedded journal instead if that has any of its events, and logs a warning. After a
+ * change of journal, reset the view.
+ *
+ * <p>On the cluster journal, a low-level view records its node in the table {@code
+ * troupe_views_readers}, so that the journal keeps the events of each copy. Empty that table in a
+ * database that you have cloned for a new copy. After you retire a copy, or move the view to the
+ * extension, remove its consumer with {@code troupe journal evict-consumer}.
  */
 package dev.troupe.transactions.cqrs;

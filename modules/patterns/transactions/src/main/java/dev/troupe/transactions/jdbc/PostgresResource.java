@@ -25,6 +25,10 @@ import org.apiguardian.api.API;
  * Enlists a PostgreSQL database in two-phase commit. Each branch is a prepared transaction named
  * {@code troupe:NODE:BRANCH}, so the server needs {@code max_prepared_transactions} above 0. After
  * a crash, the node finds its branches in its journal, and finishes them. Thread-safe.
+ *
+ * <p>Give orders that write the same row a common key. Otherwise they wait for the row's lock, and
+ * can exhaust the connection pool. If a node's journal is lost, finish its {@code troupe:NODE:}
+ * entries in {@code pg_prepared_xacts} yourself.
  */
 @API(status = API.Status.STABLE)
 public final class PostgresResource implements Resource {

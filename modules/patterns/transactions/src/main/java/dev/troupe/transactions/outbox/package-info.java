@@ -65,5 +65,42 @@
  * <p><b>Split events.</b> If an event adapter splits an event, its parts are sent in order. Each
  * part after the first has a suffix in its key, as in {@code order|17#part-1}, so that receivers do
  * not discard it as a duplicate.
+ *
+ * <p><b>Slow sends.</b> A handler is interrupted after 2 minutes, or after {@code
+ * troupe.outbox.timeout} if you set that. At a shutdown, the sends in flight get 50 s to finish, or
+ * 10 s without {@code troupe.conf}, and a failure during that time uses no attempt. A webhook's
+ * {@code Retry-After} is honored for up to an hour.
+ *
+ * <p><b>Workers</b> divide the persistence ids among the nodes, and each has its own {@code
+ * max-in-flight}. One node still reads the events and keeps the offset, so any deploy can change
+ * their number. They do not speed up a single busy actor; the lanes of {@code Outbox.start} do.
+ *
+ * <p><b>When an outbox does not advance,</b> {@code Outbox.status} gives the reason:
+ *
+ * <ul>
+ *   <li>The node cannot deserialize an event. Its key waits, without using attempts, until you
+ *       deploy a build that can, or drop the message. With event adapters, lanes, or a journal that
+ *       is not Troupe's, all keys wait.
+ *   <li>The journal rejects the offset, for example because the events were copied from another
+ *       journal. {@code resetOffset} starts again from the first event, so first check that the
+ *       receivers still recognize the earlier messages as duplicates.
+ *   <li>An event is corrupt on disk. It is not skipped, because its message would be lost. The log
+ *       names the file, and later messages wait until you restore it or replace the disk. The
+ *       outbox of a choreography stops its actor instead.
+ *   <li>A lane function blocks. No further event is read until it returns or times out, so compute
+ *       the lane from the event alone.
+ *   <li>More than {@code max-waiting} messages wait behind failing ones. The stored offset stays
+ *       before them, so the journal retains deleted events from there on. Retry or drop the failing
+ *       messages to free that space.
+ * </ul>
+ *
+ * <p><b>Which journal is read.</b> An outbox reads the read journal of the default journal, unless
+ * you set {@code troupe.outbox.read-journal}. Without that setting, the low-level {@code
+ * Outbox.start} reads the embedded journal instead if that has any of its events, and logs a
+ * warning. It never reads both, so use the setting if both have the tag. An offset belongs to one
+ * journal, so reset it after a change.
+ *
+ * <p>If the sender to a {@code Topic} has lost its journal, make sure that its clock is later than
+ * the lost events, because the topic recognizes new events by their timestamps.
  */
 package dev.troupe.transactions.outbox;

@@ -46,5 +46,19 @@
  *
  * <p><b>Scenario.</b> {@code bank-transfer}; in its naive twin only the coordinator knows the
  * decision.
+ *
+ * <p><b>Cost.</b> Two disk writes per participant and one log entry, which concurrent transactions
+ * share. For a consistent read of several keys, run a transaction that leaves them unchanged.
+ *
+ * <p><b>An enlisted resource.</b> If its {@code prepare} outlasts the timeout, the transaction
+ * aborts. The branch keeps its keys until that call ends, and is then rolled back. A failed {@code
+ * commit} or {@code rollback} is retried until it succeeds. Until then the keys stay locked, and
+ * {@code TwoPhase.inDoubt} lists the transaction. Each failure is logged and counted, so the alert
+ * {@code TroupeWorkKeepsFailing} and {@code ClusterCheck} report it.
+ *
+ * <p><b>Where the decisions are.</b> The group runs on {@code troupe.voters}, and the cluster
+ * journal backs it up and resizes it with its own. If {@code troupe.replicated-log.voters} is set,
+ * the decisions are in the default journal instead, and cannot move. A voter exits if you add or
+ * remove that setting later.
  */
 package dev.troupe.transactions.twophase;
