@@ -30,6 +30,37 @@ import org.apiguardian.api.API;
  * of a node gets another, so instances share nothing. Do not share state through static fields
  * either: on real JVMs each node has its own.
  *
+ * <p><b>Settings.</b> The nodes are named {@code node-1} to {@code node-N}, and an actor finds its
+ * node's name in {@code troupe.node-name}. If {@code troupe.voters} lists other names, every list
+ * of those names gets the new ones. If no voters are set, all nodes vote.
+ *
+ * <p><b>Built-in checks.</b> Beside the workload's own expectations, {@code application-recovers}
+ * breaks if a read of the audit or a retried call still fails when the script's {@code settle} time
+ * is over. {@code no-exceptions} breaks in these cases, unless {@link Plan#allowFailure} exempts
+ * the exception:
+ *
+ * <ul>
+ *   <li>The application's code throws in an operation or in its stage. A timeout and a {@code
+ *       RejectedException} do not count.
+ *   <li>An exception stops an actor. It does not count if a typed supervisor restarts or resumes
+ *       the actor, but a classic actor's exception always counts. So does an exception in a
+ *       recovery, such as that of an event handler, because no restart repairs it.
+ *   <li>A message, event or snapshot cannot be serialized, or a write is too large.
+ *   <li>The journal fails before the first fault, as when two actors share a persistence id. A
+ *       fault may explain later failures, so a run only counts those. A sweep therefore ends with
+ *       the seed -1, which has no faults and checks only {@code no-exceptions}.
+ *   <li>An outage of the journal stops a persistent actor that nothing starts again. A sharded
+ *       entity is started again, and so, presumably, is an actor whose parent handles its {@code
+ *       Terminated} signal. Any other persistent actor, such as a singleton, needs {@code
+ *       onPersistFailure} with a backoff strategy, which an outer {@code Behaviors.supervise} does
+ *       not replace. A classic one needs a {@code BackoffSupervisor}. A parent that watches its
+ *       child without handling {@code Terminated} stops with it, which counts only if the child has
+ *       failed.
+ * </ul>
+ *
+ * <p>A run is inconclusive if no call has succeeded, or if an operation was called five times or
+ * more and never succeeded.
+ *
  * @param <A> the object through which operations call the application on one node
  */
 @API(status = API.Status.EXPERIMENTAL)
