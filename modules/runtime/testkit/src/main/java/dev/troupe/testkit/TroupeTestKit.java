@@ -114,6 +114,13 @@ public final class TroupeTestKit implements AutoCloseable {
    * wait. One that awaits a latch or a lock without a timeout does not, and neither does one that
    * has returned an unfinished stage.
    *
+   * <p>Time moves only after every running step has returned. So a skip fails if a step waits for a
+   * sleeping saga; let that saga send a signal instead. A skip also fails while the database of a
+   * view is down, because the view cannot handle its events.
+   *
+   * <p>When time jumps by more than a day, a job queue suspects a wrong clock, and starts the
+   * retention period of its dead letters again. To test their expiry, skip 12 hours at a time.
+   *
    * @throws IllegalArgumentException if the time is negative
    */
   public void skip(Duration time) {
