@@ -15,6 +15,9 @@ import org.apiguardian.api.API;
  *
  * <p>Tokens keep rising after a forced new cluster, a restore and, with {@code
  * troupe.tokens-follow-clock}, a rollback of the disks.
+ *
+ * <p>A token has up to 16 digits, so store it as {@code BIGINT}. A {@code DurableStateBehavior} has
+ * none: its writes are checked by their revision.
  */
 @API(status = API.Status.STABLE)
 public final class FencingToken {

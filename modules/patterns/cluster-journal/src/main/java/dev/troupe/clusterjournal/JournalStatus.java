@@ -8,6 +8,19 @@ import org.apiguardian.api.API;
  * The state of the cluster journal, as far as one node can reach the others. The tolerated failures
  * and the problems also cover the replicated store, and Raft groups with their own voters.
  *
+ * <p><b>Unreadable data.</b> The status names a node that cannot read the state of a state machine
+ * or participant, a watched key, a job or a saga. A job is reported only while no other worker
+ * takes it, and a participant's state only when an action needs it, which can be long after the
+ * deploy. The report disappears within 20 s after the cause is fixed, and never affects readiness.
+ * It is a problem, unless another node has started after that one and within the last ten minutes:
+ * a deploy may then be about to replace the node, so it is only a notice. An old node that crashes
+ * during a deploy becomes the one that started last, so deploy to it next.
+ *
+ * <p><b>The store, and groups with their own voters.</b> A replica that is unreachable or still
+ * copying is a problem, and so are hints that have waited for a minute without progress. A store
+ * with one or two replicas makes the tolerated failures 0. A replica that runs without the store or
+ * the group is only a notice until no node has started for ten minutes.
+ *
  * @param journalId the journal's identity; 0 if it has none yet
  * @param toleratedFailures how many more nodes can fail, in the worst case, before some writes do;
  *     -1 if a group has no leader, or the store has no quorum

@@ -26,6 +26,18 @@
  *
  * <p>Its setting also starts {@link dev.troupe.core.cluster.LinkWatch}.
  *
+ * <p><b>With Pekko's split brain resolver.</b> {@code troupe.conf} and {@code troupe node} use
+ * {@code keep-majority}, which works for any cluster size. In a partition just after a restart,
+ * each side counts the members that it knows, so both can survive and an entity can run twice. At
+ * most one side can write to each Raft group. If the cluster's size is fixed, {@code static-quorum}
+ * with more than half of all nodes avoids this. If all links fail for more than about 20 s, the
+ * resolver can down every node, and the restarted nodes form a new cluster.
+ *
+ * <p>If one link breaks, the resolver would down both ends after 20 s, so {@code LinkWatch} makes
+ * one exit after 15 s: the one with more broken links, else a non-voter, else the younger. That
+ * repeats until the link is repaired. Both ends still exit if another node or link has failed too,
+ * or if they do not monitor each other, which is possible with more than ten members.
+ *
  * <p><b>Not guaranteed.</b> That there is only one cluster at every moment. Safety does not depend
  * on it, because voters and replicas are never inferred from cluster membership.
  *

@@ -13,6 +13,23 @@ import org.apiguardian.api.API;
  *
  * <p>It logs through SLF4J, to the logger {@code dev.troupe.event.NAME}, and limits the rate of
  * each event. {@link TroupeMetrics} publishes the metrics.
+ *
+ * <p><b>Rate limit.</b> Per minute, it logs 5 lines for each event and subject, such as a group,
+ * and 100 for each event. The event's next line says how many were suppressed, and the metrics
+ * count them all. A full or failed disk, a damaged replica, a failed snapshot, a voter that lost
+ * its disk, and an outbox that cannot read its journal are always logged. A value from a user is
+ * cut to 300 characters, and its line breaks and control characters are escaped, also in a stack
+ * trace.
+ *
+ * <p><b>When a group's events are logged.</b> A voter reports a lost quorum after twice {@code
+ * max-election-timeout} without a leader. A leader reports a follower after 5 s, or after 2 minutes
+ * if the follower's node has shut down gracefully. Every member logs {@code job-dead-lettered}, and
+ * does so again when it replays that entry, even if the job was repaired long ago. The gauges show
+ * which dead letters are still open.
+ *
+ * <p>With {@code troupe.conf}, Pekko logs only the application's dead letters. Troupe repeats its
+ * own messages, and logs their loss at DEBUG. In a simulation, nothing goes to SLF4J: {@code
+ * Simulation.log()} returns the lines of all nodes.
  */
 @API(status = API.Status.STABLE)
 public final class Monitoring implements Extension, Trace {

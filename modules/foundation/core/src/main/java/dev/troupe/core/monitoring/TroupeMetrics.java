@@ -20,6 +20,25 @@ import org.apiguardian.api.API;
  *
  * <p>Counters include what happened before the binding. The meters are removed when the actor
  * system terminates. Actor systems that run at the same time need separate registries.
+ *
+ * <p><b>Series.</b> A series appears with its first value. The journal's status is measured only
+ * once the metrics have been read, so the first scrape lacks its gauges. A gauge that no longer
+ * applies, such as a former leader's, is NaN. Groups are sampled about twice a second. Durations
+ * are totals, so they give means but no percentiles. No tag holds a key, lock, job, saga or message
+ * id. A metric has at most 1,000 series: beyond that, a counter uses the tag value {@code other},
+ * and a gauge is omitted. Load balancing and scatter-gather have no metrics of their own, so call
+ * them through a {@code Dependency}.
+ *
+ * <p><b>Large backlogs.</b> {@code troupe.queue.lag.seconds} covers the jobs that would run next,
+ * so among thousands it can miss an older job of low priority. Beyond 200 queues, a queue has a
+ * series only while it has dead letters or a lag above a minute. {@code troupe.consumer.backlog}
+ * counts at most 2,000 more events every 10 s, and starts again whenever the consumer stores its
+ * offset. So it can be too low, and it includes events that were handled since that offset: alert
+ * on the lag instead. The consumer gauges cover the outboxes and built views that read a tag of the
+ * cluster journal.
+ *
+ * <p>An application that depends only on {@code troupe-journal} also needs {@code troupe-core} for
+ * the journal's metrics. In a simulation, the registry needs Micrometer's {@code MockClock}.
  */
 @API(status = API.Status.STABLE)
 public final class TroupeMetrics implements MeterBinder {

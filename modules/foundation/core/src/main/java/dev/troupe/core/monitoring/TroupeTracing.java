@@ -27,6 +27,18 @@ import org.jspecify.annotations.Nullable;
  * trace on any node and after any restart. So is what the application's propagators add, such as
  * baggage, up to 1,024 bytes in all. This is the only class that needs {@code opentelemetry-api},
  * which is an optional dependency.
+ *
+ * <p>A span is named like {@code saga order/charge} or {@code job mail}, has the attributes {@code
+ * troupe.item}, {@code troupe.step} and {@code troupe.attempt}, and records the exception of a
+ * failure. What an attempt calls or enqueues joins the trace, and so do the warnings about its
+ * failure. An attempt begins a trace of its own if the caller had no span, as for a schedule, or if
+ * it calls a service on another node than its saga's. Participants, outboxes and views have no
+ * spans.
+ *
+ * <p>Baggage is written to the journal and its backups, so keep secrets out of it. A header that
+ * does not fit is omitted, so put anything that a step depends on in the saga's data. A saga also
+ * omits the headers if they would take its data across 4 kB or 64 kB, and omits the trace too
+ * within about 60 bytes of its size limit.
  */
 @API(status = API.Status.STABLE)
 public final class TroupeTracing {

@@ -7,6 +7,15 @@
  * <p>A resizing is a plan in the log of group 0, which that group's leader carries out. The first
  * command of a forced new cluster voids all claims, skips positions and fencing tokens, and records
  * the lost disks, which {@code DiskFence} keeps out.
+ *
+ * <p>A resizing spreads the replicas evenly, and leaves them where they are if that allows it. A
+ * group whose leader is removed pauses for one election. On a node that gives up a replica of an
+ * extension's group, requests pause for a few seconds. That node keeps its files, including erased
+ * entities, until its folders are emptied.
+ *
+ * <p>Each group is forced completely or not at all. The groups of the extensions are forced too:
+ * their tokens keep rising, but revisions of keys can repeat, and they do not detect a disk that
+ * was declared lost.
  */
 @API(status = API.Status.INTERNAL)
 package dev.troupe.clusterjournal.admin;

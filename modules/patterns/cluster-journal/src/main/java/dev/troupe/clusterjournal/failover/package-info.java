@@ -16,6 +16,19 @@
  * <p><b>Not guaranteed.</b> That an entity or singleton runs only once at every moment. Protect
  * effects outside the journal with {@link dev.troupe.clusterjournal.FencingToken}.
  *
+ * <p><b>Slower cases.</b> Only the first group decides which side of a partition survives. If
+ * another group's majority is on the losing side, its entities wait until the partition ends. A
+ * shard whose node fails while it is being rebalanced moves only after {@code handoff-timeout} (15
+ * s). The leader never downs itself, so non-voters that are cut off from it alone are downed. No
+ * member is downed before the journal has first started.
+ *
+ * <p><b>Costs.</b> Total packet loss is tolerated for less time than a pause, because TCP backs
+ * off: about 1 s, or 6 s with the slow profile. An entity whose shard moves has 10 s to stop
+ * instead of 55 s. Remembered entities are written to a majority of the nodes, and a shard restarts
+ * if that takes over 2 s. Nodes send up to five times as many heartbeats and gossip messages.
+ * Several Pekko data centers are not supported. To start replacements later, set {@code
+ * pekko.cluster.down-removal-margin}.
+ *
  * <p><b>Persisted.</b> The uids of the most recently downed members, from feature level 2.
  *
  * <p><b>Who is downed.</b> The times are under {@code troupe.cluster-journal.downing}, and start

@@ -29,6 +29,11 @@ import org.apache.pekko.util.ByteString;
 /**
  * Streams successive responses to {@code GET /changes} as server-sent events. A browser's {@code
  * EventSource} resumes such a stream after a disconnect.
+ *
+ * <p>The client may receive a change twice, but misses none. A {@code refused} event ends the
+ * stream, and its data gives the reason, for example that the changes since the requested revision
+ * have expired. A reconnect from such a revision gets 409. While the group has no quorum, the
+ * stream stays open and sends {@code unavailable} events.
  */
 final class ChangeStream {
 
