@@ -345,7 +345,7 @@ class ManualTest {
   /** The first example must run when it is copied as it is. */
   @Test
   void manualShowsAWholeApplication() {
-    assertThat(read(DOCS.resolve("start/application.md")))
+    assertThat(read(DOCS.resolve("guides/set-up.md")))
         .contains("```hocon\n" + APPLICATION + "```")
         .contains(
             "```java\n"
@@ -393,7 +393,8 @@ class ManualTest {
     Path module = HOME.resolve("modules/patterns/cluster-journal");
     var source = new StringBuilder();
     texts(module.resolve("src/main"), ".java", (file, text) -> source.append(text));
-    String table = read(DOCS.resolve("operate/troubleshooting.md")).split("\n#")[0];
+    String page = read(DOCS.resolve("operate/stuck-work.md"));
+    String table = page.substring(page.indexOf("## Errors of the journal"));
     assertThat(
             Pattern.compile("(?m)^\\| `([^`]+)`").matcher(table).results().map(row -> row.group(1)))
         .isNotEmpty()
