@@ -26,7 +26,16 @@ import org.apache.pekko.pattern.Patterns;
  * fails until {@link Coordination#start} has been called on the node.
  *
  * <p>Pekko only checks whether it holds the lease. A singleton that was paused may write after it
- * has lost the lease, so it should send {@link #token} with every write.
+ * has lost the lease, so it should send {@link #token} with every write. An entity of
+ * Cluster Sharding gets the lease of its shard from {@link #ofShard}.
+ *
+ * <p>For the split brain resolver, set {@code active-strategy = lease-majority} and {@code
+ * lease-majority.lease-implementation = troupe.lease} in {@code
+ * pekko.cluster.split-brain-resolver}. <b>Losing a majority of the voters then downs the whole
+ * cluster</b>, because no side can acquire the lease. For example, if two of three voters fail in a
+ * cluster of seven nodes, the five healthy nodes are downed, although {@code keep-majority} would
+ * keep them. Use that strategy only if every node is a voter, or if the voters are in separate
+ * failure zones and you accept the risk. A node that is not a voter logs a warning at startup.
  */
 public final class TroupeLease extends Lease {
 
