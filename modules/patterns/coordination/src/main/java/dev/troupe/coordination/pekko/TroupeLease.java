@@ -26,8 +26,8 @@ import org.apache.pekko.pattern.Patterns;
  * fails until {@link Coordination#start} has been called on the node.
  *
  * <p>Pekko only checks whether it holds the lease. A singleton that was paused may write after it
- * has lost the lease, so it should send {@link #token} with every write. An entity of
- * Cluster Sharding gets the lease of its shard from {@link #ofShard}.
+ * has lost the lease, so it should send {@link #token} with every write. An entity of Cluster
+ * Sharding gets the lease of its shard from {@link #ofShard}.
  *
  * <p>For the split brain resolver, set {@code active-strategy = lease-majority} and {@code
  * lease-majority.lease-implementation = troupe.lease} in {@code
