@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sends the requests of the manual's "Getting started" to one node. */
+/** Sends the requests of this project's README to one node. */
 @Tag("cluster")
 class RoutesTest {
   private final HttpClient client = HttpClient.newHttpClient();

@@ -95,7 +95,7 @@ class DiskUseTest implements GroupFiles.Helper {
 
   /**
    * Of ten actors, one stays, one is erased after its data was flushed, and eight before. Live data
-   * is counted as the manual defines it.
+   * is counted as the Javadoc of the package {@code replica} defines it.
    */
   @Test
   void filesShrinkToTwiceTheLiveDataPlusAConstant() throws IOException {

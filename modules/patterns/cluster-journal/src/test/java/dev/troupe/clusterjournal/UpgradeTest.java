@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the upgrade procedure of {@code modules/docs/operate/upgrading.md} under load. This build
- * stands in for the old one, with a lower {@code max-feature-level}; {@link FirstReleaseTest} has
- * real old disks.
+ * Follows the upgrade procedure of {@code modules/UPGRADING.md} under load. This build stands in
+ * for the old one, with a lower {@code max-feature-level}; {@link FirstReleaseTest} has real old
+ * disks.
  */
 @Tag("slow")
 class UpgradeTest {

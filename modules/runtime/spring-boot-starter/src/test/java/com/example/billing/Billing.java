@@ -9,7 +9,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 
-/** A service on Spring Boot, as the manual shows it. */
+/** A service on Spring Boot. */
 @SpringBootApplication
 public class Billing {
 

@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.javadsl.Sink;
 
-/** The examples of the manual's chapter on coordination. */
+/** The examples of the manual's pages on coordination. */
 record Office(ActorSystem<?> system) {
 
   CompletionStage<Integer> sendAll(List<String> invoices, Consumer<String> mailer) {

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.function.LongConsumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** The application of the manual's page: it charges every 30 days, until it is cancelled. */
+/** A subscription that charges every 30 days, until it is cancelled. */
 public final class Subscriptions {
   public static final Signal<String> CANCELLED = new Signal<>("cancelled", String.class);
 

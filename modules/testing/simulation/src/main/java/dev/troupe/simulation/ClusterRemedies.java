@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.pekko.cluster.MemberStatus;
 
-/** Recognizes the manual's failure modes of Pekko Cluster in the state of a run that has failed. */
+/** Recognizes the README's failure modes of Pekko Cluster in the state of a run that has failed. */
 record ClusterRemedies(Simulation sim, ClusterInvariants invariants) {
   private static final String MIN_MEMBERS = "pekko.cluster.min-nr-of-members";
   private static final String JOIN_TIMEOUT =

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** The manual's example of a move to another journal. */
+/** The README's example of a move to another journal. */
 public final class CopiedJournal {
 
   private CopiedJournal() {}

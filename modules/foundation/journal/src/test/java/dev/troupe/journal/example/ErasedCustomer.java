@@ -5,7 +5,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** The manual's example of an erasure. */
+/** An example of an erasure. */
 public final class ErasedCustomer {
 
   private ErasedCustomer() {}

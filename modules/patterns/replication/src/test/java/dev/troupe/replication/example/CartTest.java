@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the manual's cart on the {@link Replication} extension. */
+/** Runs the example cart on the {@link Replication} extension. */
 @Tag("slow")
 class CartTest {
 

@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.persistence.query.EventEnvelope;
 
-/** The manual's example of a view: the total purchases of each customer. */
+/** An example of a view: the total purchases of each customer. */
 public record Sales(int version) implements Projection {
 
   @Override

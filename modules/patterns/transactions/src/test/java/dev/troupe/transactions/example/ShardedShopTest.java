@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the manual's shop on a cluster that loses a node, and on one node without settings. */
+/** Runs the example shop on a cluster that loses a node, and on one node without settings. */
 class ShardedShopTest {
 
   private static final int ORDERS = 12;

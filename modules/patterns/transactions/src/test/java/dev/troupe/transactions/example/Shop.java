@@ -20,7 +20,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.japi.function.Procedure2;
 
-/** The manual's examples of the {@link Transactions} extension. */
+/** Examples of the {@link Transactions} extension. */
 final class Shop {
 
   private Shop() {}

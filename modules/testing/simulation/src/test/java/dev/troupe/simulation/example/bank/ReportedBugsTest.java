@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Bugs that users reported to Pekko and Akka, each without and with its remedy; the manual lists
+ * Bugs that users reported to Pekko and Akka, each without and with its remedy; the README lists
  * them.
  *
  * <p>For pekko #578, the simulation notifies all peers of the quarantine at once, so all three go
