@@ -7,6 +7,8 @@ package dev.troupe.core;
  *
  * <p>Map keys and strings may have any length. Serialization fails for a string with an unpaired
  * surrogate, so validate user input before you persist it.
+ *
+ * <p>As always with Pekko's Jackson serializer, an {@code OffsetDateTime} is read back in UTC.
  */
 public interface Wire {
 

@@ -38,13 +38,24 @@
  * repeats until the link is repaired. Both ends still exit if another node or link has failed too,
  * or if they do not monitor each other, which is possible with more than ten members.
  *
+ * <p>If two of three nodes stay down, the resolver downs the third too, because that is a minority.
+ *
  * <p><b>Not guaranteed.</b> That there is only one cluster at every moment. Safety does not depend
  * on it, because voters and replicas are never inferred from cluster membership.
+ *
+ * <p><b>A planned shutdown</b> of the oldest member can take 23 s longer soon after another member
+ * has left, because {@code SingletonMargin} waits for the {@code down-removal-margin} and for
+ * gossip. A failed or downed node exits after 60 s even if a task of its shutdown blocks, and the
+ * JVM's shutdown hooks then have 10 s. That deadline grows with the timeouts of Pekko's phases.
  *
  * <p><b>Settings.</b> The list is {@code troupe.voters}, or {@code pekko.cluster.seed-nodes} if
  * that is set. Two of Pekko's own apply: {@code seed-node-timeout}, how long a majority waits for
  * the rest of the list before it votes; {@code split-brain-resolver.stable-after}, how long two
  * clusters are seen before the smaller exits.
+ *
+ * <p><b>Other applications</b> may reuse an address of the list, which is why a node ignores a
+ * cluster that knows none of its other voters. To keep applications apart in every case, use TLS
+ * with a separate certificate authority for each cluster.
  *
  * <p><b>Messages.</b> {@code Greeting}, four times per second to each listed node that is not a
  * reachable member of the sender's cluster. <b>Persisted.</b> Nothing.

@@ -55,6 +55,22 @@
  * dev.troupe.core.extension.RejectedException} counts even if {@code get()} or {@code join()} has
  * wrapped it.
  *
+ * <p><b>Limits of open calls.</b> A limit that you set is strict, and covers a step together with
+ * its compensation, or all actions of a service. A default limit adapts, so that a few calls that
+ * hang do not stop the others:
+ *
+ * <ul>
+ *   <li>A call that hangs while many later ones finish is a <i>straggler</i>, and no longer counts.
+ *   <li>If no call has succeeded for a while, the newest waiting call starts beyond the limit, as a
+ *       probe of the dependency. The intervals between probes grow.
+ *   <li>If calls time out, or five in a row fail after half a second or more, the limit falls until
+ *       calls succeed again. Once it has halved, the node logs a warning, and gives half of the
+ *       permits to the newest work.
+ *   <li>A step or service has another limit for its retries, so that orders which keep failing take
+ *       no permit from new ones. Everywhere else, and while a provider's own queue causes timeouts,
+ *       retries share the limit, and get at most half of it while new work waits.
+ * </ul>
+ *
  * <p><b>Shutdown.</b> Sagas move to other nodes without waiting for their open calls. Each call
  * finishes on the old node, and its saga gets the result from there. Outboxes and views move after
  * the node has waited for its open calls. After a crash, all three move once the node is removed

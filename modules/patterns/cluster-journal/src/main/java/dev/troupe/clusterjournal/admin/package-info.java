@@ -16,6 +16,10 @@
  * <p>Each group is forced completely or not at all. The groups of the extensions are forced too:
  * their tokens keep rising, but revisions of keys can repeat, and they do not detect a disk that
  * was declared lost.
+ *
+ * <p>After a forced new cluster or a restore, the replaced disks must be emptied. Their nodes could
+ * form a second cluster, whose fencing tokens would be too low at first. But those tokens rise too,
+ * so the application's resources would eventually accept them.
  */
 @API(status = API.Status.INTERNAL)
 package dev.troupe.clusterjournal.admin;

@@ -54,6 +54,7 @@
  *       schedule is repeated or suppressed.
  *   <li>If no majority of the clocks agrees when the cluster starts, schedules pause, and sagas and
  *       participants serve no requests. The log says so. Correct the clock, or start another voter.
+ *       A job with a delay cannot be enqueued until the clocks agree.
  *   <li>If a starting node can read no other clock, its sagas follow its own after a minute. They
  *       do so at once if no other voter runs sagas or the coordination service.
  *   <li>If no voters are configured, sagas follow the median clock of the nodes that run them.

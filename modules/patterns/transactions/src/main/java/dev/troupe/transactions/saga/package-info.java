@@ -33,6 +33,11 @@
  * charge[0]}, {@code charge[1]} and so on, and {@code Rounds} replaces it with {@code charge#2}. So
  * the planner sees only ordinary steps.
  *
+ * <p><b>Earlier releases.</b> These classes only read stored data of earlier releases. {@code
+ * EarlierOutcomes} reads the keys of finished sagas that a snapshot has without their outcomes.
+ * {@code EarlierCounts} counts the stored sagas that a snapshot has not counted by version. {@code
+ * typedsaga.EarlierSagas} finds the steps of a version that has unfinished sagas, but no record.
+ *
  * <p><b>Guarantees.</b> Whatever crashes, an acknowledged saga ends in one of three ways. It is
  * completed: every step was performed. It is compensated: every step that may have been performed
  * was undone by a compensating action, in reverse order. Or it is parked until an operator resumes

@@ -43,6 +43,9 @@ public final class SagaParticipant<T, S> {
    * Builds a participant from pure functions. One that throws refuses its request, unless that is a
    * programming error such as a {@link NullPointerException}, after which the step is retried. They
    * can be called more than once for a request, and concurrently while one of them hangs.
+   *
+   * <p>Validate the data in the action, and not in the constructor of its class. If the constructor
+   * throws, the value cannot be read, and the saga waits for a deploy.
    */
   public static final class Builder<T, S> {
     private final Placement placement;

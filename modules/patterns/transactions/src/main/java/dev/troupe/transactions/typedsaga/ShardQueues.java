@@ -25,6 +25,10 @@ import org.apache.pekko.Done;
 /**
  * Where a node's starts and reads of one definition wait for their turn. Each shard has its own
  * queues, so one that is moving blocks no other. Thread-safe.
+ *
+ * <p>A run skips these queues while the node has few open runs, and then needs one request instead
+ * of two. The node allows at least 64 open runs for every 10 s of the run's timeout, up to a tenth
+ * of {@code max-pending-starts}, which is 1,000 by default.
  */
 final class ShardQueues {
   private static final String LIMIT = "troupe.saga.max-pending-starts";

@@ -20,6 +20,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs the real {@link SagaMachine} through every order of events, for small flows that cover each
  * kind of step. The bound is the number of faults in a run: see {@link World.Cost}.
  *
+ * <p>A fault is a rejection, a failure, a lost message, an abandoned call or a result that cannot
+ * be stored. So is a timer that overtakes a message, a deadline that passes, a crash or a move of
+ * the shard, a resent signal, a cancellation, and an operator who stops or abandons the saga.
+ *
  * <p>Each request has two attempts. The quick tests allow two faults, and the long ones three
  * ({@code -Dtroupe.faults}). In each state, the saga's status is compared with a provider's ledger,
  * and with the replies that its callers have got:
