@@ -23,7 +23,8 @@ final class Billing {
         var update =
             connection.prepareStatement("UPDATE orders SET billed = TRUE WHERE NOT billed")) {
       connection.setAutoCommit(false);
-      new SqlFence().check(connection, "billing", token); // throws if it has seen a higher token
+      var fence = new SqlFence().withMaxPause(Duration.ofSeconds(10));
+      fence.check(connection, "billing", token); // throws if it has seen a higher token
       int orders = update.executeUpdate();
       connection.commit();
       return orders;
