@@ -70,8 +70,8 @@ public final class OutboxBuilder<P> {
 
   /**
    * Makes a new outbox skip the events that were persisted before this call, by their timestamps.
-   * By default it publishes all that the journal has. The outbox stores that starting point when
-   * it first runs, and from then on continues from its stored offset either way.
+   * By default it publishes all that the journal has. The outbox stores that starting point when it
+   * first runs, and from then on continues from its stored offset either way.
    */
   public OutboxBuilder<P> startingFromNow() {
     return with(settings.skippingBefore(Troupe.get(placement.system()).node().wall().now()));
