@@ -41,7 +41,8 @@ class ReferencePagesTest {
     String page = Files.readString(REFERENCE.resolve("settings.md"));
     for (var link : LINK_TO_SETTINGS.matcher(page).results().toList()) {
       add("## " + link.group(1));
-      for (String block : Files.readString(REFERENCE.resolve(link.group(2))).split("\n\n(?=\\S)")) {
+      for (String block :
+          Files.readString(REFERENCE.resolve(link.group(2))).split("\n\n(?=\\S)", -1)) {
         TOP_LEVEL_KEY.matcher(block).results().limit(1).forEach(key -> add("### " + key.group()));
         addCode("hocon", block);
       }
