@@ -52,6 +52,8 @@ public final class Job {
   private Roles roles = NodeProgram.STANDARD.roles();
   private boolean inCluster;
   private Optional<String> schema = Optional.empty();
+  private boolean hasLocalDatabases;
+  private final List<Class<? extends Throwable>> allowedFailures = new ArrayList<>();
   private Duration slack = Duration.ZERO;
   private final List<Checker> checkers = new ArrayList<>();
   private List<String> tracePoints = List.of();
@@ -167,6 +169,18 @@ public final class Job {
    */
   public Job sharing(String sql) {
     schema = Optional.of(sql);
+    return this;
+  }
+
+  /** Its nodes keep a database in their data folders. Simulated nodes get one in memory instead. */
+  public Job withLocalDatabases() {
+    hasLocalDatabases = true;
+    return this;
+  }
+
+  /** Lets the actors of simulated nodes fail with this exception, without failing the run. */
+  public Job allowingFailure(Class<? extends Throwable> type) {
+    allowedFailures.add(type);
     return this;
   }
 
@@ -321,6 +335,14 @@ public final class Job {
   /** Returns the schema of the nodes' shared database, if they have one. */
   public Optional<String> schema() {
     return schema;
+  }
+
+  boolean hasLocalDatabases() {
+    return hasLocalDatabases;
+  }
+
+  List<Class<? extends Throwable>> allowedFailures() {
+    return Collections.unmodifiableList(allowedFailures);
   }
 
   public Roles roles() {

@@ -9,7 +9,6 @@ import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.simulated.SimulatedWorld;
 import dev.troupe.node.NodeConfig;
 import dev.troupe.node.endpoints.EndpointSettings;
-import dev.troupe.pekko.PluginAccess;
 import dev.troupe.simulation.fault.DiskChange;
 import dev.troupe.simulation.fault.FaultAction.ClockJump;
 import dev.troupe.simulation.guard.Guard;
@@ -37,9 +36,6 @@ public final class SimulatedStage implements Stage {
    */
   private record Shape(List<NodeSpec> nodes, Config settings) {}
 
-  /** Roles with a view of payments. */
-  private static final List<String> PAID = List.of("payments", "shop");
-
   /** The sections that the extensions and plugins read from their actor system. */
   private static final List<String> EXTENSIONS =
       List.of(
@@ -54,7 +50,6 @@ public final class SimulatedStage implements Stage {
           "store",
           "hints",
           "anti-entropy",
-          "heartbeat",
           "resilience");
 
   /** Troupe's timeouts are the same as on the launcher's real nodes. */
@@ -140,10 +135,7 @@ public final class SimulatedStage implements Stage {
     if (side.job().isInCluster()) {
       world.formCluster(SimulatedMember.settings(given));
     }
-    if (side.nodes().stream().anyMatch(node -> node.roles().contains("shop"))) {
-      // A service that cannot reach a majority of its journal nodes stops, and is restarted.
-      world.allowFailure(PluginAccess.FAILURE);
-    }
+    side.job().allowedFailures().forEach(world::allowFailure);
     allowFailures(world, side, config);
     return new Scene(
         world,
@@ -167,11 +159,9 @@ public final class SimulatedStage implements Stage {
 
   /** An in-memory database survives a node's crash, so it must be closed with the scene. */
   private static Optional<SharedDatabase> database(Side side) {
-    boolean isPaid =
-        side.nodes().stream().flatMap(node -> node.roles().stream()).anyMatch(PAID::contains);
     return side.job()
         .schema()
-        .or(() -> isPaid ? Optional.of("") : Optional.empty())
+        .or(() -> side.job().hasLocalDatabases() ? Optional.of("") : Optional.empty())
         .map(sql -> SharedDatabase.open(sql, false));
   }
 

@@ -5,6 +5,7 @@ import dev.troupe.demos.shop.ShopRoles;
 import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.node.Roles;
+import dev.troupe.pekko.PluginAccess;
 import dev.troupe.scenarios.sagas.checkers.EachEffectOnce;
 import dev.troupe.scenarios.sagas.checkers.EveryOrderEnds;
 import dev.troupe.scenarios.sagas.checkers.NoParcelWithoutPayment;
@@ -91,6 +92,8 @@ public final class Ordering {
         .nodeSetting("troupe.cluster-journal.groups", 1)
         .nodeSetting("troupe.cqrs.read-journal", "troupe.cluster-read-journal")
         .nodeSetting("troupe.orders.owners", List.of("orders-1", "orders-2", "orders-3"))
+        // A service that cannot reach a majority of its journal nodes stops, and is restarted.
+        .allowingFailure(PluginAccess.FAILURE)
         .twin(
             "resolver",
             "unreachable nodes are never downed, so their services do not fail over",
@@ -130,6 +133,7 @@ public final class Ordering {
   private static Job shop(String name, Function<ClientContext, Clients> clients) {
     return new Job(name, clients)
         .settings(FixedRateClients.SETTINGS)
+        .withLocalDatabases()
         .nodeSetting("troupe.saga.owners.stock", "stock")
         .nodeSetting("troupe.saga.owners.payments", "payments")
         .nodeSetting("troupe.saga.owners.shipping", "shipping")
