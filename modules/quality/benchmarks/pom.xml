@@ -11,7 +11,7 @@
   </parent>
   <artifactId>troupe-benchmarks</artifactId>
   <name>Troupe :: benchmarks</name>
-  <description>Benchmarks of nodes on real JVMs, of whole simulations, and of the simulation kernel.</description>
+  <description>Benchmarks of nodes on real JVMs, and of simulated clusters.</description>
 
   <properties>
     <module.name>dev.troupe.benchmarks</module.name>
@@ -27,12 +27,6 @@
       <artifactId>troupe-simulation</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>troupe-simulation</artifactId>
-      <type>test-jar</type>
-    </dependency>
-    <dependency>
-      <!-- For the tests' shop. -->
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-cluster-sharding-typed_${scala.binary}</artifactId>
     </dependency>
@@ -75,10 +69,6 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
-    </dependency>
-    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>runtime</scope>
@@ -87,19 +77,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>org.openjdk.jmh</groupId>
-              <artifactId>jmh-generator-annprocess</artifactId>
-              <version>${jmh.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
-      </plugin>
       <plugin>
         <!-- scripts/benchmark runs from here; the agent's path gets a name. -->
         <groupId>org.apache.maven.plugins</groupId>

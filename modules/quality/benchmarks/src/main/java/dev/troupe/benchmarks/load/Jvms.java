@@ -18,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Nodes in separate JVMs, started by the launcher of {@code troupe up}. Closing stops them. */
 public final class Jvms implements AutoCloseable {
@@ -111,12 +110,6 @@ public final class Jvms implements AutoCloseable {
     return done.join();
   }
 
-  /** Measures rounds of these clients while the world's loop keeps running. */
-  public List<Measured> rounds(
-      List<? extends ClosedLoop.Client> clients, int count, Duration each) {
-    return Stream.generate(() -> during(() -> ClosedLoop.run(clients, each))).limit(count).toList();
-  }
-
   /** Runs the world's loop for this long. */
   public void pass(Duration time) {
     world.runUntil(() -> false, time);
@@ -136,11 +129,6 @@ public final class Jvms implements AutoCloseable {
       }
       pass(LOOK_AGAIN);
     }
-  }
-
-  /** Returns the CPU time of the live child processes; it falls when a node exits. */
-  public Duration cpu() {
-    return Usage.cpu(ProcessHandle.current().descendants());
   }
 
   /** Returns the size of a node's files. */

@@ -1,14 +1,12 @@
 /**
- * Measures the store at level quorum with all replicas up, one paused, and one killed ({@link
- * dev.troupe.benchmarks.store.StoreMain}), and the time to store and replay a million hints ({@link
+ * Measures the time to store and replay a million hints ({@link
  * dev.troupe.benchmarks.store.HintsMain}).
  *
- * <p><b>Measured.</b> Reads and writes of 1 KiB over HTTP ({@link
- * dev.troupe.benchmarks.store.StoreRun}). Hints are produced by a writer inside the node ({@link
+ * <p><b>Measured.</b> Hints are produced by a writer inside the node ({@link
  * dev.troupe.benchmarks.store.WritingNode}), because a million HTTP requests would mostly measure
  * HTTP. JVMs, journals and disks are still real ({@link dev.troupe.benchmarks.store.HintsRun}).
  *
- * <p><b>Run.</b> {@code scripts/benchmark store}, {@code scripts/benchmark hints}. The results are
- * in modules/quality/benchmarks/results.
+ * <p><b>Run.</b> {@code scripts/benchmark hints}. The results are in
+ * modules/quality/benchmarks/results.
  */
 package dev.troupe.benchmarks.store;

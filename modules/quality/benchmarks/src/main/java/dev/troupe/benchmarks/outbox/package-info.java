@@ -1,2 +1,0 @@
-/** Measures the throughput of an outbox. */
-package dev.troupe.benchmarks.outbox;
