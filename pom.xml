@@ -64,7 +64,7 @@
 
   <properties>
     <!-- The version of Troupe. -Drevision=VERSION overrides it. -->
-    <revision>0.6.0</revision>
+    <revision>0.7.0</revision>
     <!-- The project's public address, which Maven Central requires. scripts/release sets it. -->
     <release.url/>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

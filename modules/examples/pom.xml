@@ -12,7 +12,7 @@
   <properties>
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <troupe.version>0.6.0</troupe.version>
+    <troupe.version>0.7.0</troupe.version>
     <!-- If Maven runs on a JDK before 21, this name means the java of the toolchain. -->
     <shop.java>java</shop.java>
   </properties>

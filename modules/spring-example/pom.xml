@@ -18,7 +18,7 @@
 
   <properties>
     <java.version>21</java.version>
-    <troupe.version>0.6.0</troupe.version>
+    <troupe.version>0.7.0</troupe.version>
     <!-- Spring Boot's versions override Troupe's. These are newer patches; remove them when you upgrade Spring Boot. -->
     <jackson-2-bom.version>2.21.10</jackson-2-bom.version>
     <jackson-bom.version>3.1.10</jackson-bom.version>
