@@ -6,6 +6,8 @@
   </appender>
   <!-- Pekko logs every step of forming a cluster and of moving a shard. -->
   <logger name="org.apache.pekko" level="ERROR"/>
+  <!-- The logger of system.log(). -->
+  <logger name="org.apache.pekko.actor.typed.ActorSystem" level="INFO"/>
   <root level="INFO">
     <appender-ref ref="CONSOLE"/>
   </root>
