@@ -49,7 +49,8 @@
  *       non-voter, else the younger.
  *   <li>A member has joined or left in the last 10 s, or the leader itself was paused. Every
  *       decision waits for {@code cautious-stable-after}, so that the load of a failover causes no
- *       cascade.
+ *       cascade. A silent member is then downed after about 5.5 s in all. The slow profile waits
+ *       about 18.5 s, and does so for 30 s after a member has joined or left.
  *   <li>Downing would take away the first group's majority. Nobody is downed.
  *   <li>A lost majority returns at new addresses. The nodes join while their old members are
  *       unreachable, and then down those.

@@ -29,6 +29,15 @@ import org.apiguardian.api.API;
  * <p>Give orders that write the same row a common key. Otherwise they wait for the row's lock, and
  * can exhaust the connection pool. If a node's journal is lost, finish its {@code troupe:NODE:}
  * entries in {@code pg_prepared_xacts} yourself.
+ *
+ * <p><b>After a restore or a forced new cluster,</b> the database may hold branches that it
+ * prepared after the time to which the journal has returned. Those keep their locks, and {@code
+ * TwoPhase.inDoubt()} does not know them. Wait until {@code inDoubt()} has been empty on every node
+ * for 15 seconds. Then finish the {@code troupe:} entries of {@code pg_prepared_xacts} that were
+ * prepared before the promotion, or before you forced the new cluster. Later ones belong to running
+ * transactions. The branches of one transaction have the same name after {@code troupe:NODE:}.
+ * Commit a branch if your own rows show that another database has committed its transaction, and
+ * otherwise roll it back.
  */
 @API(status = API.Status.STABLE)
 public final class PostgresResource implements Resource {
