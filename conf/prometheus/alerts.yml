@@ -1,4 +1,5 @@
 # Alert rules for Troupe. alerts-test.yml tests them.
+# If you change these rules, run: promtool test rules conf/prometheus/alerts-test.yml
 groups:
   - name: troupe
     rules:
