@@ -38,6 +38,10 @@ public record LogSettings(long segmentBytes, Optional<Duration> segmentAge, Fsyn
     return new LogSettings(bytes, segmentAge, fsync);
   }
 
+  /**
+   * Returns settings that also start a new segment after this time. Without that, a log with few
+   * writes may never fill a segment, and could then delete nothing.
+   */
   public LogSettings withSegmentAge(Duration age) {
     return new LogSettings(segmentBytes, Optional.of(age), fsync);
   }
