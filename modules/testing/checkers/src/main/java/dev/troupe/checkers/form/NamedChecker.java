@@ -10,6 +10,10 @@ import java.util.Locale;
  * no-item-lost}. Renaming the class therefore breaks scripts.
  *
  * <p>A checker either returns at the first violation, or collects all of them in {@link #findings}.
+ *
+ * <p>It passes only through {@link Findings#elseHolds} or {@link #holds}, which take the number of
+ * cases that it has checked, so that it cannot pass on an empty run. It reports the cases that a
+ * fault excuses with {@code findings.skip}.
  */
 public abstract class NamedChecker implements Checker {
 
