@@ -85,6 +85,8 @@ import org.apiguardian.api.API;
  * events of other slices (feature level 3). Otherwise it holds them until it has reported its next
  * two events. The outbox registers itself. Registration, and deleted durable states by tag, need
  * feature level 1.
+ *
+ * <p>Call {@code seen} once before the consumer starts, and then periodically.
  */
 public final class ClusterReadJournal extends AbstractReadJournal
     implements Queries, ConsumerOffsets {

@@ -13,6 +13,10 @@ import org.apiguardian.api.API;
  *
  * <p>Rows must depend on the events alone. A projection that reads a clock, another table or a
  * service produces different rows when the view is rebuilt.
+ *
+ * <p>For example, {@link #name}, {@link #version} and {@link #events} return {@code "sales"}, 1 and
+ * {@code Events.tagged("sales")}. {@link #create} creates the tables, and {@link #apply} writes the
+ * rows for the envelope's {@code event()}. Start the view with {@code Transactions.view}.
  */
 public interface Projection {
 

@@ -84,6 +84,10 @@
  * over until that event succeeds or is dropped, even if the old generation has applied or skipped
  * it.
  *
+ * <p>The old version is also rebuilt if a node that still runs it becomes the view's writer after
+ * the new generation has taken over, for example because a new node has crashed during the deploy.
+ * Queries on the old nodes then fail in the same way.
+ *
  * <p><b>Retries.</b> A failing event is retried for at least 12 hours by default. No attempt is
  * used while the database is down, full or deadlocked, or while the node cannot deserialize the
  * event. With event adapters, or a journal that is not Troupe's, an unreadable event stops the

@@ -72,6 +72,12 @@ public final class OutboxBuilder<P> {
    * Makes a new outbox skip the events that were persisted before this call, by their timestamps.
    * By default it publishes all that the journal has. The outbox stores that starting point when it
    * first runs, and from then on continues from its stored offset either way.
+   *
+   * <p>When the outbox first runs, it scans the old events to find the offset for that time. It
+   * stores that offset before it sends anything, even if there are no events yet, so events that
+   * other nodes write later in the same rolling deploy are sent too. Only if the outbox's node
+   * stops before that offset is stored does the next node use the time of its own call. The outbox
+   * then also skips the events between the two calls.
    */
   public OutboxBuilder<P> startingFromNow() {
     return with(settings.skippingBefore(Troupe.get(placement.system()).node().wall().now()));

@@ -18,6 +18,10 @@ import org.apiguardian.api.API;
  * <p>Start it with {@code Transactions.service}, and name it in a flow with {@code Step.of}. Pass
  * {@link Call#idempotencyKey} to the callee. A compensation can arrive before its action.
  *
+ * <p>For example, start {@code service("parcels", Order.class, SagaService.blocking(function))},
+ * where the function is {@code (call, order) -> parcels.ship(call.idempotencyKey(), order)}. The
+ * step is then {@code Step.of("parcels", "ship")}, and {@link Call#action} returns {@code "ship"}.
+ *
  * <p>If a saga's node lacks the service, the saga calls it on another node. That node does not know
  * the step's timeout: it interrupts no call, and abandons one according to {@code
  * troupe.saga.call-timeout}. The service can then also get a few more calls than the retry policy

@@ -232,6 +232,9 @@ public final class Sagas<T> {
    * Returns a step's result, or with the step of {@link SagaFlow#returns} that of the saga, which
    * is kept as long as its outcome.
    *
+   * <p>The step is found by its name, so this also reads a saga of another version of the flow,
+   * provided that the result's type is the same.
+   *
    * @param saga from {@link #run} or {@link #find}
    * @return empty unless the step has succeeded
    */
