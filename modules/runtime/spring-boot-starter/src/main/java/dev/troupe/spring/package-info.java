@@ -53,6 +53,11 @@
  * the tasks that an executor awaits while it is destroyed. Those can enqueue jobs and start sagas,
  * but cannot acquire locks.
  *
+ * <p>With {@code spring.threads.virtual.enabled}, Spring does not wait for {@code @Async} and
+ * {@code @Scheduled} methods, and their calls to Troupe can fail with {@code UnavailableException}.
+ * Set {@code await-termination=true} and an {@code await-termination-period} of at most 60 s, under
+ * both {@code spring.task.execution.shutdown} and {@code spring.task.scheduling.shutdown}.
+ *
  * <h2>Tests</h2>
  *
  * <p>The node of a test context never ends the JVM. It ignores the folders, node names, voters,

@@ -164,6 +164,11 @@ public final class CoordinationService implements Extension {
    * completes. Each call is a holder of its own, so calls on one node exclude each other, and are
    * not reentrant.
    *
+   * <p>A held lock and a missing majority both cause an {@code UnavailableException}. When the wait
+   * ends, Troupe asks the group which node holds the lock. If the group replies, the message names
+   * that node, as in {@code lock 'billing': not acquired within 30000 ms; held by b.internal}.
+   * Without a majority, that query fails too, and the message gives the reason for that failure.
+   *
    * @param timeout how long to wait for the lock, or zero to take it only if it is free; finding
    *     the cause of a failure takes up to two seconds more
    * @return the work's result or failure; {@code UnavailableException} if it never started; {@code

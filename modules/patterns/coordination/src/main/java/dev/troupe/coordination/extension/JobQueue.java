@@ -98,6 +98,9 @@ public final class JobQueue<T> {
   /**
    * Returns a view whose jobs start at this time, or at once if it has passed. It replaces a delay.
    * All voters must support feature level 4.
+   *
+   * <p>Due times and delays are measured by the median of the voters' wall clocks, so one wrong
+   * clock among three changes nothing.
    */
   public JobQueue<T> withDueTime(Instant time) {
     return dueAt(Duration.ZERO, Optional.of(time));
@@ -396,6 +399,10 @@ public final class JobQueue<T> {
    * Deletes a job, whether it is delayed, ready, running or a dead letter. A running job is
    * interrupted within ten seconds, and is not retried. What it has done by then stays done, and
    * its idempotency key stays used.
+   *
+   * <p>If a crash has lost the job's id, repeat the {@code enqueue} with the same key, payload and
+   * options. That returns the first job's id for {@code troupe.idempotency-ttl} (18 days). After
+   * that time it would add a second job.
    *
    * @param jobId as returned by {@code enqueue}
    * @return false if this queue has no such job, for example because it has completed. Fails with
