@@ -49,7 +49,17 @@ import org.apache.pekko.persistence.testkit.PersistenceTestKitSnapshotPlugin;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** The five protocols under Pekko's own {@code ActorTestKit} and {@code ManualTime}. */
+/**
+ * The five protocols under Pekko's own {@code ActorTestKit} and {@code ManualTime}.
+ *
+ * <p>Give the kit {@code ManualTime.config()}, and create each node with {@code LiveNode.of}. The
+ * node's clocks then follow {@code ManualTime}.
+ *
+ * <p>Unlike {@code ProtocolTestKit}, {@code ManualTime} jumps over the whole duration without
+ * waiting for the actors. A failure detector takes such a jump for a pause of its own node, and
+ * then suspects no peer. So move time in small steps: no longer than the interval for heartbeats,
+ * and shorter than the probe timeout of 300 ms for gossip. Each step takes 100 ms of real time.
+ */
 class ManualTimeProtocolTest {
 
   private static final Heartbeat.Metadata METADATA = new Heartbeat.Metadata(0, "worker", "1.0");
