@@ -69,7 +69,7 @@
     <release.url/>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The time of all entries of the jars, which makes them reproducible. Set it to the date of each release. -->
-    <project.build.outputTimestamp>2027-01-02T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
     <!-- The profile command-only moves these ahead of the tests. -->
     <before-jar.phase>prepare-package</before-jar.phase>
     <jar.phase>package</jar.phase>
