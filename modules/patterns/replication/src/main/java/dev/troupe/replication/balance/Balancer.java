@@ -11,7 +11,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/** Spreads calls over interchangeable targets. Thread-safe. */
+/**
+ * Spreads calls over interchangeable targets. Thread-safe.
+ *
+ * <p>A target that fails at once is never busy, and would attract most calls. So from a failure
+ * until its next success, a target is passed over if it has had its share by weight.
+ */
 public final class Balancer<T> implements Targets<T> {
 
   /** How a target is chosen. A target with twice the weight gets twice the load. */
@@ -31,6 +36,8 @@ public final class Balancer<T> implements Targets<T> {
     private final T value;
     private int weight;
     private int inFlight;
+    private boolean hasFailed;
+    private long lastCall;
     private long turn; // smooth weighted round robin: the highest is next
 
     Target(T value) {
@@ -45,6 +52,7 @@ public final class Balancer<T> implements Targets<T> {
   private final Policy policy;
   private final RandomGenerator random;
   private List<Target<T>> targets = List.of();
+  private long calls;
 
   /**
    * Creates a balancer without targets.
@@ -88,24 +96,39 @@ public final class Balancer<T> implements Targets<T> {
         return CompletableFuture.failedFuture(
             new IllegalStateException("The balancer has no targets. Set them with among()."));
       }
+      calls++;
       chosen = choose();
       chosen.inFlight++;
+      chosen.lastCall = calls;
     }
     CompletionStage<R> answer = Callbacks.stage(() -> call.apply(chosen.value));
     // The caller gets a copy: cancelling the stage that lowers the count would skip that.
-    return answer.whenComplete((value, failure) -> ended(chosen)).thenApply(Function.identity());
+    return answer
+        .whenComplete((value, failure) -> ended(chosen, failure != null))
+        .thenApply(Function.identity());
   }
 
-  private synchronized void ended(Target<T> target) {
+  private synchronized void ended(Target<T> target, boolean hasFailed) {
     target.inFlight--;
+    target.hasFailed = hasFailed;
   }
 
   private Target<T> choose() {
     return switch (policy) {
       case ROUND_ROBIN -> next();
-      case LEAST_CONNECTIONS -> idlest(targets);
-      case POWER_OF_TWO_CHOICES -> idlest(two());
+      case LEAST_CONNECTIONS -> idlest(eligible(targets));
+      case POWER_OF_TWO_CHOICES -> idlest(eligible(two()));
     };
+  }
+
+  /** Leaves out the failing targets that have had their share, unless none would remain. */
+  private List<Target<T>> eligible(List<Target<T>> some) {
+    double allWeights = targets.stream().mapToDouble(it -> it.weight).sum();
+    List<Target<T>> eligible =
+        some.stream()
+            .filter(it -> !it.hasFailed || calls - it.lastCall >= allWeights / it.weight)
+            .toList();
+    return eligible.isEmpty() ? some : eligible;
   }
 
   /** Returns two random targets, distinct if possible. */

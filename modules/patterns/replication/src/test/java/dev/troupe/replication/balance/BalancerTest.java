@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class BalancerTest {
@@ -96,6 +97,37 @@ class BalancerTest {
     balancer.among(weighted(5, 5)); // meanwhile its weight changes
     open.complete("yes");
     assertThat(balancer.underWay().values()).containsOnly(0);
+  }
+
+  @Test
+  void targetThatFailsAtOnceGetsNoMoreThanItsShareUntilItSucceeds() {
+    for (Policy policy : Policy.values()) {
+      var balancer = balancer(policy, 1, 1, 2);
+      var refused = CompletableFuture.<String>failedFuture(new IllegalStateException("refused"));
+
+      assertThat(callsOfFirst(balancer, refused)).as("%s", policy).isBetween(40, 101);
+      if (policy != Policy.ROUND_ROBIN) {
+        assertThat(callsOfFirst(balancer, CompletableFuture.completedFuture("yes")))
+            .as("%s", policy)
+            .isGreaterThan(200);
+      }
+    }
+  }
+
+  /** Makes 400 calls, of which only those of n1 end. */
+  private static int callsOfFirst(Balancer<String> balancer, CompletableFuture<String> reply) {
+    var calls = new AtomicInteger();
+    for (int i = 0; i < 400; i++) {
+      balancer.call(
+          target -> {
+            if (!target.equals("n1")) {
+              return new CompletableFuture<String>();
+            }
+            calls.incrementAndGet();
+            return reply;
+          });
+    }
+    return calls.get();
   }
 
   @Test
