@@ -58,7 +58,13 @@ final class LocalActor<M> {
    * @throws RejectedException if the actor does not run
    */
   ActorRef<M> ref() {
-    return actor.orElseThrow(() -> RejectedException.byTroupe(absence));
+    return actor.orElseThrow(this::rejection);
+  }
+
+  /** It is logged too, because a caller that only polls is likely to ignore failures. */
+  private RejectedException rejection() {
+    Troupe.get(system).node().trace().emit("membership-protocol-off", "reason", absence);
+    return RejectedException.byTroupe(absence);
   }
 
   <R> CompletionStage<R> ask(Function<ActorRef<R>, M> request) {
@@ -76,6 +82,6 @@ final class LocalActor<M> {
                                       it.path().name()
                                           + " did not reply: this node is stopping or stalled");
                                 }))
-                .orElseGet(() -> failedStage(RejectedException.byTroupe(absence))));
+                .orElseGet(() -> failedStage(rejection())));
   }
 }

@@ -52,7 +52,8 @@ import org.apiguardian.api.API;
  * needs a protocol that does not run.
  *
  * <p>A gossip or heartbeat actor that you spawn yourself replaces that of the extension. A node
- * that shuts down gracefully gossips that it is leaving.
+ * that shuts down gracefully is {@code LEAVING} from just before its servers unbind, until it has
+ * finished its work.
  */
 @API(status = API.Status.STABLE)
 public final class Membership implements Extension {

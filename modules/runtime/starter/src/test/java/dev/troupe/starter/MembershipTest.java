@@ -15,6 +15,9 @@ import dev.troupe.membership.gossip.GossipKeeper;
 import dev.troupe.membership.gossip.GossipSettings;
 import dev.troupe.membership.gossip.Profile;
 import dev.troupe.membership.gossip.Status;
+import dev.troupe.membership.heartbeat.Heartbeat;
+import dev.troupe.membership.heartbeat.HeartbeatKeeper;
+import dev.troupe.membership.heartbeat.HeartbeatSettings;
 import dev.troupe.replication.Replication;
 import dev.troupe.replication.hints.Hints;
 import dev.troupe.replication.store.Level;
@@ -24,10 +27,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.pattern.Patterns;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -115,6 +121,67 @@ class MembershipTest {
           .hasMessageContaining("n1 does not monitor 'n9'");
       assertThatThrownBy(() -> view(sim, "n1")).hasMessageContaining("set troupe.gossip.contacts");
     }
+  }
+
+  @Test
+  void requestForAProtocolThatDoesNotRunIsLogged() {
+    try (var sim = start(3, "troupe.heartbeat.nodes = [n1, n2, n3]", system -> {})) {
+      assertThat(sim.events()).noneMatch(it -> it.what().equals("membership-protocol-off"));
+
+      Calls.await(sim, "n1", it -> Membership.get(it).current().handle((view, e) -> "ignored"));
+
+      assertThat(sim.events()).anyMatch(it -> it.what().equals("membership-protocol-off"));
+    }
+  }
+
+  @Test
+  void stoppingMemberIsLeavingWhileItFinishesItsRequests() {
+    Consumer<ActorSystem<?>> hasOpenRequests =
+        system -> {
+          Membership.get(system);
+          CoordinatedShutdown.get(system)
+              .addTask(
+                  CoordinatedShutdown.PhaseServiceRequestsDone(),
+                  "requests",
+                  () -> Patterns.after(ofSeconds(4), system, () -> completedStage(Done.done())));
+        };
+    try (var sim = start(4, "", hasOpenRequests)) {
+      sim.node("n4").stop();
+
+      for (int second = 0; second < 3; second++) {
+        assertThat(view(sim.runFor(ofSeconds(1)), "n1").members())
+            .map(Membership.Member::status)
+            .containsExactly(Status.UP, Status.UP, Status.UP, Status.LEAVING);
+      }
+      sim.eventually(Calls.TIMEOUT, "the exit", () -> !sim.node("n4").isUp());
+      assertThat(view(sim, "n1").members()).hasSize(3);
+    }
+  }
+
+  @Test
+  void hintsAreReplayedIfTheApplicationReplacesTheHeartbeatActorWhileAReplicaIsAway() {
+    try (var sim = start(3, "troupe.heartbeat.nodes = [n1, n2, n3]", MembershipTest::startStore)) {
+      Calls.stop(sim, "n3");
+      Calls.await(
+          sim, "n1", it -> Replication.get(it).store("c", String.class).update("k", old -> "v"));
+      sim.runFor(ofSeconds(10));
+      assertThat(hints(sim, "n1")).isEqualTo(1);
+
+      sim.node("n1").call("heartbeats", MembershipTest::spawnHeartbeatActor);
+      sim.runFor(ofSeconds(10));
+      sim.node("n3").restart();
+
+      assertThat(hints(sim.runFor(ofSeconds(30)), "n1")).isZero();
+    }
+  }
+
+  private static void spawnHeartbeatActor(ActorSystem<?> system) {
+    NodeContext node = Troupe.get(system).node();
+    var settings = HeartbeatSettings.from(system.settings().config());
+    long incarnation = node.wall().now().toEpochMilli();
+    var metadata = new Heartbeat.Metadata(0, "shop", "1.0");
+    system.systemActorOf(
+        HeartbeatKeeper.create(node, settings, incarnation, metadata), "own", Props.empty());
   }
 
   @Test

@@ -200,6 +200,9 @@ public final class Gossip {
   /** The member's process has refused a connection. */
   record ConnectionRefused(Entry member) implements Command {}
 
+  /** The node has begun a planned shutdown, and will leave when it has finished its work. */
+  record Stopping() implements Command {}
+
   /** A subscriber or watcher has stopped. */
   record Unsubscribe(ActorRef<? super Membership> subscriber) implements Command {}
 

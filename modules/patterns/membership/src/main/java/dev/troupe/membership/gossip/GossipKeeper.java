@@ -32,8 +32,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -129,6 +132,7 @@ public final class GossipKeeper {
     node.discovery().announce(Gossip.KEY, context.getSelf());
     var started = StartedActors.of(context.getSystem());
     started.add(Gossip.KEY, context.getSelf());
+    var announcement = announceShutdown();
     var departure = leaveAtShutdown();
     sleep();
     return Behaviors.receive(Command.class)
@@ -136,11 +140,25 @@ public final class GossipKeeper {
         .onSignal(
             PostStop.class,
             stopped -> {
+              announcement.cancel();
               departure.cancel();
               started.remove(Gossip.KEY, context.getSelf());
               return Behaviors.same();
             })
         .build();
+  }
+
+  /** The others must stop choosing this node before its servers stop accepting connections. */
+  private Cancellable announceShutdown() {
+    ActorRef<Command> self = context.getSelf();
+    return ShutdownDrain.inPhase(
+        context.getSystem(),
+        CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+        "troupe-gossip",
+        () -> {
+          self.tell(new Gossip.Stopping());
+          return CompletableFuture.completedStage(Done.done());
+        });
   }
 
   /** If the others learn of the departure too late, they detect it like a crash. */
@@ -169,6 +187,7 @@ public final class GossipKeeper {
         store(replyTo);
       }
       case Describe(var profile) -> enact(state.describe(profile, now));
+      case Gossip.Stopping stopping -> enact(state.announceLeaving(now));
       case Leave(var replyTo) -> {
         leaving.add(replyTo);
         enact(state.leave(now));

@@ -154,6 +154,12 @@ public final class GossipState {
     return effects(now);
   }
 
+  /** Gossips that this member will leave, but keeps it in the cluster. */
+  List<Effect> announceLeaving(long now) {
+    lifecycle.announceLeaving(now);
+    return effects(now);
+  }
+
   /** Starts to leave the cluster. */
   public List<Effect> leave(long now) {
     lifecycle.leave(now);

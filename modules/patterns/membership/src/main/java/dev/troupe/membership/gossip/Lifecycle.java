@@ -24,6 +24,7 @@ final class Lifecycle {
   private final long startedAt;
   private long formerPosition;
   private long statusChangedAt;
+  private boolean mayDepart;
   private boolean hasDeparted;
 
   Lifecycle(
@@ -45,7 +46,7 @@ final class Lifecycle {
     switch (me().status()) {
       case JOINING -> tryToJoin(now);
       case LEAVING -> {
-        if (periods >= PERIODS_LEAVING) {
+        if (mayDepart && periods >= PERIODS_LEAVING) {
           become(Status.LEFT, me().joined(), now);
         }
       }
@@ -93,6 +94,12 @@ final class Lifecycle {
   }
 
   void leave(long now) {
+    mayDepart = true;
+    announceLeaving(now);
+  }
+
+  /** The member stays {@code LEAVING} until it is told to {@link #leave}. */
+  void announceLeaving(long now) {
     if (me().status() == Status.UP || me().status() == Status.JOINING) {
       become(Status.LEAVING, me().joined(), now);
     }

@@ -1,6 +1,7 @@
 package dev.troupe.membership.example;
 
 import dev.troupe.membership.Membership;
+import dev.troupe.membership.gossip.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -14,14 +15,15 @@ final class Peers {
 
   private Peers() {}
 
-  /** Returns the members that have published this zone, and that are not suspected. */
+  /** Returns the members that have published this zone, and are neither leaving nor suspected. */
   static CompletionStage<List<String>> inZone(ActorSystem<?> system, String zone) {
     return Membership.get(system).current().thenApply(snapshot -> inZone(snapshot, zone));
   }
 
   static List<String> inZone(Membership.Snapshot snapshot, String zone) {
     return snapshot.members().stream()
-        .filter(member -> zone.equals(member.values().get("zone")) && !member.suspected())
+        .filter(member -> member.status() == Status.UP && !member.suspected())
+        .filter(member -> zone.equals(member.values().get("zone")))
         .map(Membership.Member::node)
         .toList();
   }

@@ -18,7 +18,9 @@ public final class HealthFeed {
   private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
 
   private enum Look {
-    AGAIN
+    AGAIN,
+    /** The heartbeat actor has stopped, for example because the application has spawned its own. */
+    FOR_ANOTHER
   }
 
   private HealthFeed() {}
@@ -40,9 +42,12 @@ public final class HealthFeed {
               message -> {
                 if (message instanceof News news) {
                   pass(news, away, back);
+                } else if (message == Look.FOR_ANOTHER) {
+                  timers.startTimerWithFixedDelay(Look.AGAIN, LOOK_AGAIN);
                 } else if (heartbeats.find(node.id()).orElse(null)
                     instanceof ActorRef<Heartbeat.Command> it) {
                   timers.cancel(Look.AGAIN);
+                  context.watchWith(it, Look.FOR_ANOTHER);
                   it.tell(new Heartbeat.Subscribe(context.getSelf().narrow()));
                 }
                 return Behaviors.same();
