@@ -19,7 +19,8 @@ import org.apiguardian.api.API;
  * <p><b>The store, and groups with their own voters.</b> A replica that is unreachable or still
  * copying is a problem, and so are hints that have waited for a minute without progress. A store
  * with one or two replicas makes the tolerated failures 0. A replica that runs without the store or
- * the group is only a notice until no node has started for ten minutes.
+ * the group lowers the tolerated failures, but is only a notice until no node has started for ten
+ * minutes.
  *
  * @param journalId the journal's identity; 0 if it has none yet
  * @param toleratedFailures how many more nodes can fail, in the worst case, before some writes do;

@@ -169,7 +169,7 @@ class StoreStatusTest {
         Calls.stop(sim, name);
         sim.node(name).deploy(node -> running(Replication::get));
         sim.node(name).restart();
-        Calls.awaitCleanStatus(sim);
+        assertThat(Calls.awaitStatusWithoutProblems(sim).toleratedFailures()).isZero();
       }
       assertThat(notices(sim))
           .satisfiesExactly(
@@ -178,6 +178,21 @@ class StoreStatusTest {
 
       assertThat(status(sim.runFor(ofMinutes(10))).problems())
           .anyMatch(it -> it.startsWith("n3 runs without the store"));
+    }
+  }
+
+  @Test
+  void nodeWithALongerListOfTheStoresNodesCannotJoin() {
+    try (var sim = start(3, "", Replication::get)) {
+      sim.addNode("n4", node -> running(Replication::get), "troupe.store.nodes = [n1, n2, n3, n4]");
+      sim.addNode("n5", node -> running(Replication::get), "troupe.store.nodes = [n3, n2, n1]");
+      sim.addNode("n6", node -> running(system -> {}), "troupe.store.nodes = []");
+      sim.runFor(ofSeconds(30));
+
+      assertThat(sim.nodes())
+          .filteredOn(SimulatedNode::isUp)
+          .map(it -> it.id().name())
+          .containsExactly("n1", "n2", "n3", "n5", "n6");
     }
   }
 

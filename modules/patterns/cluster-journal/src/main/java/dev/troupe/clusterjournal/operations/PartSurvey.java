@@ -73,6 +73,9 @@ record PartSurvey(Survey survey, String name, SortedMap<String, Part> reports) {
                 .formatted(name, set, up));
         return -1;
       }
+      // A replica that awaits a deploy is no problem yet, but it cannot stand in for another.
+      int serving = (int) up.stream().filter(it -> !awaitsDeploy(it)).count();
+      tolerated = Math.clamp(serving - (set.size() / 2 + 1), 0, tolerated);
     }
     return tolerated;
   }

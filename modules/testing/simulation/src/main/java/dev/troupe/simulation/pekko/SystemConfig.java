@@ -33,7 +33,9 @@ public final class SystemConfig {
 
   private static final String CHECK = "pekko.cluster.configuration-compatibility-check.";
 
-  private static final String KNOWN_CHECKERS = "org\\.apache\\.pekko\\..*|dev\\.troupe\\.core\\..*";
+  private static final String KNOWN_CHECKERS = "org\\.apache\\.pekko\\..*|dev\\.troupe\\..*";
+
+  private static final List<String> COMPARED = List.of("pekko.cluster", "troupe.store");
 
   private static final String BINDINGS = "pekko.actor.serialization-bindings";
   private static final String SERIALIZERS = "pekko.actor.serializers";
@@ -219,17 +221,23 @@ public final class SystemConfig {
 
   /**
    * A member compares all settings with those of a joining node, which takes a third of a run's
-   * time. Pekko's own checkers read only the cluster's settings, so the rest is excluded. That
-   * disables Troupe's checker, which has nothing to find among nodes of one JVM.
+   * time. Pekko's and Troupe's checkers read only the settings of the cluster and the store, so the
+   * rest is excluded. That disables the check of Troupe's version, which has nothing to find among
+   * nodes of one JVM.
    */
   private static void uncompared(Config all, Map<String, Object> found) {
     var checkers = all.getObject(CHECK + "checkers").unwrapped().values().stream();
     if (checkers.map(Object::toString).allMatch(it -> it.matches(KNOWN_CHECKERS))) {
-      var ofOthers = all.root().keySet().stream().filter(it -> !it.equals("pekko"));
-      var ofPekko = all.getObject("pekko").keySet().stream().filter(it -> !it.equals("cluster"));
+      Stream<String> sections =
+          all.root().keySet().stream()
+              .flatMap(
+                  top ->
+                      top.equals("pekko") || top.equals("troupe")
+                          ? all.getObject(top).keySet().stream().map((top + ".")::concat)
+                          : Stream.of(top));
       found.put(
           CHECK + "sensitive-config-paths.simulation",
-          Stream.concat(ofOthers, ofPekko.map("pekko."::concat)).sorted().toList());
+          sections.filter(it -> !COMPARED.contains(it)).sorted().toList());
     }
   }
 

@@ -3,6 +3,7 @@ package dev.troupe.simulation.pekko.substitutes;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
+import java.util.List;
 import org.apache.pekko.cluster.ClusterSettings;
 import org.apache.pekko.cluster.JoinConfigCompatChecker$;
 import org.apiguardian.api.API;
@@ -22,8 +23,10 @@ public final class JoinKeys {
   public static Seq<String> removeSensitiveKeys(
       JoinConfigCompatChecker$ checker, Config config, ClusterSettings settings) {
     ConfigObject rest = withoutSensitive("", config.root(), settings);
-    if (rest.get("pekko") instanceof ConfigObject pekko) {
-      rest = rest.withValue("pekko", withoutSensitive("pekko.", pekko, settings));
+    for (String top : List.of("pekko", "troupe")) {
+      if (rest.get(top) instanceof ConfigObject section) {
+        rest = rest.withValue(top, withoutSensitive(top + ".", section, settings));
+      }
     }
     return checker.removeSensitiveKeys(rest.toConfig(), settings);
   }
