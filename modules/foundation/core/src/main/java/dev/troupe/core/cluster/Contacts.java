@@ -3,7 +3,9 @@ package dev.troupe.core.cluster;
 import com.typesafe.config.Config;
 import dev.troupe.core.settings.Keys;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.Address;
 import org.apiguardian.api.API;
 
@@ -40,15 +42,43 @@ public final class Contacts {
     if (voters.equals(List.of(name))) {
       return List.of(self.toString());
     }
-    String host = self.getHost().orElseThrow();
-    var parts = Pattern.compile("(|.*?[.-])" + Pattern.quote(name) + "(|\\..*)").matcher(host);
-    boolean isInHost = parts.matches();
-    if (!isInHost && voters.contains(name)) {
+    if (!hostParts(self, name).matches() && voters.contains(name)) {
       throw keys.refuse(
           key,
           "the addresses of the voters cannot be derived, because this node's name '%s' is not part of its hostname '%s'. Name the nodes after their hosts, or list their addresses in %s"
-              .formatted(name, host, SEEDS));
+              .formatted(name, self.getHost().orElseThrow(), SEEDS));
     }
+    return addresses(voters, self, name);
+  }
+
+  /** Returns whether a minority of the voters could form a cluster, because of Pekko's seeds. */
+  static boolean hasTooFewSeeds(Config config) {
+    var keys = new Keys(config);
+    int seeds = keys.texts(SEEDS).size();
+    return seeds > 0 && seeds < keys.texts(VOTERS).size();
+  }
+
+  /**
+   * Returns the nodes that count when two clusters meet: the contacts, and any further voters.
+   * Pekko never lets a sole seed join others, so its cluster must always be the one that stays.
+   */
+  static List<String> deciding(List<String> contacts, Config config, Address self, String name) {
+    if (contacts.size() == 1 || !hasTooFewSeeds(config)) {
+      return contacts;
+    }
+    List<String> voters = addresses(new Keys(config).texts(VOTERS), self, name);
+    return Stream.concat(contacts.stream(), voters.stream()).distinct().toList();
+  }
+
+  /** Matches if the name is part of the hostname. The groups are the text before and after it. */
+  private static Matcher hostParts(Address self, String name) {
+    return Pattern.compile("(|.*?[.-])" + Pattern.quote(name) + "(|\\..*)")
+        .matcher(self.getHost().orElseThrow());
+  }
+
+  private static List<String> addresses(List<String> voters, Address self, String name) {
+    Matcher parts = hostParts(self, name);
+    boolean isInHost = parts.matches();
     String prefix = isInHost ? parts.group(1) : "";
     String suffix = isInHost ? parts.group(2) : "";
     return voters.stream()

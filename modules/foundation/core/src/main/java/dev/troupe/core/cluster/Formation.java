@@ -60,6 +60,7 @@ public final class Formation {
   private final Cluster cluster;
   private final LoggingAdapter log;
   private final List<String> contacts;
+  private final List<String> deciding;
   private final FormationState state;
   private final JoinCheck joinCheck;
   private final NodeContext node;
@@ -83,6 +84,12 @@ public final class Formation {
     this.cluster = Cluster.get(context.getSystem());
     this.log = Logging.getLogger(Adapter.toClassic(context.getSystem()), Formation.class);
     this.contacts = contacts;
+    this.deciding =
+        Contacts.deciding(
+            contacts,
+            context.getSystem().settings().config(),
+            cluster.selfMember().address(),
+            node.id().name());
     this.identities =
         Adapter.toClassic(
             context.messageAdapter(
@@ -95,6 +102,7 @@ public final class Formation {
     this.state =
         new FormationState(
             contacts,
+            deciding,
             keys.duration("pekko.cluster.seed-node-timeout", POSITIVE),
             keys.duration("pekko.cluster.split-brain-resolver.stable-after", POSITIVE));
   }
@@ -172,7 +180,7 @@ public final class Formation {
       }
       case JOIN -> join(state.joined());
       case END -> {
-        String reason = "More of %s are in another cluster".formatted(contacts);
+        String reason = "More of %s are in another cluster".formatted(deciding);
         return Exit.because(context.getSystem(), node.trace(), reason);
       }
     }

@@ -29,6 +29,7 @@ final class FormationState {
   private record Heard(Greeting greeting, Duration at) {}
 
   private final List<String> contacts;
+  private final List<String> deciding;
   private final Duration timeout;
   private final Duration stable;
   private final Map<String, Heard> heard = new LinkedHashMap<>();
@@ -47,11 +48,13 @@ final class FormationState {
 
   /**
    * @param contacts the addresses of the seed nodes, in the same order on all nodes
+   * @param deciding the nodes that count when two clusters meet, beginning with the contacts
    * @param timeout how long a majority waits for the remaining contacts
    * @param stable how long a larger cluster must be seen before this node exits
    */
-  FormationState(List<String> contacts, Duration timeout, Duration stable) {
+  FormationState(List<String> contacts, List<String> deciding, Duration timeout, Duration stable) {
     this.contacts = List.copyOf(contacts);
+    this.deciding = List.copyOf(deciding);
     this.timeout = timeout;
     this.stable = stable;
   }
@@ -156,12 +159,12 @@ final class FormationState {
         || twice == contacts.size() && here.contains(contacts.getFirst());
   }
 
-  /** Returns whether more contacts are in another cluster than in this node's. */
+  /** Returns whether more deciding nodes are in another cluster than in this node's. */
   private boolean isLesser(
       Greeting self, Set<String> reachable, BiPredicate<Greeting, Greeting> together) {
     var with = new ArrayList<String>();
     var without = new ArrayList<String>();
-    for (String contact : contacts) {
+    for (String contact : deciding) {
       Heard it = heard.get(contact);
       if (contact.equals(self.address())
           || (it == null ? reachable.contains(contact) : together.test(it.greeting, self))) {
@@ -174,6 +177,6 @@ final class FormationState {
       return with.size() < without.size();
     }
     return !with.isEmpty()
-        && contacts.indexOf(without.getFirst()) < contacts.indexOf(with.getFirst());
+        && deciding.indexOf(without.getFirst()) < deciding.indexOf(with.getFirst());
   }
 }

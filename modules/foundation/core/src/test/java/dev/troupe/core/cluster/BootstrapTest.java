@@ -37,7 +37,8 @@ class BootstrapTest {
     Map<String, Integer> starts = new LinkedHashMap<>();
     for (String contact : contacts) {
       states.put(
-          contact, new FormationState(contacts, Duration.ofSeconds(1), Duration.ofSeconds(4)));
+          contact,
+          new FormationState(contacts, contacts, Duration.ofSeconds(1), Duration.ofSeconds(4)));
       starts.put(contact, random.nextInt(40));
     }
     var founders = new ArrayList<String>();

@@ -24,7 +24,7 @@ class FormationStateTest {
   private FormationState state = state("a", "b", "c");
 
   private static FormationState state(String... contacts) {
-    return new FormationState(List.of(contacts), TIMEOUT, STABLE);
+    return new FormationState(List.of(contacts), List.of(contacts), TIMEOUT, STABLE);
   }
 
   /** {@code says("a1", "a1", "b1")}: it is in a cluster with b. */

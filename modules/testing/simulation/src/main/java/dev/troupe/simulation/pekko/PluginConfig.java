@@ -41,7 +41,7 @@ final class PluginConfig {
     String id = all.getString(key);
     String simulated = "simulated-database." + kind;
     boolean exists = !id.isEmpty() && all.hasPath(id + ".class");
-    overrides.put(key, exists ? id : simulated);
+    overrides.put(key, exists ? all.getValue(key) : simulated); // The value keeps its origin.
     String type = exists ? all.getString(id + ".class") : "";
     String override = "To check the rest, add config(\"%s = %s\")".formatted(key, simulated);
     if (id.isEmpty()) {
