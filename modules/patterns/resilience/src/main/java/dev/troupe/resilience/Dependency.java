@@ -10,6 +10,7 @@ import dev.troupe.resilience.breaker.CircuitBreaker;
 import dev.troupe.resilience.bulkhead.Bulkhead;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.resilience.deadline.TimeLimiter;
+import dev.troupe.resilience.retry.NestedAttempts;
 import dev.troupe.resilience.retry.Retry;
 import java.time.Duration;
 import java.util.Locale;
@@ -99,7 +100,8 @@ public final class Dependency implements Guard {
    */
   @Override
   public <T> CompletionStage<T> call(Deadline deadline, Call<T> call) {
-    return StageTracker.track(() -> callGuarded(deadline, call));
+    Call<T> nested = NestedAttempts.of(call);
+    return StageTracker.track(() -> callGuarded(deadline, nested));
   }
 
   private <T> CompletionStage<T> callGuarded(Deadline deadline, Call<T> call) {

@@ -1,7 +1,8 @@
 package dev.troupe.resilience;
 
+import static dev.troupe.resilience.retry.NestedAttempts.hadNoEffect;
+
 import dev.troupe.core.actor.PerSystem;
-import dev.troupe.core.extension.FailureKind;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.StoppedNode;
@@ -9,6 +10,7 @@ import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.runner.StageTracker;
 import dev.troupe.resilience.deadline.Deadline;
+import dev.troupe.resilience.retry.NestedAttempts;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -51,7 +53,8 @@ public final class Resilience implements Extension {
    *     on. Cancelling the stage stops the retries
    */
   public <T> CompletionStage<T> call(String dependency, Duration timeout, Guard.Call<T> call) {
-    Function<Deadline, CompletionStage<T>> tracked = StageTracker.inCurrentAttempt(call::begin);
+    Function<Deadline, CompletionStage<T>> tracked =
+        StageTracker.inCurrentAttempt(NestedAttempts.of(call)::begin);
     return StageTracker.track(
         () -> StoppedNode.guard(system, () -> callGuarded(dependency, timeout, tracked::apply)));
   }
@@ -79,10 +82,6 @@ public final class Resilience implements Extension {
                     translate(dependency, Guard.cause(failure), inDoubt.get() > 0)));
     result.whenComplete((value, failure) -> guarded.cancel(false));
     return result;
-  }
-
-  private static boolean hadNoEffect(Throwable failure) {
-    return FailureKind.of(failure).isRejection() || failure instanceof UnavailableException;
   }
 
   private static Throwable translate(String dependency, Throwable failure, boolean isInDoubt) {

@@ -73,6 +73,11 @@ public final class Call<T extends @Nullable Object> {
     return runner.kind;
   }
 
+  /** Returns whether a guard inside the code has retried a request that may have arrived. */
+  public boolean hasRepeatedRequest() {
+    return stages.hasRepeatedRequest();
+  }
+
   /** Names the code, such as "the job mail". */
   public String describe() {
     return "the %s %s".formatted(runner.kind, runner.name);

@@ -1,6 +1,7 @@
 package dev.troupe.core.runner;
 
 import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.FailureKind;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,6 +40,8 @@ public final class StageTracker {
   private long requests;
   private volatile boolean hasReturned;
   private volatile boolean hasEnded;
+  private volatile boolean hasFailed;
+  private volatile boolean hasRepeatedRequest;
 
   StageTracker(Attempt attempt, boolean isStrict, Consumer<Throwable> onSkippedFailure) {
     this.item = attempt.item();
@@ -47,8 +50,23 @@ public final class StageTracker {
     this.onSkippedFailure = onSkippedFailure;
   }
 
-  private static Optional<StageTracker> current() {
+  /** Returns the tracker of the attempt that this thread runs. */
+  public static Optional<StageTracker> current() {
     return Optional.ofNullable(CURRENT.get()).filter(it -> !it.hasEnded);
+  }
+
+  /** Returns whether the attempt has ended with a failure that is no rejection. */
+  public boolean hasFailed() {
+    return hasFailed;
+  }
+
+  /** Notes that the attempt sends a request again, although the earlier one may have arrived. */
+  public void noteRepeatedRequest() {
+    hasRepeatedRequest = true;
+  }
+
+  boolean hasRepeatedRequest() {
+    return hasRepeatedRequest;
   }
 
   /** Returns the item of the attempt that this thread runs, if its stages are tracked. */
@@ -121,6 +139,8 @@ public final class StageTracker {
   /** Runs the attempt's code on this thread. It succeeds only once its dropped stages have. */
   <T extends @Nullable Object> CompletionStage<T> run(Callable<CompletionStage<T>> code) {
     CompletionStage<T> returned = within(this, () -> Callbacks.stage(code));
+    returned.whenComplete(
+        (value, failure) -> hasFailed = failure != null && !FailureKind.of(failure).isRejection());
     return requests() > 0
         ? returned
             .toCompletableFuture()

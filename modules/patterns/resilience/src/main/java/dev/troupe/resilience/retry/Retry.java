@@ -47,7 +47,7 @@ public final class Retry implements Guard {
   public <T> CompletionStage<T> call(Deadline deadline, Call<T> call) {
     budget.called();
     var result = new CompletableFuture<T>();
-    attempt(deadline, call, 1, result);
+    attempt(deadline, NestedAttempts.of(call), 1, result);
     return result;
   }
 

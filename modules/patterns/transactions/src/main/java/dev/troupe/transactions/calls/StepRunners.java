@@ -157,9 +157,21 @@ final class StepRunners {
         .whenComplete(
             (outcome, failure) -> {
               if (!call.isWithdrawn()) {
-                listener.accept(failure == null ? outcome : CallOutcome.of(failure));
+                listener.accept(failure == null ? outcome : outcomeOf(call, failure));
               }
             });
+  }
+
+  /** The code may have been refused because of its own earlier request, so the step is retried. */
+  private static CallOutcome outcomeOf(Call<CallOutcome> call, Throwable failure) {
+    var outcome = CallOutcome.of(failure);
+    return outcome.kind() == CallOutcome.Kind.REFUSED
+            && !outcome.isConclusive()
+            && call.hasRepeatedRequest()
+        ? CallOutcome.of(
+            CallOutcome.Kind.FAILED,
+            "a request had an unknown outcome, and its retry was refused: " + outcome.reason())
+        : outcome;
   }
 
   private Call<CallOutcome> logged(Call<CallOutcome> call, String saga, Request request) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 
@@ -20,6 +21,7 @@ abstract class OneNodeOfSagas {
   final List<String> calls = new ArrayList<>();
   final SagaFlow<Integer> flow = new SagaFlow<>("order", 1, Integer.class);
   Consumer<Transactions> participants = it -> {};
+  Consumer<ActorSystem<?>> onStart = it -> {};
   String settings = "";
   Simulation sim;
   Sagas<Integer> sagas;
@@ -34,6 +36,7 @@ abstract class OneNodeOfSagas {
                 node ->
                     Behaviors.setup(
                         context -> {
+                          onStart.accept(context.getSystem());
                           participants.accept(Transactions.get(context.getSystem()));
                           sagas = Transactions.get(context.getSystem()).sagas(flow);
                           return Behaviors.empty();
