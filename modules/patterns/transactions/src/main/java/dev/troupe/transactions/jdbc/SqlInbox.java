@@ -42,7 +42,9 @@ public record SqlInbox(String consumer) {
    * @param id such as {@code Message.uniqueId()} or an {@code Idempotency-Key} header
    * @return false for a duplicate: skip its effects, and acknowledge it
    * @throws IllegalStateException if the connection auto-commits, or if the Spring Boot starter
-   *     finds that a {@code @Transactional} method runs without its transaction
+   *     finds that a {@code @Transactional} method runs without its transaction. Also if the id is
+   *     that of a saga's step which was undone over a week ago, because a new saga then has the key
+   *     of an expired one
    */
   public boolean add(Connection connection, String id) throws SQLException {
     if (connection.getAutoCommit()) {
@@ -53,8 +55,22 @@ public record SqlInbox(String consumer) {
     boolean isNew = insert(connection, id);
     if (isNew) {
       InboxListener.added(consumer, id);
+    } else if (wasUndoneLongAgo(connection, id)) {
+      throw new IllegalStateException(
+          "The step '%s' was done and undone over a week ago, by an earlier saga with the same key, so it cannot be skipped now. Give each saga a new key"
+              .formatted(id));
     }
     return isNew;
+  }
+
+  /** A late attempt also finds its step undone, but never a week later. */
+  private boolean wasUndoneLongAgo(Connection connection, String id) throws SQLException {
+    String undone = "SELECT id FROM troupe_inbox WHERE consumer = ? AND id IN (?, ?)";
+    String longAgo = " AND received < CURRENT_TIMESTAMP - INTERVAL '7' DAY";
+    Object[] values = {consumer, id + "/undo", id + "/undo-result"};
+    // A table of the user's own may lack the column "received", so it is read only if needed.
+    return !Sql.select(connection, undone, values).isEmpty()
+        && !Sql.select(connection, undone + longAgo, values).isEmpty();
   }
 
   private boolean insert(Connection connection, String id) throws SQLException {

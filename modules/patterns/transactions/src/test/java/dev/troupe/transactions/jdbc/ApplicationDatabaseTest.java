@@ -18,6 +18,7 @@ import dev.troupe.transactions.twophase.TwoPhase;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -127,6 +128,25 @@ class ApplicationDatabaseTest {
       assertThat(inbox.evictBefore(second, Instant.now().plusSeconds(600))).isOne();
       assertThatThrownBy(() -> inbox.add(autoCommitting, "m2"))
           .hasMessageContaining("auto-commits");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void inboxRejectsTheKeyOfAStepThatWasUndoneLongAgo(boolean isH2) throws SQLException {
+    try (var connection = isH2 ? DriverManager.getConnection("jdbc:h2:mem:") : POSTGRES.connect()) {
+      connection.setAutoCommit(false);
+      Sql.run(connection, SqlInbox.CREATE_TABLE);
+      for (String id : List.of("a:1/1/debit", "a:1/1/debit/undo-result", "a:2/1/debit")) {
+        assertThat(inbox.add(connection, id)).isTrue();
+      }
+      assertThat(inbox.add(connection, "a:1/1/debit")).as("a late attempt").isFalse();
+
+      Sql.run(connection, "UPDATE troupe_inbox SET received = received - INTERVAL '18' DAY");
+
+      assertThat(inbox.add(connection, "a:2/1/debit")).isFalse();
+      assertThatThrownBy(() -> inbox.add(connection, "a:1/1/debit"))
+          .hasMessageContaining("Give each saga a new key");
     }
   }
 
