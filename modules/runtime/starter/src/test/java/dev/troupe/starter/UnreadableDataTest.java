@@ -13,6 +13,7 @@ import dev.troupe.simulation.Simulation;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.Sagas;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,6 +93,26 @@ class UnreadableDataTest {
     assertLastingProblem("n2 cannot read the state of");
 
     Calls.await(sim, "n1", it -> machine(it).submit(new Pardon()));
+    assertNothingIsReported();
+  }
+
+  @Test
+  void flowThatChangesWithoutANewVersionStopsTheDeployAtItsFirstNode() {
+    var handles = new ArrayList<Sagas<Integer>>();
+    start(
+        (system, type) -> {
+          var flow = new SagaFlow<>("block", 1, Integer.class);
+          flow.step(type == NewBlock.class ? "SANCTIONS" : "DEBT", it -> {}).asPivot();
+          handles.add(Transactions.get(system).sagas(flow));
+        });
+    Calls.await(sim, "n1", it -> handles.getFirst().start("b1", 1));
+
+    upgraded.add("n2");
+    restart("n2");
+    assertLastingProblem("n2 cannot read the sagas 'block'");
+
+    upgraded.remove("n2");
+    restart("n2");
     assertNothingIsReported();
   }
 

@@ -6,6 +6,7 @@ import dev.troupe.core.actor.Actors;
 import dev.troupe.core.extension.RecordedSteps;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.extension.UnreadableData;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.DefinitionCatalog.Consult;
 import dev.troupe.transactions.saga.DefinitionCatalog.Found;
@@ -190,6 +191,12 @@ final class VersionCheck implements SagaStarts.Version {
     if (differences.putIfAbsent(version, reason) == null) {
       var trace = Troupe.get(placement.system()).node().trace();
       trace.emit("saga-version-refused", "definition", name, "reason", reason);
+      if (version == started.version()) {
+        // The status then holds a rolling deploy at its first node.
+        var unused =
+            UnreadableData.of(placement.system())
+                .register(() -> Optional.of("the sagas '%s': %s".formatted(name, reason)));
+      }
     }
   }
 
