@@ -89,7 +89,9 @@ final class SagaTable {
     Stream.of("stop", "cancel")
         .filter(it -> remedies.path(it).asBoolean())
         .forEach(it -> commands.add(it + " ID --reason TEXT"));
-    remedies.path("signals").forEach(it -> commands.add("signal ID %s JSON".formatted(quoted(it))));
+    remedies
+        .path("signals")
+        .forEach(it -> commands.add("signal ID %s JSON --id SIGNAL-ID".formatted(quoted(it))));
     remedies
         .path("settle_done")
         .forEach(

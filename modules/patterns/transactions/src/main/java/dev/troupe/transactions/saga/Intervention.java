@@ -111,6 +111,11 @@ public sealed interface Intervention extends Saga.Input {
     CANNOT_SETTLE,
     /** An attempt of the step may still change its outcome. */
     ATTEMPT_OPEN,
-    NEEDS_RESULT
+    NEEDS_RESULT,
+    /**
+     * The wait has a signal with this id, but another text. Earlier releases send no id with a
+     * value, and so never get this reply.
+     */
+    OTHER_VALUE
   }
 }

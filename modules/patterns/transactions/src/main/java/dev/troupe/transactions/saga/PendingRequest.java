@@ -69,10 +69,7 @@ record PendingRequest(Progress saga, StepProgress step) {
 
   Event refusedInDoubt(String reason, boolean parks, Instant now) {
     // It precedes the reason, which may be truncated.
-    String remedy =
-        parks
-            ? " (settle it as done or undone; a callee that deduplicates can use RejectedException.conclusive)"
-            : "";
+    String remedy = parks ? StopNotes.SETTLE : "";
     return lost(
         Saga.cut(
             "an attempt had an unknown outcome%s, and its retry was refused: %s"

@@ -26,6 +26,10 @@ record Signals(SagaState state, Instant now) {
       return only(Verdict.NO_SUCH_SIGNAL);
     } else if (isDuplicate(saga, signal)) {
       return only(Verdict.ACCEPTED);
+    } else if (SignalIds.areEqual(saga.step(signal.step()).results(), signal.value())
+        && !Rounds.isRepeated(saga.stepNames(), signal.step())
+        && state.definition(saga).filter(Plan::hasReversal).isPresent()) {
+      return only(Verdict.OTHER_VALUE);
     }
     Verdict verdict = verdictOnNewValue(saga, saga.step(signal.step()));
     if (verdict == Verdict.ACCEPTED

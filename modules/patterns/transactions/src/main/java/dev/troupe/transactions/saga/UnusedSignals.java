@@ -74,8 +74,19 @@ record UnusedSignals(SagaState state) {
       return Stream.concat(
               values(saga).filter(it -> !isUsed(saga, it, end.outcome())), earlierRounds(saga))
           .toList();
+    } else if (event instanceof Saga.SagaAbandoned && Memos.get(saga, ENDED).equals(Facts.NONE)) {
+      return values(saga).filter(it -> isUnseen(saga, it)).toList();
     }
     return event instanceof StepDone done && !saga.turned() ? lostByResult(done, saga) : List.of();
+  }
+
+  /** An operator who abandons a saga accounts for its steps, but may not know of a new signal. */
+  private static boolean isUnseen(Progress saga, StepProgress value) {
+    return !isUsed(saga, value, SagaStatus.ABANDONED)
+        && (Rounds.isKeptSignal(value)
+            || saga.steps().stream()
+                .dropWhile(it -> !it.equals(value))
+                .noneMatch(it -> it.attempts() > 0 && !isSlot(it.name())));
   }
 
   private static List<StepProgress> lostByResult(StepDone done, Progress saga) {

@@ -74,12 +74,15 @@ record ParkedSagas(Placement placement, String name, String operator, boolean is
   }
 
   private CompletionStage<Consumer<Saga.Standing>> ageCheck(Resender actor) {
-    var system = placement.system();
-    var retries = LateRetries.of(system, Troupe.get(system).node());
+    var retries = lateRetries();
     return actor
         .<Found>ask(
             it -> new Consult(List.of(), Optional.empty(), it), Resender.TIMEOUT, this::noReply)
         .thenApply(found -> saga -> ResumedSteps.check(saga, retries, found.longKeysSince()));
+  }
+
+  private LateRetries lateRetries() {
+    return LateRetries.of(placement.system(), Troupe.get(placement.system()).node());
   }
 
   /** Fails if {@link #retryAll} needs a confirmation. */
@@ -98,7 +101,7 @@ record ParkedSagas(Placement placement, String name, String operator, boolean is
                 .thenApply(
                     found -> {
                       found
-                          .filter(it -> !StopNotes.isStopped(it.status(), it.note()))
+                          .filter(any -> !StopNotes.needsOwnCommand(saga, lateRetries().now()))
                           .ifPresent(check);
                       return Optional.empty();
                     }));
@@ -124,7 +127,7 @@ record ParkedSagas(Placement placement, String name, String operator, boolean is
   /** Returns empty unless the saga was resumed. An operator may be repairing a stopped one. */
   private CompletionStage<Optional<Saga.OperatorReply>> resumeOnce(
       Resender actor, Saga.Summary saga) {
-    if (StopNotes.isStopped(saga.status(), saga.note())) {
+    if (StopNotes.needsOwnCommand(saga, lateRetries().now())) {
       return CompletableFuture.completedStage(Optional.empty());
     }
     return actor

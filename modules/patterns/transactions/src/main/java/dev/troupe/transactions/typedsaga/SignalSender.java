@@ -144,6 +144,7 @@ final class SignalSender<V> {
       case ACCEPTED -> CompletableFuture.completedStage(Signal.Delivery.ACCEPTED);
       case EVICTED -> CompletableFuture.completedStage(Signal.Delivery.FINISHED);
       case TOO_LATE -> ignoredUnlessStored();
+      case OTHER_VALUE -> ignoredUnlessStored().thenApply(this::requireAccepted);
       case TOO_LARGE ->
           throw LargeValues.tooLarge(subject.strip(), "the signal '%s'".formatted(signal.name()));
       case TOO_EARLY -> sendLater();
@@ -156,6 +157,16 @@ final class SignalSender<V> {
       }
       default -> throw new IllegalStateException(verdict + " is no reply to a signal");
     };
+  }
+
+  /** A caller refunds what is ignored, although the saga has taken the payment with this id. */
+  private Signal.Delivery requireAccepted(Signal.Delivery delivery) {
+    if (delivery == Signal.Delivery.ACCEPTED) {
+      return delivery;
+    }
+    throw RejectedException.byTroupe(
+        about(
+            "already has %s with the same id, but another value. Send one value with each id, and give each outcome its own id"));
   }
 
   /** A shard that does not hold the signal, as one of version 0.5, is asked again. */

@@ -20,7 +20,8 @@
  * <ul>
  *   <li>A wait outside a loop takes one signal. Another call with an equal value is {@code
  *       ACCEPTED} too, unless it has another id. One with the same id and another value is {@code
- *       IGNORED}, and logs {@code saga-signal-changed}. A loop takes that call for a duplicate.
+ *       IGNORED}, or is rejected if the flow uses {@code reversedBy}, and logs {@code
+ *       saga-signal-changed}. A loop takes that call for a duplicate.
  *   <li>After its timeout, a wait ignores a signal. But an {@code await} after the pivot parks its
  *       saga at the timeout, and a late signal continues it.
  *   <li>A saga accepts a signal before it has computed the end of its wait, and also while it waits

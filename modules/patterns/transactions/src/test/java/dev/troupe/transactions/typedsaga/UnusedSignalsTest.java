@@ -130,6 +130,51 @@ class UnusedSignalsTest extends OneNodeOfSagas {
     assertThat(sim.log()).anyMatch(it -> it.contains("same id, but another value"));
   }
 
+  @Test
+  void knownIdWithAnotherValueIsRejectedInAFlowWithReversalsSoThatNobodyRefundsIt() {
+    flow.await(PAID, ofDays(1)).reversedBy((it, cents) -> calls.add("refund " + cents));
+    start(1);
+    call(sim, it -> sagas.signal("0", PAID, 500L, "pay-1"));
+
+    assertThat(call(sim, it -> sagas.signal("0", PAID, 499L, "pay-1")))
+        .asString()
+        .contains("RejectedException", "same id");
+    assertThat(call(sim, it -> sagas.signal("0", PAID, 500L, "pay-1")))
+        .isEqualTo(Signal.Delivery.ACCEPTED);
+    assertThat(call(sim, it -> sagas.signal("0", PAID, 499L, "pay-2")))
+        .isEqualTo(Signal.Delivery.IGNORED);
+  }
+
+  @Test
+  void paymentThatAStoppedSagaHasAcceptedIsADeadLetterWhenTheSagaIsAbandoned() {
+    book(flow.await(PAID, ofDays(1)));
+    start(1);
+    call(sim, it -> sagas.stop("0", "the customer has called"));
+    pay(0, 500);
+
+    assertThat(call(sim, it -> sagas.deadLetterQueue().drop("0"))).isEqualTo(true);
+
+    assertIsDeadLetter(500);
+  }
+
+  @Test
+  void paymentThatALaterStepHasSeenIsLeftToTheOperatorWhoAbandonsItsSaga() {
+    flow.step("confirm", it -> {}).asPivot();
+    flow.await(PAID, ofDays(1));
+    flow.step(
+        "ship",
+        it -> {
+          throw new RejectedException("too heavy");
+        });
+    start(1);
+    pay(0, 500);
+    sim.runFor(ofSeconds(5));
+
+    assertThat(call(sim, it -> sagas.deadLetterQueue().drop("0"))).isEqualTo(true);
+
+    assertThat(deadLetters()).isEmpty();
+  }
+
   @ParameterizedTest
   @CsvSource({
     "pay-1, pay-2, IGNORED",
