@@ -10,6 +10,9 @@ import dev.troupe.core.settings.SettingsException;
 import dev.troupe.journal.state.LogDurableStateStore;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.typedsaga.SagaFlow;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +25,8 @@ import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each run also terminates an actor system, which must not end this JVM. */
 @Tag("cluster")
@@ -84,6 +89,29 @@ class HiddenDataTest {
     }
     assertThatCode(() -> run("", unrelated -> completedStage("no data")))
         .doesNotThrowAnyException();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"troupe.conf", "troupe-production.conf"})
+  void newVoterDoesNotStartIfTheIncludeOverridesTheApplicationsOwnJournal(
+      String file, @TempDir Path resources) throws Exception {
+    String include = "include required(classpath(\"%s\"))\n".formatted(file);
+    String own = "pekko.persistence.journal.plugin = jdbc-journal\n";
+    Thread thread = Thread.currentThread();
+    ClassLoader usual = thread.getContextClassLoader();
+    try (var loader = new URLClassLoader(new URL[] {resources.toUri().toURL()}, usual)) {
+      thread.setContextClassLoader(loader);
+
+      Files.writeString(resources.resolve("application.conf"), own + include);
+      assertThatThrownBy(() -> startASaga(CLUSTER))
+          .isInstanceOf(SettingsException.class)
+          .hasMessageContainingAll("jdbc-journal", "Put the include first");
+
+      Files.writeString(resources.resolve("application.conf"), include + own);
+      startASaga(CLUSTER);
+    } finally {
+      thread.setContextClassLoader(usual);
+    }
   }
 
   @Test

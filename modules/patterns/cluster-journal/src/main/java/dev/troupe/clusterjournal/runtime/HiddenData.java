@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.replica.GroupFolders;
 import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.settings.LateInclude;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.journal.DataFolders;
 import dev.troupe.journal.tools.JournalView;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -51,6 +53,7 @@ public record HiddenData(ActorSystem<?> system, ClusterJournalSettings settings)
     String journal = config.getString(DEFAULT_JOURNAL);
     if (journal.equals(ClusterJournalSettings.PATH)) {
       refuseEmbeddedData(config);
+      refuseOverriddenJournal();
     } else if (settings.nodes().isEmpty() && !GroupFolders.isReplaced(system)) {
       if (journal.equals("troupe.journal")) {
         refuseReplica(config);
@@ -68,6 +71,30 @@ public record HiddenData(ActorSystem<?> system, ClusterJournalSettings settings)
     return GroupFolders.isReplaced(system)
         ? new GroupFolders(system, settings).replicas().findAny().isPresent()
         : Files.isDirectory(Path.of(settings.folder(), ClusterJournalSettings.group(0)));
+  }
+
+  private boolean isVoter() {
+    return settings.nodes().stream().anyMatch(it -> it.name().equals(name()));
+  }
+
+  /** A node that may have run like this before has its newer events in the cluster journal. */
+  private void refuseOverriddenJournal() {
+    if (GroupFolders.isReplaced(system)) {
+      return;
+    }
+    Optional<String> own =
+        LateInclude.overridden(system.dynamicAccess().classLoader(), DEFAULT_JOURNAL)
+            .filter(it -> !it.startsWith("troupe.") && !it.contains("inmem"));
+    if (own.isEmpty()) {
+      return;
+    }
+    String problem =
+        "The application's settings choose the journal %s, but a later include of troupe.conf replaces it with the cluster journal, so entities do not see their events. Put the include first. To use the cluster journal, remove your own %s"
+            .formatted(own.get(), DEFAULT_JOURNAL);
+    if (isVoter() && !hasRun()) {
+      throw new SettingsException(problem);
+    }
+    system.log().warn(problem);
   }
 
   private void refuseReplica(Config config) {
@@ -113,7 +140,7 @@ public record HiddenData(ActorSystem<?> system, ClusterJournalSettings settings)
    * and at the first start of a voter; a client's disk does not show whether it has run before.
    */
   private void refuseEmbeddedData(Config config) {
-    boolean isVoter = settings.nodes().stream().anyMatch(it -> it.name().equals(name()));
+    boolean isVoter = isVoter();
     if (isVoter && hasRun()) {
       return;
     }
