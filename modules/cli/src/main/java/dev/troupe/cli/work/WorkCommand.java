@@ -63,7 +63,7 @@ abstract class WorkCommand extends RemoteCommands {
 
   @Command(
       name = "drop",
-      description = "Gives up a dead letter permanently. The items behind it continue.")
+      description = "Gives up a dead letter permanently. Any items that wait behind it continue.")
   int drop(@Parameters(paramLabel = "NAME") String name, @Parameters(paramLabel = "ID") String id) {
     return print(
         client().delete("/dead-letters" + path(name) + "/" + encoded(id)), it -> "dropped\n");
