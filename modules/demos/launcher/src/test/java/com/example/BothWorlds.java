@@ -149,6 +149,14 @@ abstract class BothWorlds {
   }
 
   @Test
+  void jobOfAKilledNodeIsRepeatedBeforeTheLastAudit() {
+    String script = "faults = [ { when = charged, nth = 5, kill = there, for = 1s } ]\n";
+
+    assertThat(run(Charges.class, script + "settings.charges.mistake = new-key"))
+        .containsPattern("✗ charged-once .*charged twice");
+  }
+
+  @Test
   void exceptionThatASupervisorHandlesIsNoFailure() {
     assertThat(run(Tally.class, "settings.tally.mistake = supervised, expect = [nothing-lost]"))
         .contains(HOLDS);

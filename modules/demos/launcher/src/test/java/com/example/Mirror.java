@@ -25,6 +25,16 @@ class Mirror implements Workload<Boolean> {
     }
   }
 
+  /** Its clients call one operation only in their first turns. */
+  static final class WithSetup extends Mirror {
+    @Override
+    public void define(Plan<Boolean> plan) {
+      super.define(plan);
+      var setup = plan.query("setup", String.class, writes -> completedFuture(""));
+      plan.clients(client -> client.turn() < 20 ? client.call(setup) : completedFuture(""));
+    }
+  }
+
   @Override
   public String configResource() {
     return "mirror.conf";

@@ -65,6 +65,57 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @Test
+  void operationThatNeverSucceedsAgainBreaksTheRun() {
+    assertThat(run(Tally.class, "settings.tally.mistake = wedged, expect = [nothing-lost]"))
+        .containsPattern("✗ application-recovers .*'add'.*wedged");
+  }
+
+  @Test
+  void operationThatSucceedsAgainAfterAMinuteHolds() {
+    assertThat(run(Tally.class, "settings.tally.mistake = long-outage, expect = [nothing-lost]"))
+        .contains(HOLDS);
+  }
+
+  @Test
+  void operationThatEndsInRejectionsIsInconclusiveWithAdvice() {
+    assertThat(run(Tally.class, "settings.tally.mistake = sold-out, expect = [nothing-lost]"))
+        .containsPattern("\\? application-recovers .*sold out.*return the refusal as its result")
+        .doesNotContain("✗");
+  }
+
+  @Test
+  void operationThatIsCalledOnlyAtFirstIsNamedAndHolds() {
+    assertThat(run(Mirror.WithSetup.class, ""))
+        .contains("Not called again after the faults: setup", HOLDS);
+  }
+
+  @Test
+  void clusterCheckFailsAnOperationThatNeverSucceedsAgain() {
+    assertThatThrownBy(() -> checkWithoutFaults("wedged").run(1))
+        .hasMessageContainingAll("'application-recovers' is broken", "'add'");
+  }
+
+  private static ClusterCheck checkWithoutFaults(String mistake) {
+    return ClusterCheck.of(Tally.Lenient.class)
+        .config("tally.mistake = " + mistake)
+        .without(ClusterStage.values())
+        .stage("WORK", sim -> sim.runFor(Duration.ofSeconds(20)));
+  }
+
+  @Test
+  void jobThatIsRepeatedWithItsKeyHolds() {
+    String script = "faults = [ { when = charged, nth = 5, kill = there, for = 1s } ]";
+
+    assertThat(run(Charges.class, script)).contains(HOLDS);
+  }
+
+  @Test
+  void jobThatOutlastsTheTimeToSettleIsInconclusive() {
+    assertThat(run(Charges.class, "settings.charges.mistake = slow, settle = 20s"))
+        .containsPattern("\\? application-recovers .*waiting for .*job");
+  }
+
+  @Test
   void expectationOnAReadThatIsNotAuditedIsBroken() {
     assertThat(run(Mirror.Unaudited.class, ""))
         .containsPattern("✗ vacuous .*the audit does not read 'forgotten'");

@@ -23,6 +23,7 @@ import org.apache.pekko.cluster.Cluster;
 /** Each node counts in memory, with one actor. The setting {@code tally.mistake} plants a bug. */
 public final class Tally implements Workload<Tally.Node> {
   private static final int FATAL_TURN = 7;
+  private static final int RECOVERED_TURN = 600;
 
   record Add(int amount, ActorRef<Integer> replyTo) {}
 
@@ -33,6 +34,15 @@ public final class Tally implements Workload<Tally.Node> {
       }
       if (mistake.equals("refusal")) {
         return CompletableFuture.failedFuture(new RejectedException("closed today"));
+      }
+      if (turn > FATAL_TURN && mistake.equals("wedged")) {
+        return CompletableFuture.failedFuture(new TimeoutException("wedged"));
+      }
+      if (turn > FATAL_TURN && turn < RECOVERED_TURN && mistake.equals("long-outage")) {
+        return CompletableFuture.failedFuture(new TimeoutException("failing over"));
+      }
+      if (turn > FATAL_TURN && mistake.equals("sold-out")) {
+        return CompletableFuture.failedFuture(new RejectedException("sold out"));
       }
       if (mistake.equals("stage")) {
         return ask(turn).thenApply(count -> Integer.parseInt("in the stage"));
@@ -57,6 +67,28 @@ public final class Tally implements Workload<Tally.Node> {
     CompletionStage<Integer> ask(int amount) {
       return Asks.get(system)
           .ask(actor, (ActorRef<Integer> to) -> new Add(amount, to), Duration.ofSeconds(1));
+    }
+  }
+
+  /** It expects nothing of the counts, so only the built-in checks can fail it. */
+  static final class Lenient implements Workload<Node> {
+    private final Tally tally = new Tally();
+
+    @Override
+    public String configResource() {
+      return tally.configResource();
+    }
+
+    @Override
+    public Node start(ActorContext<?> guardian) {
+      return tally.start(guardian);
+    }
+
+    @Override
+    public void define(Plan<Node> plan) {
+      var add = plan.operation("add", Integer.class, Node::add);
+      plan.clients(client -> client.call(add, client.turn()));
+      plan.expect("has-nodes", run -> run.check(!run.nodes().isEmpty(), "no node"));
     }
   }
 

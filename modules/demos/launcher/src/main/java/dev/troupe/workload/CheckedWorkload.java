@@ -29,7 +29,6 @@ final class CheckedWorkload implements AuditedClients, Transport {
   private final List<String> expected;
   private final Driver driver;
   private int processes;
-  private int turns;
   private int eventsSeen;
   private boolean isSending;
 
@@ -53,7 +52,7 @@ final class CheckedWorkload implements AuditedClients, Transport {
 
   private void turn() {
     if (isSending) {
-      driver.turn(++turns);
+      driver.turn();
     }
     sim.after(TURN_INTERVAL, this::turn);
   }

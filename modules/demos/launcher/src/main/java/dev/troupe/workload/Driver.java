@@ -16,18 +16,28 @@ import java.util.SequencedSet;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the clients, the audit and the expectations of a workload. Not thread-safe. */
+/**
+ * Runs the clients, the audit and the expectations of a workload. Not thread-safe.
+ *
+ * <p>An audit that finds nothing may have come too early, and it only reads. So a pass has to be
+ * confirmed: background work must finish, each operation must succeed again, and a second audit
+ * must pass. The first audit precedes those calls, because they might overwrite what is wrong.
+ */
 @API(status = API.Status.INTERNAL)
 public final class Driver {
-  /** The name of the check that an audit breaks if it cannot complete. */
+  /** The name of the check that the application serves again after the faults. */
   public static final String RECOVERS = "application-recovers";
 
   private static final Duration POLL = Duration.ofMillis(20);
   private static final Duration AUDIT_AGAIN_AFTER = Duration.ofSeconds(1);
+  private static final Duration TURN_INTERVAL = Duration.ofMillis(100);
   private static final int MAX_DEFECTS = 10;
+  private static final String STILL_WAITING =
+      "the audit is still waiting for %s. If that needs longer, raise the script's settle";
 
   private final Plan<?> plan;
   private final Transport transport;
@@ -44,7 +54,13 @@ public final class Driver {
   /** Those of the latest complete audit. */
   private Optional<List<CheckResult>> verdicts = Optional.empty();
 
+  private Optional<Recovery> recovery = Optional.empty();
+
+  /** Whether {@link #verdicts} are a pass that the second audit has not replaced yet. */
+  private boolean isUnconfirmed;
+
   private boolean isSettled;
+  private int lastTurn;
 
   /**
    * @param clients how many turns can be in progress at once
@@ -81,8 +97,14 @@ public final class Driver {
     }
   }
 
+  /** Begins the next turn, unless all clients are busy. */
+  public void turn() {
+    turn(lastTurn + 1);
+  }
+
   /** Begins a turn, unless all clients are busy. Its choices do not depend on other turns. */
   public void turn(int number) {
+    lastTurn = number;
     Optional<Session> free =
         IntStream.range(0, clients.size())
             .mapToObj(i -> clients.get((number + i) % clients.size()))
@@ -97,6 +119,7 @@ public final class Driver {
     Collections.shuffle(nodes, random);
     session.use(nodes);
     busy.add(session);
+    recovery.ifPresent(Recovery::turnBegan);
     var turn = plan.turns.get(random.nextInt(plan.turns.size()));
     var unused =
         Callbacks.stage(() -> turn.apply(new Client(number, random, session)).thenRun(() -> {}))
@@ -112,6 +135,7 @@ public final class Driver {
 
   private void ended(Call<?, ?> call) {
     calls.add(call);
+    recovery.ifPresent(it -> it.ended(call));
     findDefect(call);
     listener.accept(call);
   }
@@ -135,6 +159,8 @@ public final class Driver {
     isSettled = false;
     verdicts = Optional.empty();
     audit = Optional.empty();
+    recovery = Optional.empty();
+    isUnconfirmed = false;
     awaitClients(expected);
   }
 
@@ -179,10 +205,34 @@ public final class Driver {
     if (mayChange && isFinallyBroken) {
       verdicts = Optional.of(results.stream().map(this::undecidedIfEventual).toList());
     }
-    isSettled = !mayChange || isFinallyBroken;
-    if (!isSettled) {
+    isUnconfirmed = recovery.isEmpty() && isPass(results);
+    if (isUnconfirmed) {
+      transport.awaitBackgroundWork(() -> confirm(new Recovery(calls), expected));
+    } else if (mayChange && !isFinallyBroken) {
       transport.after(AUDIT_AGAIN_AFTER, () -> awaitClients(expected));
+    } else {
+      isSettled = true;
     }
+  }
+
+  private boolean isPass(List<CheckResult> results) {
+    return !results.isEmpty()
+        && results.stream().allMatch(it -> requireSuccess(it).verdict() == Verdict.HOLDS);
+  }
+
+  /** Takes turns until each operation has succeeded again, and then audits again. */
+  private void confirm(Recovery operations, List<String> expected) {
+    if (isSettled) {
+      return;
+    }
+    recovery = Optional.of(operations);
+    if (operations.needsTurn()) {
+      turn();
+    } else if (busy.isEmpty()) {
+      transport.awaitBackgroundWork(() -> awaitClients(expected));
+      return;
+    }
+    transport.after(TURN_INTERVAL, () -> confirm(operations, expected));
   }
 
   private CheckResult undecidedIfEventual(CheckResult result) {
@@ -212,10 +262,12 @@ public final class Driver {
   /** Says what the audit is waiting for. */
   public String waitingFor() {
     String unfinished =
-        audit.isPresent()
+        audit.isPresent() && busy.isEmpty()
             ? "the audit has not finished its reads"
             : "the stage of a client's turn has not completed";
-    return failingCall().orElse(unfinished);
+    return failingCall()
+        .or(() -> transport.backgroundWork().map(STILL_WAITING::formatted))
+        .orElse(unfinished);
   }
 
   /** Describes the last attempt of a read or call that is retried until it succeeds. */
@@ -241,7 +293,7 @@ public final class Driver {
     var all = new ArrayList<CheckResult>();
     if (!defects.isEmpty()) {
       all.add(CheckResult.broken(FailureText.CHECK, defects.getFirst(), List.copyOf(defects)));
-    } else if (verdicts.isEmpty()) {
+    } else if (verdicts.isEmpty() || isUnconfirmed) {
       all.add(incomplete());
     }
     verdicts.ifPresentOrElse(
@@ -255,7 +307,9 @@ public final class Driver {
     return failingCall().isPresent()
         ? CheckResult.broken(
             RECOVERS, "when the time to settle was over, " + waitingFor(), List.of())
-        : CheckResult.unknown(RECOVERS, waitingFor());
+        : recovery
+            .flatMap(Recovery::verdict)
+            .orElseGet(() -> CheckResult.unknown(RECOVERS, waitingFor()));
   }
 
   /** An application that refuses everything, or every write, loses nothing. */
@@ -267,7 +321,8 @@ public final class Driver {
 
   /** Returns a line for each operation that the clients have called, with its outcomes. */
   public List<String> summary() {
-    return outcomes().lines();
+    return Stream.concat(outcomes().lines().stream(), recovery.flatMap(Recovery::summary).stream())
+        .toList();
   }
 
   private Outcomes outcomes() {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /** Counts the clients' calls by operation and outcome. */
 final class Outcomes {
   /** Faults can explain why a few calls of a rare operation have all failed. */
-  private static final int MIN_CALLS = 5;
+  static final int MIN_CALLS = 5;
 
   private final List<Call<?, ?>> calls;
   private final SortedMap<String, List<Call<?, ?>>> byOperation;

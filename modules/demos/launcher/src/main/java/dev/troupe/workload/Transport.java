@@ -3,6 +3,7 @@ package dev.troupe.workload;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
@@ -21,4 +22,17 @@ public interface Transport {
 
   /** Returns an unused process number of the history. */
   int newProcess();
+
+  /**
+   * Runs the task once all nodes serve, and their jobs, sagas, outboxes and views are idle. A world
+   * that waits for this before it calls {@link Driver#settle} need not wait again.
+   */
+  default void awaitBackgroundWork(Runnable then) {
+    then.run();
+  }
+
+  /** Describes what {@link #awaitBackgroundWork} is waiting for, while it does. */
+  default Optional<String> backgroundWork() {
+    return Optional.empty();
+  }
 }

@@ -34,10 +34,16 @@ import org.apiguardian.api.API;
  * node's name in {@code troupe.node-name}. If {@code troupe.voters} lists other names, every list
  * of those names gets the new ones. If no voters are set, all nodes vote.
  *
+ * <p><b>Confirming a pass.</b> If all expectations hold, the run waits for the jobs, sagas,
+ * outboxes and views that are running or due within ten seconds. The clients then take ten turns a
+ * second until each operation that they have called has succeeded again, and the audit is repeated.
+ * The report names an operation that 100 such turns do not call.
+ *
  * <p><b>Built-in checks.</b> Beside the workload's own expectations, {@code application-recovers}
- * breaks if a read of the audit or a retried call still fails when the script's {@code settle} time
- * is over. {@code no-exceptions} breaks in these cases, unless {@link Plan#allowFailure} exempts
- * the exception:
+ * breaks if a read of the audit, a retried call or one of those operations still fails when the
+ * script's {@code settle} time is over. It is inconclusive if the operation is rejected, or if that
+ * work is unfinished. {@code no-exceptions} breaks in these cases, unless {@link Plan#allowFailure}
+ * exempts the exception:
  *
  * <ul>
  *   <li>The application's code throws in an operation or in its stage. A timeout and a {@code

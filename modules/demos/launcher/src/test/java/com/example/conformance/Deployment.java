@@ -58,7 +58,6 @@ final class Deployment implements Transport, AutoCloseable {
   private final List<String> expectations;
   private final TreeSet<String> serving = new TreeSet<>(FIRST_NODES);
   private final TreeSet<String> exited = new TreeSet<>();
-  private int turns;
   private int processes;
   private boolean isSending;
 
@@ -96,7 +95,7 @@ final class Deployment implements Transport, AutoCloseable {
 
   private void turn() {
     if (isSending) {
-      driver.turn(++turns);
+      driver.turn();
     }
     world.after(TURN_INTERVAL, this::turn);
   }

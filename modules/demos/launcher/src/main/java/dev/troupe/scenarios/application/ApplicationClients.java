@@ -31,6 +31,7 @@ final class ApplicationClients implements Clients, Transport {
   private final World world;
   private final Duration timeout;
   private final Driver driver;
+  private final BackgroundWork work;
   private final RequestSchedule turns;
   private final JournalFailures journalFailures = new JournalFailures();
   private List<String> expected = List.of();
@@ -42,6 +43,7 @@ final class ApplicationClients implements Clients, Transport {
     this.timeout = context.workload().duration(TIMEOUT, Duration.ofSeconds(5));
     int clients = RequestSchedule.clients(context.workload());
     this.driver = new Driver(workload, this, context.history(), clients, context.seed());
+    this.work = new BackgroundWork(context);
     this.turns = new RequestSchedule(world, context.workload(), this::turn);
     driver.onCall(this::report);
     world.onTrace(this::observe);
@@ -158,6 +160,16 @@ final class ApplicationClients implements Clients, Transport {
   @Override
   public void after(Duration delay, Runnable task) {
     world.after(delay, task);
+  }
+
+  @Override
+  public void awaitBackgroundWork(Runnable then) {
+    work.await(then);
+  }
+
+  @Override
+  public Optional<String> backgroundWork() {
+    return work.unfinished();
   }
 
   @Override

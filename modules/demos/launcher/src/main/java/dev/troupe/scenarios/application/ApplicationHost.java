@@ -50,6 +50,8 @@ final class ApplicationHost {
               CallBody.class,
               (system, params, body) -> call(system, params.part("operation"), body)),
           Endpoint.get(
+              BackgroundWork.Survey.class, BackgroundWork.PATH, (system, params) -> work(system)),
+          Endpoint.get(
               RunningActors.Listing.class, "/workload/actors", (system, params) -> actors(system)));
 
   private final Definition.Started started;
@@ -107,6 +109,13 @@ final class ApplicationHost {
         .map(it -> it.started.call(operation, body.argument()))
         .orElseGet(() -> completedFuture(new Reply(Reply.Kind.NOT_SENT, "the node is starting")))
         .thenApply(it -> Response.ok(new ReplyBody(it.kind().name(), it.value())));
+  }
+
+  private static CompletionStage<Response> work(ActorSystem<?> system) {
+    if (in(system).filter(it -> it.hasJoined).isEmpty()) {
+      throw new RequestFailed(503, "the node is starting");
+    }
+    return BackgroundWork.survey(system).thenApply(Response::ok);
   }
 
   private static CompletionStage<Response> actors(ActorSystem<?> system) {
