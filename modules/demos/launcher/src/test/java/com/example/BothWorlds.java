@@ -148,6 +148,35 @@ abstract class BothWorlds {
     assertThat(run(Diary.class, script)).containsPattern(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource({"exit, exited", "terminate, ended its actor system"})
+  void nodeThatEndsWithoutAFaultThatExplainsItBreaksTheRun(String mistake, String text) {
+    String script =
+        """
+        faults = [ { at = 0s, pause = all, for = 100ms } ]
+        expect = [ nothing-invented ]
+        """;
+
+    assertThat(run(Tally.class, script + "settings.tally.mistake = " + mistake))
+        .containsPattern("✗ no-exceptions .*node-\\d " + text);
+  }
+
+  @Test
+  void nodeThatLeavesOrIsDownedAfterAPartitionDoesNotBreakTheRun() {
+    String script =
+        """
+        faults = [
+          { at = 1s, leave = node-2 }
+          { at = 20s, partition = { between = node-3, and = all }, for = 25s }
+        ]
+        settings.pekko.cluster.split-brain-resolver.stable-after = 5s
+        expect = [ nothing-invented ]
+        reached = [ shutdown-began ]
+        """;
+
+    assertThat(run(Tally.class, script)).contains(HOLDS);
+  }
+
   @Test
   void jobOfAKilledNodeIsRepeatedBeforeTheLastAudit() {
     String script = "faults = [ { when = charged, nth = 5, kill = there, for = 1s } ]\n";

@@ -95,6 +95,12 @@ class SimulatedApplicationTest extends BothWorlds {
         .hasMessageContainingAll("'application-recovers' is broken", "'add'");
   }
 
+  @Test
+  void clusterCheckFailsAnApplicationThatEndsItsActorSystem() {
+    assertThatThrownBy(() -> checkWithoutFaults("terminate").run(1))
+        .hasMessageContainingAll("'no-exceptions' is broken", "ended its actor system");
+  }
+
   private static ClusterCheck checkWithoutFaults(String mistake) {
     return ClusterCheck.of(Tally.Lenient.class)
         .config("tally.mistake = " + mistake)

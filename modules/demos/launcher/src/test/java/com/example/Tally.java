@@ -44,6 +44,12 @@ public final class Tally implements Workload<Tally.Node> {
       if (turn > FATAL_TURN && mistake.equals("sold-out")) {
         return CompletableFuture.failedFuture(new RejectedException("sold out"));
       }
+      if (turn == FATAL_TURN && mistake.equals("terminate")) {
+        system.terminate();
+      }
+      if (turn == FATAL_TURN && mistake.equals("exit")) {
+        Runtime.getRuntime().halt(1);
+      }
       if (mistake.equals("stage")) {
         return ask(turn).thenApply(count -> Integer.parseInt("in the stage"));
       }

@@ -4,6 +4,7 @@ import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Verdict;
 import dev.troupe.checkers.history.HistoryRecorder;
 import dev.troupe.core.extension.Handles;
+import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.simulation.ApplicationRun;
 import dev.troupe.simulation.AuditedClients;
 import dev.troupe.simulation.SimulatedNode;
@@ -44,6 +45,7 @@ final class CheckedWorkload implements AuditedClients, Transport {
   static Behavior<Void> guardian(Class<?> workload) {
     return Behaviors.setup(
         context -> {
+          NodeExits.report(context.getSystem());
           var started = Definition.of(workload).start(context);
           Handles.register(context.getSystem(), "workload", new Running(started));
           return Behaviors.empty();
@@ -64,7 +66,7 @@ final class CheckedWorkload implements AuditedClients, Transport {
     sim.runUntil(
         timeout,
         () -> {
-          sim.events().subList(eventsSeen, sim.events().size()).forEach(driver::observe);
+          sim.events().subList(eventsSeen, sim.events().size()).forEach(this::observe);
           eventsSeen = sim.events().size();
           return driver.isSettled();
         });
@@ -78,6 +80,11 @@ final class CheckedWorkload implements AuditedClients, Transport {
       }
     }
     isSending = !isLast;
+  }
+
+  private void observe(TraceEvent event) {
+    driver.observe(event);
+    NodeExits.ownShutdown(event).ifPresent(driver::addDefect);
   }
 
   @Override

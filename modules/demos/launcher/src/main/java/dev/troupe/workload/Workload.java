@@ -62,6 +62,9 @@ import org.apiguardian.api.API;
  *       not replace. A classic one needs a {@code BackoffSupervisor}. A parent that watches its
  *       child without handling {@code Terminated} stops with it, which counts only if the child has
  *       failed.
+ *   <li>A node exits or ends its actor system, and no fault explains that. Any earlier fault
+ *       explains a downing. Another exit needs a fault of that node: {@code leave}, a full, failing
+ *       or changed disk, or settings that it rejects.
  * </ul>
  *
  * <p>A run is inconclusive if no call has succeeded, or if an operation was called five times or

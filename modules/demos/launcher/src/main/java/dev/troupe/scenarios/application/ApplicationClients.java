@@ -9,6 +9,7 @@ import dev.troupe.scenarios.stage.RequestSchedule;
 import dev.troupe.workload.Call;
 import dev.troupe.workload.Definition;
 import dev.troupe.workload.Driver;
+import dev.troupe.workload.NodeExits;
 import dev.troupe.workload.Reply;
 import dev.troupe.workload.Transport;
 import java.time.Duration;
@@ -34,6 +35,7 @@ final class ApplicationClients implements Clients, Transport {
   private final BackgroundWork work;
   private final RequestSchedule turns;
   private final JournalFailures journalFailures = new JournalFailures();
+  private final NodeExits exits = new NodeExits();
   private List<String> expected = List.of();
   private boolean isWarmingUp;
 
@@ -68,6 +70,7 @@ final class ApplicationClients implements Clients, Transport {
   }
 
   private void observe(TraceEvent event) {
+    exits.observe(event).ifPresent(driver::addDefect);
     if (event.what().equals(ActorFailures.EVENT)) {
       driver.addDefect("on %s, %s".formatted(event.node(), event.text("error")));
     } else if (!expected.isEmpty()) {
@@ -102,6 +105,7 @@ final class ApplicationClients implements Clients, Transport {
 
   @Override
   public void begin() {
+    exits.begin();
     turns.begin();
   }
 

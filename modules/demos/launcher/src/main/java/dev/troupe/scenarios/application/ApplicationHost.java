@@ -14,6 +14,7 @@ import dev.troupe.membership.gossip.Gossip;
 import dev.troupe.membership.live.StartedActors;
 import dev.troupe.node.Roles;
 import dev.troupe.workload.Definition;
+import dev.troupe.workload.NodeExits;
 import dev.troupe.workload.Reply;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +68,7 @@ final class ApplicationHost {
   static Behavior<Void> start(Definition<?> workload, ActorContext<Void> guardian)
       throws Exception {
     ActorSystem<?> system = guardian.getSystem();
+    NodeExits.report(system);
     var host = new ApplicationHost(workload.start(guardian), RunningActors.start(system));
     Handles.register(system, HANDLE, host);
     Cluster.get(system)
