@@ -221,6 +221,12 @@ abstract class BothWorlds {
   }
 
   @Test
+  void applicationThatLoadsItsSettingsAgainGetsThoseOfTheScript() {
+    assertThat(run(Reloading.class, "settings.reloading.greeting = ahoy"))
+        .contains("3 checks passed", HOLDS);
+  }
+
+  @Test
   void faultsOfDisksClocksAndLinksAreInjected() {
     String script =
         """

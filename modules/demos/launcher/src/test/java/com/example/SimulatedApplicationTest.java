@@ -185,6 +185,15 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @Test
+  void staticFieldWithTheSettingsOfAnEarlierScriptIsRefused() {
+    assertThat(run(Reloading.Static.class, "settings.reloading.greeting = ahoy")).contains(HOLDS);
+
+    assertThatThrownBy(() -> run(Reloading.Static.class, "settings.reloading.greeting = hello"))
+        .isInstanceOf(WorldException.class)
+        .hasMessageContainingAll("Reloading$Settings", "reloading.greeting", "static");
+  }
+
+  @Test
   void applicationThatNeverServesNamesTheFailingRead() {
     assertThatThrownBy(() -> run(Tally.class, "settings.tally.mistake = silence"))
         .isInstanceOf(WorldException.class)

@@ -351,6 +351,9 @@ public final class SimulatedNode implements NodeContext {
         new Incarnation(
             simulation.loop(), new NodeEnvironment(simulation, this), systemName, stream("pekko"));
     incarnation.nanosPerStep(nanosPerStep);
+    if (simulation.settings().application.isPresent()) { // A workload runs.
+      incarnation.useAsLoadedSettings(simulation.registry().settingsOf(id, config));
+    }
     if (guardian instanceof Release release) {
       startRelease(release);
     } else {

@@ -9,6 +9,7 @@ import dev.troupe.harness.cluster.ClusterSpec;
 import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.harness.script.Workload;
 import dev.troupe.harness.simulated.SimulatedWorld;
+import dev.troupe.harness.world.WorldException;
 import dev.troupe.management.api.Endpoints;
 import dev.troupe.node.Node;
 import dev.troupe.node.endpoints.EndpointSettings;
@@ -23,14 +24,17 @@ import dev.troupe.simulation.UserCode;
 import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.simulation.network.Messages;
 import dev.troupe.simulation.pekko.FailureHooks;
+import dev.troupe.simulation.pekko.LoadedSettings;
 import dev.troupe.workload.Definition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -60,6 +64,9 @@ final class ApplicationNodes implements HostedApplication {
 
   /** Resolving the settings takes longer than simulating a node for several seconds. */
   private final Map<Shape, Resolved> simulated = new ConcurrentHashMap<>();
+
+  /** The application's own settings that any script has set so far. */
+  private final Set<String> scriptedKeys = new ConcurrentSkipListSet<>();
 
   ApplicationNodes(Class<?> workload, ApplicationSettings application) {
     this.workload = workload;
@@ -102,6 +109,7 @@ final class ApplicationNodes implements HostedApplication {
   public Scene simulate(Stage.Side side, Messages messages) {
     List<String> nodes = side.nodes().stream().map(NodeSpec::id).toList();
     Resolved settings = simulated.computeIfAbsent(new Shape(side.settings(), nodes), this::resolve);
+    rejectStaleStatics(side.settings(), settings.common());
     var guardians = new LinkedHashMap<String, Function<NodeContext, Behavior<?>>>();
     nodes.forEach(it -> guardians.put(it, node -> guardian()));
     var world = new SimulatedWorld(side.seed(), LinkSettings.LOCAL_NETWORK, messages, guardians);
@@ -117,6 +125,29 @@ final class ApplicationNodes implements HostedApplication {
     SimulatedStage.allowFailures(world, side, settings.common());
     var access = new Scene.Access.Direct(world, (system, host) -> endpoints(system));
     return new Scene(world, access, () -> Optional.of(world.hash()), database);
+  }
+
+  /** A static field is initialized once in this JVM, but a real node would load its settings. */
+  private void rejectStaleStatics(Config script, Config current) {
+    script.entrySet().stream()
+        .map(Map.Entry::getKey)
+        .filter(it -> !it.startsWith("pekko.") && !it.startsWith("troupe."))
+        .forEach(scriptedKeys::add);
+    for (var loaded : LoadedSettings.ofInitializers().entrySet()) {
+      for (String key : scriptedKeys) {
+        // Settings that lack the key are those of another application.
+        Optional<Object> kept = valueOf(loaded.getValue(), key);
+        if (kept.isPresent() && !kept.equals(valueOf(current, key))) {
+          throw new WorldException(
+              "%s called ConfigFactory.load() for a static field in an earlier run, and so has another value of %s than this script. Read system.settings().config() instead, or simulate this script in its own JVM"
+                  .formatted(loaded.getKey(), key));
+        }
+      }
+    }
+  }
+
+  private static Optional<Object> valueOf(Config settings, String key) {
+    return settings.hasPath(key) ? Optional.of(settings.getAnyRef(key)) : Optional.empty();
   }
 
   private Resolved resolve(Shape shape) {

@@ -7,11 +7,15 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Rewrites what main methods do: create an ActorSystem, bind an HTTP server, wait and exit. */
+/**
+ * Rewrites what main methods do: load settings, create an ActorSystem, bind an HTTP server, wait
+ * and exit.
+ */
 final class ProcessSites extends Sites {
 
   private static final String CALLS = "dev/troupe/simulation/pekko/ProcessCalls";
   private static final String SERVER = "dev/troupe/simulation/pekko/IdleHttpServer";
+  private static final String SETTINGS = "dev/troupe/simulation/pekko/LoadedSettings";
   private static final String SETUP = "Lorg/apache/pekko/actor/setup/ActorSystemSetup;";
   private static final String STRING = "Ljava/lang/String;";
   private static final int PORT_PARAMETER = 3;
@@ -33,6 +37,12 @@ final class ProcessSites extends Sites {
           "java/lang/Runtime.exit",
           "java/lang/Runtime.halt",
           "java/lang/Runtime.addShutdownHook");
+
+  private static final MethodSet LOADS =
+      MethodSet.of(
+          "com/typesafe/config/ConfigFactory.load()Lcom/typesafe/config/Config;",
+          "com/typesafe/config/ConfigFactory.load(Ljava/lang/ClassLoader;)Lcom/typesafe/config/Config;",
+          "com/typesafe/config/ConfigFactory.defaultApplication()Lcom/typesafe/config/Config;");
 
   private static final MethodSet WAITS =
       MethodSet.of(
@@ -120,6 +130,10 @@ final class ProcessSites extends Sites {
       if ((usersOwn || type.startsWith("scala/sys/")) && OF_JVM.contains(owner, name)) {
         boolean isStatic = opcode == Opcodes.INVOKESTATIC;
         call(CALLS, name, isStatic ? descriptor : CallSites.withReceiver(owner, descriptor));
+        return;
+      }
+      if (usersOwn && LOADS.hasOwner(owner) && LOADS.contains(owner, name + descriptor)) {
+        call(SETTINGS, name, descriptor);
         return;
       }
       if (usersOwn && WAITS.contains(owner, name)) {

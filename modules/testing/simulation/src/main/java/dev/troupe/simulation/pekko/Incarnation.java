@@ -98,6 +98,7 @@ public final class Incarnation extends Label implements Host {
   private Remoting remoting;
   private FrameLimits frames; // null if sizes are not checked
   private Serialization serialization;
+  private Optional<Config> loadedSettings = Optional.empty();
 
   /**
    * @param systemName the node's ActorSystem and host name: letters, digits and hyphens
@@ -118,6 +119,15 @@ public final class Incarnation extends Label implements Host {
   public void useClasses(ClassLoader ofRelease) {
     setup.useClasses(ofRelease);
     codec.stopSharingSerializers();
+  }
+
+  /** Makes {@code ConfigFactory.load()} return these on this node. Call it before the start. */
+  public void useAsLoadedSettings(Config config) {
+    loadedSettings = Optional.of(config);
+  }
+
+  Optional<Config> loadedSettings() {
+    return loadedSettings;
   }
 
   /** Starts the ActorSystem. */
