@@ -12,6 +12,8 @@ import dev.troupe.scenarios.stage.Stage;
 import dev.troupe.scenarios.sweep.SeedSweep;
 import dev.troupe.simulation.ClusterCheck;
 import dev.troupe.simulation.ClusterStage;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -166,6 +168,15 @@ class SimulatedApplicationTest extends BothWorlds {
     load(Tally.class, script.formatted("counted")).simulate(2);
     assertThatThrownBy(() -> load(Tally.class, script.formatted("countd")).simulate(2))
         .hasMessageContainingAll("inconclusive", "no seed injected the fault", "countd");
+  }
+
+  @Test
+  void scenarioWithFurtherSettingsRunsTheKeptSeeds() throws IOException {
+    var scenario = load(Tally.class, "expect = [forgets-to-check]");
+    Files.writeString(folder.resolve("test.seeds"), "7007\n");
+
+    assertThatThrownBy(() -> scenario.withSettings("tally.mistake = none").simulate(1))
+        .hasMessageContaining("could not decide in 2 of 2 seeds");
   }
 
   @Test

@@ -43,8 +43,12 @@ public final class Scenario {
 
   private final Script script;
 
-  private Scenario(Script script) {
+  /** The user's file, beside which the seeds are kept. {@link #withSettings} runs a copy. */
+  private final Script loaded;
+
+  private Scenario(Script script, Script loaded) {
     this.script = script;
+    this.loaded = loaded;
   }
 
   /**
@@ -59,14 +63,15 @@ public final class Scenario {
           "there is no script %s: give its path from the project's folder"
               .formatted(Path.of(file).toAbsolutePath()));
     }
-    return new Scenario(Scripts.named(file, FOLDER));
+    Script script = Scripts.named(file, FOLDER);
+    return new Scenario(script, script);
   }
 
   /** Returns this scenario with further settings in HOCON, which override the script's own. */
   public Scenario withSettings(String hocon) {
     var settings = ConfigFactory.parseString(hocon).resolve().withFallback(script.settings());
     Path file = newFolder().resolve(script.name() + ".conf");
-    return new Scenario(Scripts.written(script.withSettings(settings), file));
+    return new Scenario(Scripts.written(script.withSettings(settings), file), loaded);
   }
 
   /**
@@ -109,7 +114,7 @@ public final class Scenario {
     Long only = Long.getLong("troupe.seed");
     return only != null
         ? Stream.of(only)
-        : Stream.concat(KeptSeeds.read(script).stream(), LongStream.rangeClosed(1, count).boxed())
+        : Stream.concat(KeptSeeds.read(loaded).stream(), LongStream.rangeClosed(1, count).boxed())
             .distinct();
   }
 
