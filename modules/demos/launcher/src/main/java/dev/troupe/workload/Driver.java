@@ -253,6 +253,11 @@ public final class Driver {
     return isSettled || !defects.isEmpty();
   }
 
+  /** Returns whether the first audit has passed. */
+  public boolean isConfirming() {
+    return isUnconfirmed || recovery.isPresent();
+  }
+
   /** Stops waiting. */
   public void giveUp() {
     isSettled = true;

@@ -31,6 +31,11 @@ public interface Clients {
     return true;
   }
 
+  /** Returns whether a first result is being confirmed, which gets the time to settle again. */
+  default boolean isConfirming() {
+    return false;
+  }
+
   /** Records the current result even if it is not final. Called when the time to settle is over. */
   default void giveUp() {}
 

@@ -251,7 +251,11 @@ public final class Run {
     workload.finish();
     progress.accept("clients stopped; settling");
     Duration before = world.now();
-    boolean settled = world.runUntil(workload::settled, script.settle());
+    boolean settled =
+        world.runUntil(() -> workload.settled() || workload.isConfirming(), script.settle());
+    if (workload.isConfirming()) {
+      settled = world.runUntil(workload::settled, script.settle());
+    }
     if (settled) {
       progress.accept("settled after " + seconds(world.now().minus(before)));
     } else {

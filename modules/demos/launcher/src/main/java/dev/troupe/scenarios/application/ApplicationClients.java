@@ -121,6 +121,11 @@ final class ApplicationClients implements Clients, Transport {
   }
 
   @Override
+  public boolean isConfirming() {
+    return driver.isConfirming();
+  }
+
+  @Override
   public void giveUp() {
     driver.giveUp();
   }
