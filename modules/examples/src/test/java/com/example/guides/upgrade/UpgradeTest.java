@@ -15,7 +15,7 @@ class UpgradeTest {
   static final Release NEW = Release.ofMain("1.1.0", () -> Main.main(new String[0]));
 
   static CompletionStage<Long> mail(ActorSystem<?> node, String id) {
-    return CoordinationService.get(node).jobQueue("mails", String.class).enqueue(id, "Hello");
+    return CoordinationService.get(node).jobQueue("mails", String.class).enqueue("Hello " + id);
   }
 
   @SimulationTest(seeds = 1)
