@@ -73,6 +73,18 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @Test
+  void operationThatKeepsFailingOnOneNodeBreaksTheRun() {
+    assertThat(run(Tally.class, "settings.tally.mistake = one-wedged, expect = [nothing-lost]"))
+        .containsPattern("✗ application-recovers .*'add' on node-2.*wedged");
+  }
+
+  @Test
+  void operationThatOneNodeLeavesToTheOthersHolds() {
+    assertThat(run(Tally.class, "settings.tally.mistake = one-refuses, expect = [nothing-lost]"))
+        .contains(HOLDS);
+  }
+
+  @Test
   void operationThatSucceedsAgainAfterAMinuteHolds() {
     assertThat(run(Tally.class, "settings.tally.mistake = long-outage, expect = [nothing-lost]"))
         .contains(HOLDS);

@@ -23,6 +23,7 @@ import org.apache.pekko.cluster.Cluster;
 /** Each node counts in memory, with one actor. The setting {@code tally.mistake} plants a bug. */
 public final class Tally implements Workload<Tally.Node> {
   private static final int FATAL_TURN = 7;
+  private static final int SPLIT_TURN = 15;
   private static final int RECOVERED_TURN = 600;
 
   record Add(int amount, ActorRef<Integer> replyTo) {}
@@ -37,6 +38,12 @@ public final class Tally implements Workload<Tally.Node> {
       }
       if (turn > FATAL_TURN && mistake.equals("wedged")) {
         return CompletableFuture.failedFuture(new TimeoutException("wedged"));
+      }
+      if (turn > SPLIT_TURN && mistake.equals("one-wedged") && isNamed("node-2")) {
+        return CompletableFuture.failedFuture(new TimeoutException("wedged"));
+      }
+      if (turn > SPLIT_TURN && mistake.equals("one-refuses") && isNamed("node-2")) {
+        return CompletableFuture.failedFuture(new RejectedException("not the leader"));
       }
       if (turn > FATAL_TURN && turn < RECOVERED_TURN && mistake.equals("long-outage")) {
         return CompletableFuture.failedFuture(new TimeoutException("failing over"));
@@ -68,6 +75,10 @@ public final class Tally implements Workload<Tally.Node> {
                         .tell(new Add(0, system.ignoreRef()), null));
       }
       return UserCode.in(system).callAsync(() -> ask(turn));
+    }
+
+    private boolean isNamed(String name) {
+      return system.settings().config().getString("troupe.node-name").equals(name);
     }
 
     CompletionStage<Integer> ask(int amount) {

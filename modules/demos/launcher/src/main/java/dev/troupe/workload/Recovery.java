@@ -2,25 +2,54 @@ package dev.troupe.workload;
 
 import dev.troupe.checkers.CheckResult;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.SequencedMap;
 
 /**
  * Decides whether the clients' operations succeed again, from calls that begin after the nodes have
  * recovered. Only a turn can supply such a call, because repeating an earlier one would repeat its
  * effect.
+ *
+ * <p>Each operation must succeed on some node. Each node on which it has succeeded must also answer
+ * it again, but may reject it, as a former leader does.
  */
 final class Recovery {
   /** An operation that this many turns do not call may be one that only prepares the test. */
   private static final int MAX_TURNS = 100;
 
-  /** By operation, its calls that have failed since the last one that succeeded. */
-  private final SortedMap<String, List<Call<?, ?>>> failures = new TreeMap<>();
+  /** An operation on one node, or on any if that is empty. */
+  private record Subject(String operation, Optional<String> node) {
+    static Subject onAnyNode(Call<?, ?> call) {
+      return new Subject(call.operation.name(), Optional.empty());
+    }
 
-  /** By operation that has not succeeded again, its calls since the nodes have recovered. */
-  private final SortedMap<String, Integer> attempts = new TreeMap<>();
+    static Subject onItsNode(Call<?, ?> call) {
+      return new Subject(call.operation.name(), Optional.of(call.node()));
+    }
+
+    static List<Subject> of(Call<?, ?> call) {
+      return List.of(onAnyNode(call), onItsNode(call));
+    }
+
+    boolean isProvedBy(Call<?, ?> call) {
+      return node.isPresent()
+          ? call.outcome() != Call.Outcome.UNKNOWN
+          : call.outcome() == Call.Outcome.SUCCEEDED;
+    }
+
+    @Override
+    public String toString() {
+      return "'%s'%s".formatted(operation, node.map(" on "::concat).orElse(""));
+    }
+  }
+
+  /** By subject, its calls that have failed since the last one that did not. */
+  private final SequencedMap<Subject, List<Call<?, ?>>> failures = new LinkedHashMap<>();
+
+  /** By subject that has not recovered, its calls since the nodes have. */
+  private final SequencedMap<Subject, Integer> attempts = new LinkedHashMap<>();
 
   private int turns;
 
@@ -28,22 +57,25 @@ final class Recovery {
    * @param earlier all calls so far; none may be in flight
    */
   Recovery(List<Call<?, ?>> earlier) {
+    earlier.forEach(it -> attempts.put(Subject.onAnyNode(it), 0));
     for (Call<?, ?> call : earlier) {
-      attempts.put(call.operation.name(), 0);
-      count(call);
+      if (call.outcome() == Call.Outcome.SUCCEEDED) {
+        attempts.put(Subject.onItsNode(call), 0);
+      }
+      Subject.of(call).forEach(it -> count(it, call));
     }
   }
 
   void ended(Call<?, ?> call) {
-    count(call);
-    attempts.computeIfPresent(
-        call.operation.name(),
-        (name, count) -> call.outcome() == Call.Outcome.SUCCEEDED ? null : count + 1);
+    for (Subject subject : Subject.of(call)) {
+      count(subject, call);
+      attempts.computeIfPresent(subject, (it, count) -> it.isProvedBy(call) ? null : count + 1);
+    }
   }
 
-  private void count(Call<?, ?> call) {
-    var failed = failures.computeIfAbsent(call.operation.name(), name -> new ArrayList<>());
-    if (call.outcome() == Call.Outcome.SUCCEEDED) {
+  private void count(Subject subject, Call<?, ?> call) {
+    var failed = failures.computeIfAbsent(subject, it -> new ArrayList<>());
+    if (subject.isProvedBy(call)) {
       failed.clear();
     } else {
       failed.add(call);
@@ -59,23 +91,26 @@ final class Recovery {
     return !failing().isEmpty() || (!attempts.isEmpty() && turns < MAX_TURNS);
   }
 
-  private List<String> failing() {
-    return attempts.keySet().stream()
-        .filter(it -> attempts(it) > 0 || failures(it).size() >= Outcomes.MIN_CALLS)
-        .toList();
+  private List<Subject> failing() {
+    return attempts.keySet().stream().filter(it -> attempts(it) > 0 || wasFailing(it)).toList();
   }
 
-  private int attempts(String operation) {
-    return attempts.getOrDefault(operation, 0);
+  /** A node whose last calls failed may have left for good, and is then never called again. */
+  private boolean wasFailing(Subject subject) {
+    return subject.node().isEmpty() && failures(subject).size() >= Outcomes.MIN_CALLS;
   }
 
-  private List<Call<?, ?>> failures(String operation) {
-    return failures.getOrDefault(operation, List.of());
+  private int attempts(Subject subject) {
+    return attempts.getOrDefault(subject, 0);
+  }
+
+  private List<Call<?, ?>> failures(Subject subject) {
+    return failures.getOrDefault(subject, List.of());
   }
 
   /** Returns the verdict on an operation that still fails when the time to settle is over. */
   Optional<CheckResult> verdict() {
-    List<String> failing = failing();
+    List<Subject> failing = failing();
     return failing.stream()
         .filter(it -> attempts(it) >= Outcomes.MIN_CALLS && !isRejected(it))
         .findFirst()
@@ -88,28 +123,30 @@ final class Recovery {
   }
 
   /** A rejection may be a decision, such as "sold out", or an outage that never ends. */
-  private boolean isRejected(String operation) {
-    return failures(operation).getLast().outcome() == Call.Outcome.REJECTED;
+  private boolean isRejected(Subject subject) {
+    return failures(subject).getLast().outcome() == Call.Outcome.REJECTED;
   }
 
-  private String describe(String operation) {
-    return "'%s' did not succeed again within the time to settle: its last %d calls failed, %d of them after the nodes had recovered; the last, %s"
+  private String describe(Subject subject) {
+    return "%s did not succeed again within the time to settle: its last %d calls failed, %d of them after the nodes had recovered; the last, %s"
         .formatted(
-            operation,
-            failures(operation).size(),
-            attempts(operation),
-            failures(operation).getLast());
+            subject, failures(subject).size(), attempts(subject), failures(subject).getLast());
   }
 
-  private String advice(String operation) {
-    return isRejected(operation)
+  private String advice(Subject subject) {
+    return isRejected(subject)
         ? ". If it should be refused, return the refusal as its result"
         : ". Let more turns call it, or give the run more time to settle";
   }
 
   /** Returns a line for the report that names the operations of which nothing is known. */
   Optional<String> summary() {
-    var uncalled = attempts.keySet().stream().filter(it -> attempts(it) == 0).toList();
+    var uncalled =
+        attempts.keySet().stream()
+            .filter(it -> it.node().isEmpty() && attempts(it) == 0)
+            .map(Subject::operation)
+            .sorted()
+            .toList();
     return uncalled.isEmpty()
         ? Optional.empty()
         : Optional.of("Not called again after the faults: " + String.join(", ", uncalled));
