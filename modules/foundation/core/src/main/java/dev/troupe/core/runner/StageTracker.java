@@ -88,6 +88,11 @@ public final class StageTracker {
     return argument -> within(tracker, () -> function.apply(argument));
   }
 
+  /** Like {@link #inCurrentAttempt}, but leaves the code as it is if there is no attempt. */
+  public static <R> Supplier<R> keepingAttempt(Supplier<R> code) {
+    return current().<Supplier<R>>map(it -> () -> within(it, code)).orElse(code);
+  }
+
   /** Marks a read, which has no effect to lose. Stages derived from it are still awaited. */
   public static <T> CompletionStage<T> droppable(CompletionStage<T> read) {
     if (read instanceof TrackedStage<T> tracked) {

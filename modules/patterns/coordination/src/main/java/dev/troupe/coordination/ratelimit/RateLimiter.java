@@ -5,6 +5,7 @@ import dev.troupe.coordination.Coordination;
 import dev.troupe.core.extension.StoppedNode;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.runner.Runner;
+import dev.troupe.core.runner.StageTracker;
 import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -89,16 +90,17 @@ public final class RateLimiter {
    */
   @API(status = API.Status.STABLE)
   public <T> CompletionStage<T> call(Supplier<? extends CompletionStage<T>> call) {
+    Supplier<CompletionStage<T>> tracked = StageTracker.keepingAttempt(call::get);
     return Stages.cancellable(
         result -> {
           var permit = acquire(result).toCompletableFuture();
           // A permit that was awaited arrives on a dispatcher, which the call must not block.
           Supplier<CompletionStage<T>> work =
               permit.isDone()
-                  ? call::get
+                  ? tracked
                   : () ->
                       Runner.<T>callAlone(
-                              coordination.system(), "rate-limit", "call", name, call::get)
+                              coordination.system(), "rate-limit", "call", name, tracked::get)
                           .result();
           return permit.thenCompose(admitted -> admitted ? Stages.<T>work(work) : rejected());
         });
