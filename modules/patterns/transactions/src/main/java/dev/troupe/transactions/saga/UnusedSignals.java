@@ -86,7 +86,14 @@ record UnusedSignals(SagaState state) {
         && (Rounds.isKeptSignal(value)
             || saga.steps().stream()
                 .dropWhile(it -> !it.equals(value))
-                .noneMatch(it -> it.attempts() > 0 && !isSlot(it.name())));
+                .noneMatch(it -> it.attempts() > 0 && mayHaveEffect(it)));
+  }
+
+  private static boolean mayHaveEffect(StepProgress step) {
+    return !step.standing().participant().equals(LocalStep.WAITS)
+        && !isSlot(step.name())
+        && Stream.of(LocalStep.TIME, LocalStep.CONDITION, LocalStep.EACH)
+            .noneMatch(step.name()::startsWith);
   }
 
   private static List<StepProgress> lostByResult(StepDone done, Progress saga) {

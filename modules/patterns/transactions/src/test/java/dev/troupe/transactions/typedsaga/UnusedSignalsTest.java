@@ -158,6 +158,21 @@ class UnusedSignalsTest extends OneNodeOfSagas {
   }
 
   @Test
+  void paymentThatOnlyASleepHasFollowedIsADeadLetterWhenTheSagaIsAbandoned() {
+    var payment = flow.await(PAID, ofDays(1));
+    flow.sleep("cooling-off", it -> ofDays(14));
+    book(payment);
+    start(1);
+    pay(0, 500);
+    sim.runFor(ofSeconds(5));
+    call(sim, it -> sagas.stop("0", "the customer has called"));
+
+    assertThat(call(sim, it -> sagas.deadLetterQueue().drop("0"))).isEqualTo(true);
+
+    assertIsDeadLetter(500);
+  }
+
+  @Test
   void paymentThatALaterStepHasSeenIsLeftToTheOperatorWhoAbandonsItsSaga() {
     flow.step("confirm", it -> {}).asPivot();
     flow.await(PAID, ofDays(1));
