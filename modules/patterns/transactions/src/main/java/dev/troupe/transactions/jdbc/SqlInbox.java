@@ -65,9 +65,17 @@ public record SqlInbox(String consumer) {
 
   /** A late attempt also finds its step undone, but never a week later. */
   private boolean wasUndoneLongAgo(Connection connection, String id) throws SQLException {
-    String undone = "SELECT id FROM troupe_inbox WHERE consumer = ? AND id IN (?, ?)";
+    String undone = "SELECT id FROM troupe_inbox WHERE consumer = ? AND id IN (?, ?, ?, ?)";
     String longAgo = " AND received < CURRENT_TIMESTAMP - INTERVAL '7' DAY";
-    Object[] values = {consumer, id + "/undo", id + "/undo-result"};
+    // A step with several calls appends a part to its key, and so does its compensation.
+    int part = Math.max(0, id.lastIndexOf('/'));
+    Object[] values = {
+      consumer,
+      id + "/undo",
+      id + "/undo-result",
+      id.substring(0, part) + "/undo" + id.substring(part),
+      id.substring(0, part) + "/undo-result" + id.substring(part)
+    };
     // A table of the user's own may lack the column "received", so it is read only if needed.
     return !Sql.select(connection, undone, values).isEmpty()
         && !Sql.select(connection, undone + longAgo, values).isEmpty();

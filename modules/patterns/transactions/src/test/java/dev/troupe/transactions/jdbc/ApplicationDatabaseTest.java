@@ -150,6 +150,23 @@ class ApplicationDatabaseTest {
     }
   }
 
+  @Test
+  void inboxRejectsTheKeyOfOneCallOfAStepThatWasUndoneLongAgo() throws SQLException {
+    try (var connection = DriverManager.getConnection("jdbc:h2:mem:")) {
+      connection.setAutoCommit(false);
+      Sql.run(connection, SqlInbox.CREATE_TABLE);
+      for (String id : List.of("a:1/1/debit/7", "a:1/1/debit/undo/7", "a:1/1/debit/8")) {
+        assertThat(inbox.add(connection, id)).isTrue();
+      }
+
+      Sql.run(connection, "UPDATE troupe_inbox SET received = received - INTERVAL '18' DAY");
+
+      assertThat(inbox.add(connection, "a:1/1/debit/undo/7")).as("a late undo").isFalse();
+      assertThatThrownBy(() -> inbox.add(connection, "a:1/1/debit/7"))
+          .hasMessageContaining("Give each saga a new key");
+    }
+  }
+
   /** Unless it finishes, the resource is like that of a node that crashes before phase two. */
   private TwoPhase twoPhase(boolean finishes) throws Exception {
     var real = resource(ApplicationDatabaseTest::insert);
