@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each run also terminates an actor system, which must not end this JVM. */
 @Tag("cluster")
@@ -92,11 +92,11 @@ class HiddenDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"troupe.conf", "troupe-production.conf"})
-  void newVoterDoesNotStartIfTheIncludeOverridesTheApplicationsOwnJournal(
-      String file, @TempDir Path resources) throws Exception {
+  @CsvSource({"troupe.conf, journal", "troupe-production.conf, journal", "troupe.conf, state"})
+  void newVoterDoesNotStartIfTheIncludeOverridesTheApplicationsOwnPlugin(
+      String file, String kind, @TempDir Path resources) throws Exception {
     String include = "include required(classpath(\"%s\"))\n".formatted(file);
-    String own = "pekko.persistence.journal.plugin = jdbc-journal\n";
+    String own = "pekko.persistence.%s.plugin = jdbc-plugin\n".formatted(kind);
     Thread thread = Thread.currentThread();
     ClassLoader usual = thread.getContextClassLoader();
     try (var loader = new URLClassLoader(new URL[] {resources.toUri().toURL()}, usual)) {
@@ -105,7 +105,7 @@ class HiddenDataTest {
       Files.writeString(resources.resolve("application.conf"), own + include);
       assertThatThrownBy(() -> startASaga(CLUSTER))
           .isInstanceOf(SettingsException.class)
-          .hasMessageContainingAll("jdbc-journal", "Put the include first");
+          .hasMessageContainingAll("jdbc-plugin", "Put the include first");
 
       Files.writeString(resources.resolve("application.conf"), include + own);
       startASaga(CLUSTER);

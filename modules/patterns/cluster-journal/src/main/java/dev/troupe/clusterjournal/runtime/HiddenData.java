@@ -53,7 +53,8 @@ public record HiddenData(ActorSystem<?> system, ClusterJournalSettings settings)
     String journal = config.getString(DEFAULT_JOURNAL);
     if (journal.equals(ClusterJournalSettings.PATH)) {
       refuseEmbeddedData(config);
-      refuseOverriddenJournal();
+      refuseOverridden(DEFAULT_JOURNAL);
+      refuseOverridden("pekko.persistence.state.plugin");
     } else if (settings.nodes().isEmpty() && !GroupFolders.isReplaced(system)) {
       if (journal.equals("troupe.journal")) {
         refuseReplica(config);
@@ -78,19 +79,21 @@ public record HiddenData(ActorSystem<?> system, ClusterJournalSettings settings)
   }
 
   /** A node that may have run like this before has its newer events in the cluster journal. */
-  private void refuseOverriddenJournal() {
+  private void refuseOverridden(String plugin) {
     if (GroupFolders.isReplaced(system)) {
       return;
     }
     Optional<String> own =
-        LateInclude.overridden(system.dynamicAccess().classLoader(), DEFAULT_JOURNAL)
-            .filter(it -> !it.startsWith("troupe.") && !it.contains("inmem"));
+        LateInclude.overridden(system.dynamicAccess().classLoader(), plugin)
+            .filter(
+                it ->
+                    !it.startsWith("troupe.") && !it.contains("inmem") && !it.contains("testkit"));
     if (own.isEmpty()) {
       return;
     }
     String problem =
-        "The application's settings choose the journal %s, but a later include of troupe.conf replaces it with the cluster journal, so entities do not see their events. Put the include first. To use the cluster journal, remove your own %s"
-            .formatted(own.get(), DEFAULT_JOURNAL);
+        "The application's settings choose the plugin %s, but a later include of troupe.conf replaces it with the cluster journal, so entities do not see their data. Put the include first. To use the cluster journal, remove your own %s"
+            .formatted(own.get(), plugin);
     if (isVoter() && !hasRun()) {
       throw new SettingsException(problem);
     }
