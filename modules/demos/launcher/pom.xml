@@ -15,8 +15,8 @@
 
   <properties>
     <module.name>dev.troupe.launcher</module.name>
-    <!-- The nodes that tests start log like those of scripts/troupe. -->
-    <test.jvm.more>-Dlogback.configurationFile=../../../conf/logback.xml</test.jvm.more>
+    <!-- The nodes that tests start log like those of scripts/troupe. The simulated disks of a whole life are on the heap. -->
+    <test.jvm.more>-Xmx1g -Dlogback.configurationFile=../../../conf/logback.xml</test.jvm.more>
   </properties>
 
   <dependencies>
