@@ -11,8 +11,8 @@ import com.typesafe.config.ConfigIncluderClasspath;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ public final class LateInclude {
   /** Includes Troupe's file without one key. */
   private record Without(String key, @Nullable ConfigIncluder fallback)
       implements ConfigIncluder, ConfigIncluderClasspath {
-    private static final Set<String> NAMES = Set.of("troupe.conf", "troupe");
+    private static final List<String> NAMES = List.of("troupe.conf", "troupe");
 
     @Override
     public ConfigIncluder withFallback(ConfigIncluder standard) {
