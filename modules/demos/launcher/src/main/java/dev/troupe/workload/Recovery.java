@@ -95,7 +95,7 @@ final class Recovery {
     return attempts.keySet().stream().filter(it -> attempts(it) > 0 || wasFailing(it)).toList();
   }
 
-  /** A node whose last calls failed may have left for good, and is then never called again. */
+  /** A node whose last calls failed may have left the cluster, and is then never called again. */
   private boolean wasFailing(Subject subject) {
     return subject.node().isEmpty() && failures(subject).size() >= Outcomes.MIN_CALLS;
   }

@@ -98,7 +98,7 @@ final class Lifecycle {
     announceLeaving(now);
   }
 
-  /** The member stays {@code LEAVING} until it is told to {@link #leave}. */
+  /** The member stays {@code LEAVING} until {@link #leave} is called. */
   void announceLeaving(long now) {
     if (me().status() == Status.UP || me().status() == Status.JOINING) {
       become(Status.LEAVING, me().joined(), now);
