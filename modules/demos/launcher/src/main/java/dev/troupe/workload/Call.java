@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import org.apache.pekko.Done;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One finished call of an operation, as its client saw it.
@@ -32,6 +33,8 @@ public final class Call<I, O> {
   private final String node;
   private final Instant start;
   private final Instant end;
+  private @Nullable I parsedArgument;
+  private @Nullable O parsedResult;
 
   Call(
       Operation<I, O> operation,
@@ -59,7 +62,10 @@ public final class Call<I, O> {
 
   /** Returns the argument, or null for a query. */
   public I argument() {
-    return Payloads.read(argument, operation.argument);
+    if (parsedArgument == null) {
+      parsedArgument = Payloads.read(argument, operation.argument);
+    }
+    return parsedArgument;
   }
 
   public Outcome outcome() {
@@ -75,7 +81,16 @@ public final class Call<I, O> {
     if (outcome() != Outcome.SUCCEEDED) {
       throw new IllegalStateException("there is no result: " + this);
     }
-    return Payloads.read(Payloads.parse(reply.value()), operation.result);
+    if (parsedResult == null) {
+      parsedResult = Payloads.read(Payloads.parse(reply.value()), operation.result);
+    }
+    return parsedResult;
+  }
+
+  /** Discards the parsed values, which the user's code may have changed. */
+  void forgetParsedValues() {
+    parsedArgument = null;
+    parsedResult = null;
   }
 
   /** Returns when the call was sent, on the clock of the trace events. */

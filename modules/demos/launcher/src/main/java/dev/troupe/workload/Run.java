@@ -41,6 +41,11 @@ public final class Run {
     this.audited = audited;
     this.events = events;
     this.history = history;
+    forgetParsedValues();
+  }
+
+  private void forgetParsedValues() {
+    Stream.concat(calls.stream(), audited.stream()).forEach(Call::forgetParsedValues);
   }
 
   /** Returns the names of the nodes. */
@@ -125,6 +130,7 @@ public final class Run {
     summary = Optional.empty();
     checks = 0;
     results.clear();
+    forgetParsedValues();
     try {
       expectation.check().accept(this);
     } catch (RuntimeException | AssertionError e) {

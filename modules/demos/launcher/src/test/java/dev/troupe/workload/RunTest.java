@@ -1,0 +1,63 @@
+package dev.troupe.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.checkers.Verdict;
+import dev.troupe.checkers.history.History;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+class RunTest {
+  record Ids(List<Integer> ids) {}
+
+  private final Call<Ids, Ids> call =
+      new Call<>(
+          new Operation<>("reverse", Ids.class, Ids.class),
+          Payloads.parse("{\"ids\":[1,2]}"),
+          "node-1",
+          new Reply(Reply.Kind.SUCCEEDED, "{\"ids\":[2,1]}"),
+          Instant.EPOCH,
+          Instant.EPOCH);
+
+  private final Run run =
+      new Run(
+          new Plan<Void>(),
+          List.of("node-1"),
+          List.of(call),
+          List.of(),
+          List.of(),
+          () -> History.part(List.of()));
+
+  private Verdict verdictOf(Consumer<Run> check) {
+    return run.evaluate(new Plan.Expectation("check", check, false)).verdict();
+  }
+
+  /** Expectations often compare each call with each read, and parsing would dominate that loop. */
+  @Test
+  void anExpectationParsesEachValueOnce() {
+    Verdict verdict =
+        verdictOf(
+            it -> {
+              it.check(call.argument() == call.argument(), "the argument was parsed twice");
+              it.check(call.result() == call.result(), "the result was parsed twice");
+            });
+
+    assertThat(verdict).isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
+  void anExpectationThatChangesAValueDoesNotMisleadTheNext() {
+    Consumer<Run> checkAndClear =
+        it -> {
+          it.check(call.argument().ids().equals(List.of(1, 2)), "%s", call.argument());
+          it.check(call.result().ids().equals(List.of(2, 1)), "%s", call.result());
+          call.argument().ids().clear();
+          call.result().ids().clear();
+        };
+
+    assertThat(verdictOf(checkAndClear)).isEqualTo(Verdict.HOLDS);
+    assertThat(verdictOf(checkAndClear)).isEqualTo(Verdict.HOLDS);
+  }
+}
