@@ -196,6 +196,14 @@ class SimulatedApplicationTest extends BothWorlds {
     assertThatNoException().isThrownBy(() -> ClusterCheck.of(Mirror.class).run(1));
   }
 
+  @Test
+  void inconclusiveSweepNamesWhatTheApplicationWaitedFor() {
+    Scenario scenario = load(Charges.class, "settings.charges.mistake = slow, settle = 20s");
+
+    assertThatThrownBy(() -> scenario.simulate(1))
+        .hasMessageContainingAll("is inconclusive", "application-recovers: ", "waiting for");
+  }
+
   private Scenario load(Class<?> workload, String script) {
     return Scenario.load(Runs.file(folder, workload, script).toString());
   }

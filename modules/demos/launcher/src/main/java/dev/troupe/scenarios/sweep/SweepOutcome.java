@@ -11,6 +11,7 @@ import dev.troupe.harness.world.FailureText;
 import dev.troupe.reports.outcome.Outcome;
 import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.RunChecker;
+import dev.troupe.workload.Driver;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,11 +66,14 @@ public final class SweepOutcome {
         notInjected.append(check.path("detail").asText());
         continue;
       }
-      String text = check.path("name").asText() + ": " + check.path("detail").asText();
+      String name = check.path("name").asText();
+      String text = name + ": " + check.path("detail").asText();
       switch (check.path("verdict").asText()) {
         case "holds" -> {}
         case "broken" -> broken.putIfAbsent(seed, text);
-        default -> unknown.putIfAbsent(seed, text);
+        // The check of the recovery says what was awaited; an earlier one, only that time ran out.
+        default ->
+            unknown.merge(seed, text, (first, next) -> name.equals(Driver.RECOVERS) ? next : first);
       }
     }
     neverInjected.removeIf(it -> notInjected.indexOf(it + ": ") < 0);
