@@ -2,6 +2,8 @@ package com.example.shop;
 
 import static dev.troupe.transactions.saga.SagaStatus.COMPENSATED;
 import static dev.troupe.transactions.saga.SagaStatus.COMPLETED;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
@@ -11,11 +13,10 @@ import dev.troupe.workload.Plan;
 import dev.troupe.workload.Run;
 import dev.troupe.workload.Workload;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.h2.jdbcx.JdbcDataSource;
 
 /** Each customer orders three times, and can afford two. An order is retried until it has ended. */
 public final class ShopWorkload implements Workload<ShopWorkload.Node> {
@@ -47,9 +48,7 @@ public final class ShopWorkload implements Workload<ShopWorkload.Node> {
   public Node start(ActorContext<?> guardian) {
     var config = guardian.getSystem().settings().config();
     var mailbox = new Mailbox(config.getString("troupe.scenario.database"));
-    var sales = new JdbcDataSource(); // Simulated nodes share one JVM, so each needs its own name.
-    sales.setURL("jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1".formatted(UUID.randomUUID()));
-    return new Node(new Shop(guardian.getSystem(), sales, mailbox), mailbox);
+    return new Node(new Shop(guardian.getSystem(), SalesDatabases.create(), mailbox), mailbox);
   }
 
   @Override
@@ -69,23 +68,24 @@ public final class ShopWorkload implements Workload<ShopWorkload.Node> {
     plan.expectEventually(
         "orders-finish",
         run -> {
+          var reads = run.audited(find).stream().collect(groupingBy(Call::argument));
           for (var placed : run.succeeded(place)) {
             SagaStatus status = placed.result();
             run.check(status == COMPLETED || status == COMPENSATED, "%s", placed);
-            run.audited(find).stream()
-                .filter(it -> it.argument().equals(placed.argument()))
-                .forEach(it -> run.check(it.result().is(status), "%s, but %s", placed, it));
+            for (var read : reads.get(placed.argument())) {
+              run.check(read.result().is(status), "%s, but %s", placed, read);
+            }
           }
         });
     plan.expectEventually(
         "stock-matches-orders",
         run -> {
-          List<Order> placed = run.succeeded(place).stream().map(Call::argument).toList();
-          List<Order> sold = sold(run, find);
+          var placed = countByItem(run.succeeded(place).stream().map(Call::argument).toList());
+          var sold = countByItem(sold(run, find));
           for (var it : run.audited(stock)) {
-            long sales = count(sold, it.argument());
+            long sales = sold.getOrDefault(it.argument(), 0L);
             run.check(it.result() == Shop.INITIAL_STOCK - sales * QUANTITY, "%s", it);
-            long affordable = Math.min(2, count(placed, it.argument()));
+            long affordable = Math.min(2, placed.getOrDefault(it.argument(), 0L));
             run.check(sales == affordable, "%d sales of %s", sales, it.argument());
           }
         });
@@ -103,8 +103,8 @@ public final class ShopWorkload implements Workload<ShopWorkload.Node> {
     return new Order("o" + turn, "customer" + turn / 3, "item" + turn / 3, QUANTITY);
   }
 
-  private static long count(List<Order> orders, String item) {
-    return orders.stream().filter(it -> it.item().equals(item)).count();
+  private static Map<String, Long> countByItem(List<Order> orders) {
+    return orders.stream().collect(groupingBy(Order::item, counting()));
   }
 
   private static List<Order> sold(Run run, Operation<Order, Found> find) {

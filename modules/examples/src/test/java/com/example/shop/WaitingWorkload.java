@@ -14,11 +14,9 @@ import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.h2.jdbcx.JdbcDataSource;
 
 /**
  * Each customer starts three sagas that wait for a person: a large wholesale order, a basket and a
@@ -79,11 +77,9 @@ public final class WaitingWorkload implements Workload<WaitingWorkload.Node> {
     var system = guardian.getSystem();
     Mailer mailer = (id, text) -> {};
     var cards = new LoggedCards(system.log());
-    var sales = new JdbcDataSource();
-    sales.setURL("jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1".formatted(UUID.randomUUID()));
     var transactions = Transactions.get(system);
     return new Node(
-        new Shop(system, sales, mailer),
+        new Shop(system, SalesDatabases.create(), mailer),
         new Wholesale(system, cards, mailer),
         transactions.sagas(Baskets.flow(1, cards, mailer)),
         transactions.sagas(Subscriptions.flow(1, cards, mailer)));
