@@ -2,12 +2,14 @@ package dev.troupe.simulation.kernel;
 
 import dev.troupe.core.trace.TraceEvent;
 import java.time.Duration;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
@@ -34,7 +36,7 @@ public final class RunLog {
   }
 
   public List<TraceEvent> events() {
-    return List.copyOf(events);
+    return soFar(events);
   }
 
   /** Records a line of a node's operator log, and returns it with time and node. */
@@ -45,7 +47,24 @@ public final class RunLog {
   }
 
   public List<String> lines() {
-    return List.copyOf(lines);
+    return soFar(lines);
+  }
+
+  /** Returns the current entries of a list that only grows, without copying them. */
+  private static <T> List<T> soFar(List<T> growing) {
+    int size = growing.size();
+    return Collections.unmodifiableList(
+        new AbstractList<T>() {
+          @Override
+          public T get(int index) {
+            return growing.get(Objects.checkIndex(index, size));
+          }
+
+          @Override
+          public int size() {
+            return size;
+          }
+        });
   }
 
   public void reached(String name) {
