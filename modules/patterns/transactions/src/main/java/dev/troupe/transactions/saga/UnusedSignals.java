@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * here before it is applied, so no way of losing a value is overlooked.
  *
  * <p>A signal is used when its saga completes or its round ends, unless its wait was skipped. In a
- * saga that is compensated, it must have been reversed. Whether a later step has refunded it cannot
- * be known, so only a denial, the value {@code false}, is excused.
+ * saga that is compensated or abandoned, it must have been reversed. Whether a later step has
+ * refunded it cannot be known, so only a denial, the value {@code false}, is excused.
  *
  * <p>The dead letter is a parked saga of its own, like that of a {@link LateSuccess}. It has an id
  * that belongs to the same shard, so one write stores it together with the loss.
@@ -75,25 +75,9 @@ record UnusedSignals(SagaState state) {
               values(saga).filter(it -> !isUsed(saga, it, end.outcome())), earlierRounds(saga))
           .toList();
     } else if (event instanceof Saga.SagaAbandoned && Memos.get(saga, ENDED).equals(Facts.NONE)) {
-      return values(saga).filter(it -> isUnseen(saga, it)).toList();
+      return values(saga).filter(it -> !isUsed(saga, it, SagaStatus.ABANDONED)).toList();
     }
     return event instanceof StepDone done && !saga.turned() ? lostByResult(done, saga) : List.of();
-  }
-
-  /** An operator who abandons a saga accounts for its steps, but may not know of a new signal. */
-  private static boolean isUnseen(Progress saga, StepProgress value) {
-    return !isUsed(saga, value, SagaStatus.ABANDONED)
-        && (Rounds.isKeptSignal(value)
-            || saga.steps().stream()
-                .dropWhile(it -> !it.equals(value))
-                .noneMatch(it -> it.attempts() > 0 && mayHaveEffect(it)));
-  }
-
-  private static boolean mayHaveEffect(StepProgress step) {
-    return !step.standing().participant().equals(LocalStep.WAITS)
-        && !isSlot(step.name())
-        && Stream.of(LocalStep.TIME, LocalStep.CONDITION, LocalStep.EACH)
-            .noneMatch(step.name()::startsWith);
   }
 
   private static List<StepProgress> lostByResult(StepDone done, Progress saga) {

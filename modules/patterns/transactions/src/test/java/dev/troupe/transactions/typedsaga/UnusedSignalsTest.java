@@ -158,8 +158,9 @@ class UnusedSignalsTest extends OneNodeOfSagas {
   }
 
   @Test
-  void paymentThatOnlyASleepHasFollowedIsADeadLetterWhenTheSagaIsAbandoned() {
+  void paymentThatACheckAndASleepHaveFollowedIsADeadLetterWhenTheSagaIsAbandoned() {
     var payment = flow.await(PAID, ofDays(1));
+    flow.check("amount", it -> true);
     flow.sleep("cooling-off", it -> ofDays(14));
     book(payment);
     start(1);
@@ -173,7 +174,7 @@ class UnusedSignalsTest extends OneNodeOfSagas {
   }
 
   @Test
-  void paymentThatALaterStepHasSeenIsLeftToTheOperatorWhoAbandonsItsSaga() {
+  void paymentForAFailedShipmentIsADeadLetterWhenTheSagaIsAbandoned() {
     flow.step("confirm", it -> {}).asPivot();
     flow.await(PAID, ofDays(1));
     flow.step(
@@ -187,7 +188,7 @@ class UnusedSignalsTest extends OneNodeOfSagas {
 
     assertThat(call(sim, it -> sagas.deadLetterQueue().drop("0"))).isEqualTo(true);
 
-    assertThat(deadLetters()).isEmpty();
+    assertIsDeadLetter(500);
   }
 
   @ParameterizedTest
