@@ -1,7 +1,5 @@
 package dev.troupe.transactions.saga;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
@@ -18,18 +16,10 @@ public final class StopNotes {
   static final String SETTLE =
       " (settle it as done or undone; a callee that deduplicates can use RejectedException.conclusive)";
 
-  /** For how long providers commonly remember an idempotency key, at the least. */
-  private static final Duration PROVIDERS_KEY_TTL = Duration.ofDays(1);
-
   private StopNotes() {}
 
-  /**
-   * Returns whether only a command with its id may resume a parked saga. That also holds for a step
-   * that waits to be settled, once its provider may have forgotten its key and so would repeat it.
-   */
-  public static boolean needsOwnCommand(Saga.Summary saga, Instant now) {
-    return isStopped(saga.status(), saga.note())
-        || (saga.note().contains(SETTLE) && !saga.since().plus(PROVIDERS_KEY_TTL).isAfter(now));
+  public static boolean asksToSettle(String note) {
+    return note.contains(SETTLE);
   }
 
   public static boolean isStopped(SagaStatus status, String note) {

@@ -100,9 +100,7 @@ record ParkedSagas(Placement placement, String name, String operator, boolean is
             Sagas.find(actor, saga.id())
                 .thenApply(
                     found -> {
-                      found
-                          .filter(any -> !StopNotes.needsOwnCommand(saga, lateRetries().now()))
-                          .ifPresent(check);
+                      found.filter(this::isResumedInBulk).ifPresent(check);
                       return Optional.empty();
                     }));
   }
@@ -124,15 +122,31 @@ record ParkedSagas(Placement placement, String name, String operator, boolean is
                                 failure -> CompletableFuture.failedStage(unknown()))));
   }
 
-  /** Returns empty unless the saga was resumed. An operator may be repairing a stopped one. */
+  private boolean isResumedInBulk(Saga.Standing saga) {
+    return !ResumedSteps.needsOwnCommand(saga, lateRetries().now());
+  }
+
+  /** The list of parked sagas lacks the steps, so they are read where their age matters. */
+  private CompletionStage<Boolean> isResumedInBulk(Resender actor, Saga.Summary saga) {
+    if (StopNotes.isStopped(saga.status(), saga.note())) {
+      return CompletableFuture.completedStage(false);
+    }
+    return StopNotes.asksToSettle(saga.note())
+        ? Sagas.find(actor, saga.id()).thenApply(it -> it.filter(this::isResumedInBulk).isPresent())
+        : CompletableFuture.completedStage(true);
+  }
+
+  /** Returns empty unless the saga was resumed. */
   private CompletionStage<Optional<Saga.OperatorReply>> resumeOnce(
       Resender actor, Saga.Summary saga) {
-    if (StopNotes.needsOwnCommand(saga, lateRetries().now())) {
-      return CompletableFuture.completedStage(Optional.empty());
-    }
-    return actor
-        .<Saga.OperatorReply>askOnce(it -> resume(saga.id(), it), this::unknown)
-        .thenApply(reply -> Optional.of(reply).filter(Saga.Accepted.class::isInstance));
+    return isResumedInBulk(actor, saga)
+        .thenCompose(
+            isResumed ->
+                isResumed
+                    ? actor
+                        .<Saga.OperatorReply>askOnce(it -> resume(saga.id(), it), this::unknown)
+                        .thenApply(it -> Optional.of(it).filter(Saga.Accepted.class::isInstance))
+                    : CompletableFuture.completedStage(Optional.empty()));
   }
 
   @Override

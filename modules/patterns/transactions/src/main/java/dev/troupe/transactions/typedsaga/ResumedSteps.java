@@ -6,9 +6,13 @@ import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.Saga.StepStanding;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.StepStatus;
+import dev.troupe.transactions.saga.StopNotes;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,33 +24,55 @@ final class ResumedSteps {
   private static final Set<StepStatus> COMPENSATIONS =
       EnumSet.of(StepStatus.COMPENSATING, StepStatus.COMPENSATION_FAILED);
 
+  /** For how long providers commonly remember an idempotency key, at the least. */
+  private static final Duration PROVIDERS_KEY_TTL = Duration.ofDays(1);
+
+  private record Repeated(String description, Instant began) {}
+
   private ResumedSteps() {}
 
   static void check(Saga.Standing saga, LateRetries retries, Optional<Instant> longKeysSince) {
+    repeated(saga).forEach(it -> retries.check(it.description, it.began, longKeysSince));
+  }
+
+  /**
+   * Returns whether only a command with its id may resume a parked saga. An operator may be
+   * repairing a stopped one. A step that waits to be settled would be performed again, once its
+   * provider has forgotten its key.
+   */
+  static boolean needsOwnCommand(Saga.Standing saga, Instant now) {
+    return StopNotes.isStopped(saga.status(), saga.note())
+        || (StopNotes.asksToSettle(saga.note())
+            && repeated(saga).stream()
+                .anyMatch(it -> !it.began.plus(PROVIDERS_KEY_TTL).isAfter(now)));
+  }
+
+  private static List<Repeated> repeated(Saga.Standing saga) {
     if (saga.status() != SagaStatus.PARKED) {
-      return;
+      return List.of();
     }
     boolean isBackward =
         saga.steps().stream()
             .map(StepStanding::status)
             .anyMatch(it -> COMPENSATIONS.contains(it) || it == StepStatus.COMPENSATED);
     Set<StepStatus> repeated = isBackward ? COMPENSATIONS : ACTIONS;
+    var found = new ArrayList<Repeated>();
     for (StepStanding step : saga.steps()) {
       if (repeated.contains(step.status()) && !step.participant().equals(LocalStep.WAITS)) {
         var earlier =
             saga.steps().stream()
                 .takeWhile(it -> isBackward || !it.equals(step))
                 .filter(it -> !repeated.contains(it.status()));
-        retries.check(
+        String description =
             "the %s '%s' of the saga %s"
                 .formatted(
                     isBackward ? "compensation of" : "step",
                     LocalStep.label(step.name()),
-                    saga.id().client()),
-            began(saga, step, earlier),
-            longKeysSince);
+                    saga.id().client());
+        found.add(new Repeated(description, began(saga, step, earlier)));
       }
     }
+    return found;
   }
 
   /**

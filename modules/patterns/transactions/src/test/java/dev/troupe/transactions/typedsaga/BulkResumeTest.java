@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 /** A payment's reply was lost, and its retry was rejected. A third request would pay again. */
 @Tag("slow")
 class BulkResumeTest extends OneNodeOfSagas {
+  private int rejections = 1;
 
   @BeforeEach
   void park() {
@@ -25,7 +26,7 @@ class BulkResumeTest extends OneNodeOfSagas {
               calls.add("request");
               if (calls.size() == 1) {
                 throw new IOException("connection reset");
-              } else if (calls.size() == 2) {
+              } else if (calls.size() <= 1 + rejections) {
                 throw new RejectedException("declined");
               }
             })
@@ -38,6 +39,17 @@ class BulkResumeTest extends OneNodeOfSagas {
     assertThat(after(ofHours(1), 0).status()).isEqualTo(PARKED);
 
     assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(1);
+  }
+
+  /** The provider counts from the first request, and not from the latest parking. */
+  @Test
+  void resumingDoesNotBeginAnotherDay() {
+    rejections = 2;
+    assertThat(after(ofHours(16), 0).status()).isEqualTo(PARKED);
+    assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(1);
+    assertThat(after(ofHours(9), 0).status()).isEqualTo(PARKED);
+
+    assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(0);
   }
 
   @Test
