@@ -79,6 +79,14 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @Test
+  void operationThatOneNodeHasNeverAnsweredBreaksTheRun() {
+    String script = "settings.tally.mistake = one-never-answers, expect = [nothing-lost]";
+
+    assertThat(run(Tally.class, script))
+        .containsPattern("✗ application-recovers .*'add' on node-2.*no such actor");
+  }
+
+  @Test
   void operationThatOneNodeLeavesToTheOthersHolds() {
     assertThat(run(Tally.class, "settings.tally.mistake = one-refuses, expect = [nothing-lost]"))
         .contains(HOLDS);

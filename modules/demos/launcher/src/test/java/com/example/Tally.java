@@ -42,6 +42,9 @@ public final class Tally implements Workload<Tally.Node> {
       if (turn > SPLIT_TURN && mistake.equals("one-wedged") && isNamed("node-2")) {
         return CompletableFuture.failedFuture(new TimeoutException("wedged"));
       }
+      if (mistake.equals("one-never-answers") && isNamed("node-2")) {
+        return CompletableFuture.failedFuture(new TimeoutException("no such actor"));
+      }
       if (turn > SPLIT_TURN && mistake.equals("one-refuses") && isNamed("node-2")) {
         return CompletableFuture.failedFuture(new RejectedException("not the leader"));
       }

@@ -207,7 +207,8 @@ public final class Driver {
     }
     isUnconfirmed = recovery.isEmpty() && isPass(results);
     if (isUnconfirmed) {
-      transport.awaitBackgroundWork(() -> confirm(new Recovery(calls), expected));
+      transport.awaitBackgroundWork(
+          () -> confirm(new Recovery(calls, transport.nodes()), expected));
     } else if (mayChange && !isFinallyBroken) {
       transport.after(AUDIT_AGAIN_AFTER, () -> awaitClients(expected));
     } else {

@@ -12,8 +12,8 @@ import java.util.SequencedMap;
  * recovered. Only a turn can supply such a call, because repeating an earlier one would repeat its
  * effect.
  *
- * <p>Each operation must succeed on some node. Each node on which it has succeeded must also answer
- * it again, but may reject it, as a former leader does.
+ * <p>Each operation must succeed on some node. Each node that has not only rejected it must also
+ * answer it, but may reject it, as a former leader does.
  */
 final class Recovery {
   /** An operation that this many turns do not call may be one that only prepares the test. */
@@ -55,11 +55,12 @@ final class Recovery {
 
   /**
    * @param earlier all calls so far; none may be in flight
+   * @param nodes those that turns can still call
    */
-  Recovery(List<Call<?, ?>> earlier) {
+  Recovery(List<Call<?, ?>> earlier, List<String> nodes) {
     earlier.forEach(it -> attempts.put(Subject.onAnyNode(it), 0));
     for (Call<?, ?> call : earlier) {
-      if (call.outcome() == Call.Outcome.SUCCEEDED) {
+      if (call.outcome() != Call.Outcome.REJECTED && nodes.contains(call.node())) {
         attempts.put(Subject.onItsNode(call), 0);
       }
       Subject.of(call).forEach(it -> count(it, call));

@@ -36,9 +36,9 @@ import org.apiguardian.api.API;
  *
  * <p><b>Confirming a pass.</b> If all expectations hold, the run waits for the jobs, sagas,
  * outboxes and views that are running or due within ten seconds. The clients then take ten turns a
- * second until each operation that they have called has succeeded again, and each node on which it
- * had succeeded has answered it. Then the audit is repeated. The report names an operation that 100
- * such turns do not call. The script's {@code settle} time starts again for all this.
+ * second until each operation that they have called has succeeded again, and each node that had not
+ * only rejected it has answered it. Then the audit is repeated. The report names an operation that
+ * 100 such turns do not call. The script's {@code settle} time starts again for all this.
  *
  * <p><b>Built-in checks.</b> Beside the workload's own expectations, {@code application-recovers}
  * breaks if a read of the audit, a retried call or one of those operations still fails when the
