@@ -13,28 +13,55 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** Finds a setting of {@code application.conf} that a later include of Troupe's file overrides. */
+/** Finds a setting of the application that a later include of Troupe's file overrides. */
 @API(status = API.Status.INTERNAL)
 public final class LateInclude {
+  private static final List<String> NAMES = List.of("troupe.conf", "troupe");
+
+  private interface Source extends Function<ConfigParseOptions, Config> {}
 
   private LateInclude() {}
 
   /** Returns the application's own value, if it precedes the include and differs from Troupe's. */
-  public static Optional<String> overridden(ClassLoader loader, String key) {
+  public static Optional<String> overridden(Config settings, ClassLoader loader, String key) {
     var options = ConfigParseOptions.defaults().setClassLoader(loader);
-    Optional<String> effective = find(options, key);
-    return find(options.setIncluder(new Without(key, null)), key)
-        .filter(own -> !effective.equals(Optional.of(own)));
+    return sources(settings, key)
+        .flatMap(
+            source ->
+                find(source, options.setIncluder(new Without(key, null)), key)
+                    .filter(own -> !find(source, options, key).equals(Optional.of(own)))
+                    .stream())
+        .findFirst();
   }
 
-  private static Optional<String> find(ConfigParseOptions options, String key) {
+  /** An application may load any resource. The origins of its settings name those that it has. */
+  private static Stream<Source> sources(Config settings, String key) {
+    Stream<String> resources =
+        settings.hasPath(key) && isTroupes(settings.getValue(key).origin().resource())
+            ? settings.entrySet().stream()
+                .map(it -> it.getValue().origin().resource())
+                .filter(it -> it != null && !isTroupes(it) && !it.endsWith("reference.conf"))
+                .distinct()
+                .sorted()
+            : Stream.empty();
+    return Stream.<Source>concat(
+        Stream.of(ConfigFactory::defaultApplication),
+        resources.map(name -> options -> ConfigFactory.parseResources(name, options)));
+  }
+
+  private static boolean isTroupes(@Nullable String resource) {
+    return resource != null && NAMES.contains(resource.replaceFirst("^/", ""));
+  }
+
+  private static Optional<String> find(Source source, ConfigParseOptions options, String key) {
     try {
       Config config =
-          ConfigFactory.defaultApplication(options)
-              .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
+          source.apply(options).resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
       return config.hasPath(key) ? Optional.of(config.getString(key)) : Optional.empty();
     } catch (ConfigException unreadable) {
       return Optional.empty(); // The actor system may have got its settings elsewhere.
@@ -44,7 +71,6 @@ public final class LateInclude {
   /** Includes Troupe's file without one key. */
   private record Without(String key, @Nullable ConfigIncluder fallback)
       implements ConfigIncluder, ConfigIncluderClasspath {
-    private static final List<String> NAMES = List.of("troupe.conf", "troupe");
 
     @Override
     public ConfigIncluder withFallback(ConfigIncluder standard) {
@@ -63,7 +89,7 @@ public final class LateInclude {
     }
 
     private ConfigObject strip(String name, ConfigObject included) {
-      return NAMES.contains(name) ? included.toConfig().withoutPath(key).root() : included;
+      return isTroupes(name) ? included.toConfig().withoutPath(key).root() : included;
     }
   }
 }

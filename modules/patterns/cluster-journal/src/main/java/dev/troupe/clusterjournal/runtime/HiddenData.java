@@ -84,7 +84,8 @@ public record HiddenData(ActorSystem<?> system, ClusterJournalSettings settings)
       return;
     }
     Optional<String> own =
-        LateInclude.overridden(system.dynamicAccess().classLoader(), plugin)
+        LateInclude.overridden(
+                system.settings().config(), system.dynamicAccess().classLoader(), plugin)
             .filter(
                 it ->
                     !it.startsWith("troupe.") && !it.contains("inmem") && !it.contains("testkit"));
