@@ -25,6 +25,10 @@ class ExistingClusterTest {
   }
 
   private Simulation start(String settings) {
+    return start(3, settings);
+  }
+
+  private Simulation start(int nodes, String settings) {
     var sim =
         Simulation.seeded(1)
             .config(
@@ -33,7 +37,7 @@ class ExistingClusterTest {
                 troupe.voters = [n1, n2, n3]
                 """
                     + settings)
-            .nodes(3, node -> Behaviors.empty())
+            .nodes(nodes, node -> Behaviors.empty())
             .onExit(
                 (node, reason) -> {
                   exited.add(node.id().name());
@@ -63,6 +67,21 @@ class ExistingClusterTest {
       sim.eventually(Calls.TIMEOUT, "one cluster", sim.cluster()::isWhole);
 
       assertThat(exited).containsOnly("n1");
+    }
+  }
+
+  @Test
+  void votersOutliveAClusterThatTwoSeedsWithoutAVoteHaveFormed() {
+    try (var sim = start(5, seeds("n4", "n5", "n1"))) {
+      var ids = sim.nodes().stream().map(it -> it.id()).toList();
+      var cut = sim.network().partition(ids.subList(0, 3), ids.subList(3, 5));
+      assertThat(sim.runFor(ofSeconds(75)).cluster().clusters()).hasSize(2);
+
+      cut.heal();
+      sim.eventually(Calls.TIMEOUT, "one cluster", sim.cluster()::isWhole);
+
+      assertThat(exited).containsOnly("n4", "n5");
+      assertThat(sim.events()).anyMatch(it -> it.what().equals("too-few-seeds"));
     }
   }
 

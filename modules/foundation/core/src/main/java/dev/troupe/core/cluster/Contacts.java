@@ -52,10 +52,20 @@ public final class Contacts {
   }
 
   /** Returns whether a minority of the voters could form a cluster, because of Pekko's seeds. */
-  static boolean hasTooFewSeeds(Config config) {
-    var keys = new Keys(config);
-    int seeds = keys.texts(SEEDS).size();
-    return seeds > 0 && seeds < keys.texts(VOTERS).size();
+  static boolean hasTooFewSeeds(Config config, Address self, String name) {
+    List<String> seeds = new Keys(config).texts(SEEDS);
+    List<String> voters = new Keys(config).texts(VOTERS);
+    if (seeds.isEmpty()) {
+      return false;
+    }
+    return seeds.size() < voters.size()
+        || (hostParts(self, name).matches()
+            && !hosts(seeds).containsAll(hosts(addresses(voters, self, name))));
+  }
+
+  /** The ports are left out, because each node may have its own. */
+  private static List<String> hosts(List<String> addresses) {
+    return addresses.stream().map(it -> it.replaceAll("^.*@|:\\d+$", "")).toList();
   }
 
   /**
@@ -63,7 +73,7 @@ public final class Contacts {
    * Pekko never lets a sole seed join others, so its cluster must always be the one that stays.
    */
   static List<String> deciding(List<String> contacts, Config config, Address self, String name) {
-    if (contacts.size() == 1 || !hasTooFewSeeds(config)) {
+    if (contacts.size() == 1 || !hasTooFewSeeds(config, self, name)) {
       return contacts;
     }
     List<String> voters = addresses(new Keys(config).texts(VOTERS), self, name);

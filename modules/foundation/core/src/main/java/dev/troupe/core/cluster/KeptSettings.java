@@ -3,6 +3,7 @@ package dev.troupe.core.cluster;
 import com.typesafe.config.Config;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.settings.Keys;
+import org.apache.pekko.actor.Address;
 
 /** Warns of settings of an existing Pekko application that do not go well with the include. */
 final class KeptSettings {
@@ -11,8 +12,8 @@ final class KeptSettings {
 
   private KeptSettings() {}
 
-  static void check(Config config, NodeContext node) {
-    if (Contacts.hasTooFewSeeds(config)) {
+  static void check(Config config, Address self, NodeContext node) {
+    if (Contacts.hasTooFewSeeds(config, self, node.id().name())) {
       node.trace().emit("too-few-seeds", "seeds", new Keys(config).texts(Contacts.SEEDS));
     }
     if (isFromInclude(config, SNAPSHOTS) && !config.getString(JOURNAL).startsWith("troupe.")) {
