@@ -36,7 +36,7 @@ public final class RingCheck extends JoinConfigCompatChecker {
         ? Valid$.MODULE$
         : new Invalid(
             seq(
-                "%s is %s on this node, and %s on the other. The store's nodes cannot change, so give the joining node the cluster's list. If it has first started with the wrong one, also empty its folders"
+                "%s is %s on this node, and %s on the other. The store's nodes cannot change, so give every node the list with which the store's data was written. A new node that has first started with a wrong list needs empty folders"
                     .formatted(NODES, here, there)));
   }
 
