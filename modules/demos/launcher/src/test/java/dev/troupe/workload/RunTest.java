@@ -40,8 +40,11 @@ class RunTest {
     Verdict verdict =
         verdictOf(
             it -> {
-              it.check(call.argument() == call.argument(), "the argument was parsed twice");
-              it.check(call.result() == call.result(), "the result was parsed twice");
+              Ids argument = call.argument();
+              Ids result = call.result();
+              assertThat(call.argument()).isSameAs(argument);
+              assertThat(call.result()).isSameAs(result);
+              it.check(result.ids().equals(argument.ids().reversed()), "%s", call);
             });
 
     assertThat(verdict).isEqualTo(Verdict.HOLDS);
