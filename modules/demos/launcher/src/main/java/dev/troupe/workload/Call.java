@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import org.apache.pekko.Done;
 import org.apiguardian.api.API;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One finished call of an operation, as its client saw it.
@@ -33,8 +32,6 @@ public final class Call<I, O> {
   private final String node;
   private final Instant start;
   private final Instant end;
-  private @Nullable I parsedArgument;
-  private @Nullable O parsedResult;
 
   Call(
       Operation<I, O> operation,
@@ -62,10 +59,7 @@ public final class Call<I, O> {
 
   /** Returns the argument, or null for a query. */
   public I argument() {
-    if (parsedArgument == null) {
-      parsedArgument = Payloads.read(argument, operation.argument);
-    }
-    return parsedArgument;
+    return Payloads.read(argument, operation.argument);
   }
 
   public Outcome outcome() {
@@ -81,16 +75,7 @@ public final class Call<I, O> {
     if (outcome() != Outcome.SUCCEEDED) {
       throw new IllegalStateException("there is no result: " + this);
     }
-    if (parsedResult == null) {
-      parsedResult = Payloads.read(Payloads.parse(reply.value()), operation.result);
-    }
-    return parsedResult;
-  }
-
-  /** Discards the parsed values, which the user's code may have changed. */
-  void forgetParsedValues() {
-    parsedArgument = null;
-    parsedResult = null;
+    return Payloads.read(Payloads.parse(reply.value()), operation.result);
   }
 
   /** Returns when the call was sent, on the clock of the trace events. */

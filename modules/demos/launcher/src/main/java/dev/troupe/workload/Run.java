@@ -41,11 +41,6 @@ public final class Run {
     this.audited = audited;
     this.events = events;
     this.history = history;
-    forgetParsedValues();
-  }
-
-  private void forgetParsedValues() {
-    Stream.concat(calls.stream(), audited.stream()).forEach(Call::forgetParsedValues);
   }
 
   /** Returns the names of the nodes. */
@@ -130,7 +125,6 @@ public final class Run {
     summary = Optional.empty();
     checks = 0;
     results.clear();
-    forgetParsedValues();
     try {
       expectation.check().accept(this);
     } catch (RuntimeException | AssertionError e) {

@@ -34,24 +34,8 @@ class RunTest {
     return run.evaluate(new Plan.Expectation("check", check, false)).verdict();
   }
 
-  /** Expectations often compare each call with each read, and parsing would dominate that loop. */
   @Test
-  void anExpectationParsesEachValueOnce() {
-    Verdict verdict =
-        verdictOf(
-            it -> {
-              Ids argument = call.argument();
-              Ids result = call.result();
-              assertThat(call.argument()).isSameAs(argument);
-              assertThat(call.result()).isSameAs(result);
-              it.check(result.ids().equals(argument.ids().reversed()), "%s", call);
-            });
-
-    assertThat(verdict).isEqualTo(Verdict.HOLDS);
-  }
-
-  @Test
-  void anExpectationThatChangesAValueDoesNotMisleadTheNext() {
+  void changingAValueDoesNotAffectTheNextReadOfIt() {
     Consumer<Run> checkAndClear =
         it -> {
           it.check(call.argument().ids().equals(List.of(1, 2)), "%s", call.argument());
@@ -60,7 +44,6 @@ class RunTest {
           call.result().ids().clear();
         };
 
-    assertThat(verdictOf(checkAndClear)).isEqualTo(Verdict.HOLDS);
-    assertThat(verdictOf(checkAndClear)).isEqualTo(Verdict.HOLDS);
+    assertThat(verdictOf(checkAndClear.andThen(checkAndClear))).isEqualTo(Verdict.HOLDS);
   }
 }
