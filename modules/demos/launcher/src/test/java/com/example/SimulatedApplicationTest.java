@@ -83,7 +83,8 @@ class SimulatedApplicationTest extends BothWorlds {
     String script = "settings.tally.mistake = one-never-answers, expect = [nothing-lost]";
 
     assertThat(run(Tally.class, script))
-        .containsPattern("✗ application-recovers .*'add' on node-2.*no such actor");
+        .containsPattern("✗ application-recovers .*'add' on node-2.*no such actor")
+        .contains("RejectedException");
   }
 
   @Test

@@ -115,7 +115,7 @@ final class Recovery {
     return failing.stream()
         .filter(it -> attempts(it) >= Outcomes.MIN_CALLS && !isRejected(it))
         .findFirst()
-        .map(it -> CheckResult.broken(Driver.RECOVERS, describe(it), List.of()))
+        .map(it -> CheckResult.broken(Driver.RECOVERS, describe(it) + adviceOnNode(it), List.of()))
         .or(
             () ->
                 failing.stream()
@@ -129,7 +129,7 @@ final class Recovery {
   }
 
   private String describe(Subject subject) {
-    return "%s did not succeed again within the time to settle: its last %d calls failed, %d of them after the nodes had recovered; the last, %s"
+    return "%s did not succeed within the time to settle: its last %d calls failed, %d of them after the nodes had recovered; the last, %s"
         .formatted(
             subject, failures(subject).size(), attempts(subject), failures(subject).getLast());
   }
@@ -138,6 +138,12 @@ final class Recovery {
     return isRejected(subject)
         ? ". If it should be refused, return the refusal as its result"
         : ". Let more turns call it, or give the run more time to settle";
+  }
+
+  private static String adviceOnNode(Subject subject) {
+    return subject.node().isPresent()
+        ? ". If that node should refuse it, fail with a RejectedException"
+        : "";
   }
 
   /** Returns a line for the report that names the operations of which nothing is known. */
