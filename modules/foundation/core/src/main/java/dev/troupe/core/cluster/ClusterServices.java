@@ -38,7 +38,7 @@ public final class ClusterServices extends ExtensionId<Extension> {
                   () ->
                       Contacts.of(system.settings().config(), system.address(), node.id().name()));
       Formation.start(system, contacts, node);
-      KeptSettings.check(system.settings().config(), system.address(), node);
+      KeptSettings.check(system.settings().config(), node);
     }
     if (isOn(system, "troupe.cluster.watchdog")) {
       boolean checksSize = given.map(it -> it.isApplication).orElse(true);

@@ -42,7 +42,7 @@ public final class Contacts {
     if (voters.equals(List.of(name))) {
       return List.of(self.toString());
     }
-    if (!hostParts(self, name).matches() && voters.contains(name)) {
+    if (!hostParts(self.getHost().orElseThrow(), name).matches() && voters.contains(name)) {
       throw keys.refuse(
           key,
           "the addresses of the voters cannot be derived, because this node's name '%s' is not part of its hostname '%s'. Name the nodes after their hosts, or list their addresses in %s"
@@ -51,21 +51,20 @@ public final class Contacts {
     return addresses(voters, self, name);
   }
 
-  /** Returns whether a minority of the voters could form a cluster, because of Pekko's seeds. */
-  static boolean hasTooFewSeeds(Config config, Address self, String name) {
+  /**
+   * Returns whether a minority of the voters could form a cluster, because of Pekko's seeds. If no
+   * seed has a voter's name in its hostname, only their numbers can be compared.
+   */
+  static boolean hasTooFewSeeds(Config config) {
     List<String> seeds = new Keys(config).texts(SEEDS);
     List<String> voters = new Keys(config).texts(VOTERS);
-    if (seeds.isEmpty()) {
-      return false;
-    }
-    return seeds.size() < voters.size()
-        || (hostParts(self, name).matches()
-            && !hosts(seeds).containsAll(hosts(addresses(voters, self, name))));
+    long listed = voters.stream().filter(it -> isAmong(seeds, it)).count();
+    return !seeds.isEmpty() && (listed > 0 ? listed : seeds.size()) < voters.size();
   }
 
-  /** The ports are left out, because each node may have its own. */
-  private static List<String> hosts(List<String> addresses) {
-    return addresses.stream().map(it -> it.replaceAll("^.*@|:\\d+$", "")).toList();
+  private static boolean isAmong(List<String> addresses, String name) {
+    return addresses.stream()
+        .anyMatch(it -> hostParts(it.replaceAll("^.*@|:\\d+$", ""), name).matches());
   }
 
   /**
@@ -73,7 +72,7 @@ public final class Contacts {
    * Pekko never lets a sole seed join others, so its cluster must always be the one that stays.
    */
   static List<String> deciding(List<String> contacts, Config config, Address self, String name) {
-    if (contacts.size() == 1 || !hasTooFewSeeds(config, self, name)) {
+    if (contacts.size() == 1 || !hasTooFewSeeds(config)) {
       return contacts;
     }
     List<String> voters = addresses(new Keys(config).texts(VOTERS), self, name);
@@ -81,13 +80,12 @@ public final class Contacts {
   }
 
   /** Matches if the name is part of the hostname. The groups are the text before and after it. */
-  private static Matcher hostParts(Address self, String name) {
-    return Pattern.compile("(|.*?[.-])" + Pattern.quote(name) + "(|\\..*)")
-        .matcher(self.getHost().orElseThrow());
+  private static Matcher hostParts(String host, String name) {
+    return Pattern.compile("(|.*?[.-])" + Pattern.quote(name) + "(|\\..*)").matcher(host);
   }
 
   private static List<String> addresses(List<String> voters, Address self, String name) {
-    Matcher parts = hostParts(self, name);
+    Matcher parts = hostParts(self.getHost().orElseThrow(), name);
     boolean isInHost = parts.matches();
     String prefix = isInHost ? parts.group(1) : "";
     String suffix = isInHost ? parts.group(2) : "";

@@ -3,7 +3,6 @@ package dev.troupe.core.cluster;
 import com.typesafe.config.Config;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.settings.Keys;
-import org.apache.pekko.actor.Address;
 
 /** Warns of settings of an existing Pekko application that do not go well with the include. */
 final class KeptSettings {
@@ -12,8 +11,8 @@ final class KeptSettings {
 
   private KeptSettings() {}
 
-  static void check(Config config, Address self, NodeContext node) {
-    if (Contacts.hasTooFewSeeds(config, self, node.id().name())) {
+  static void check(Config config, NodeContext node) {
+    if (Contacts.hasTooFewSeeds(config)) {
       node.trace().emit("too-few-seeds", "seeds", new Keys(config).texts(Contacts.SEEDS));
     }
     if (isFromInclude(config, SNAPSHOTS) && !config.getString(JOURNAL).startsWith("troupe.")) {

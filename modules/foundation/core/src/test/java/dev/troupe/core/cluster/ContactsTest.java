@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.Address;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +30,24 @@ class ContactsTest {
   void voterIsAddressedLikeThisNode(String name, String host, String voter, String expected) {
     assertThat(contacts("troupe.voters = [\"%s\"]".formatted(voter), name, host))
         .containsExactly("pekko://shop@" + expected + ":7355");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a b c,          a b c,                                  false",
+    "a b c,          a.zone1.corp b.zone2.corp c.zone3.corp, false",
+    "db-0 db-1 db-2, db-0.db.svc db-1.db.svc db-2.db.svc,    false",
+    "a b c,          10.0.0.1 10.0.0.2 10.0.0.3,             false",
+    "a b c,          a b,                                    true",
+    "a b c,          a.corp web1.corp web2.corp,             true"
+  })
+  void seedsAreTooFewIfTheyVisiblyLackAVoter(String voters, String hosts, boolean areTooFew) {
+    var seeds = Stream.of(hosts.split(" ")).map("pekko://shop@%s:7355"::formatted).toList();
+    var config =
+        ConfigFactory.parseMap(
+            Map.of("troupe.voters", List.of(voters.split(" ")), Contacts.SEEDS, seeds));
+
+    assertThat(Contacts.hasTooFewSeeds(config)).isEqualTo(areTooFew);
   }
 
   @Test
