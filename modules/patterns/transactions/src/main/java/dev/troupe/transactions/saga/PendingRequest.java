@@ -69,11 +69,13 @@ record PendingRequest(Progress saga, StepProgress step) {
 
   Event refusedInDoubt(String reason, boolean parks, Instant now) {
     // It precedes the reason, which may be truncated.
-    String remedy = parks ? StopNotes.SETTLE : "";
+    String remedy =
+        parks
+            ? " (settle it as done or undone; a callee that deduplicates can use RejectedException.conclusive)"
+            : "";
     return lost(
         Saga.cut(
-            "an attempt had an unknown outcome%s, and its retry was refused: %s"
-                .formatted(remedy, reason)),
+            "%s%s, and its retry was refused: %s".formatted(StopNotes.IN_DOUBT, remedy, reason)),
         isAction(),
         now);
   }

@@ -12,14 +12,13 @@ public final class StopNotes {
   private static final Pattern MARK =
       Pattern.compile("stopped by |'[^']*' was settled as (un)?done by ");
 
-  /** Part of the note of a step whose retry was refused after an unknown outcome. */
-  static final String SETTLE =
-      " (settle it as done or undone; a callee that deduplicates can use RejectedException.conclusive)";
+  /** Begins the note of a step whose retry was refused after an unknown outcome. */
+  static final String IN_DOUBT = "an attempt had an unknown outcome";
 
   private StopNotes() {}
 
-  public static boolean asksToSettle(String note) {
-    return note.contains(SETTLE);
+  public static boolean isInDoubt(String note) {
+    return note.contains(IN_DOUBT);
   }
 
   public static boolean isStopped(SagaStatus status, String note) {

@@ -162,7 +162,7 @@ record UnusedSignals(SagaState state) {
               .formatted(LocalStep.label(wait), value.number(EARLIER)));
     }
     return Saga.cut(
-        "the %s was accepted, but its saga has not used it. Unless a step has refunded it, handle it by hand. Then abandon this entry. Its value: %s"
+        "the %s was accepted, but its saga may not have used it. Unless a step has booked or refunded it, handle it by hand. Then abandon this entry. Its value: %s"
             .formatted(LocalStep.label(wait), SagaLabels.result(value).orElse("")));
   }
 

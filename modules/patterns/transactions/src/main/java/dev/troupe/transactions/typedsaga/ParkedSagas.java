@@ -131,7 +131,7 @@ record ParkedSagas(Placement placement, String name, String operator, boolean is
     if (StopNotes.isStopped(saga.status(), saga.note())) {
       return CompletableFuture.completedStage(false);
     }
-    return StopNotes.asksToSettle(saga.note())
+    return StopNotes.isInDoubt(saga.note())
         ? Sagas.find(actor, saga.id()).thenApply(it -> it.filter(this::isResumedInBulk).isPresent())
         : CompletableFuture.completedStage(true);
   }

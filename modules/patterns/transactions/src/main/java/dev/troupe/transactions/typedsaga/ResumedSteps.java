@@ -15,6 +15,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the steps that resuming a saga would call again, and checks their age. */
@@ -32,22 +33,24 @@ final class ResumedSteps {
   private ResumedSteps() {}
 
   static void check(Saga.Standing saga, LateRetries retries, Optional<Instant> longKeysSince) {
-    repeated(saga).forEach(it -> retries.check(it.description, it.began, longKeysSince));
+    repeated(saga, step -> true)
+        .forEach(it -> retries.check(it.description, it.began, longKeysSince));
   }
 
   /**
    * Returns whether only a command with its id may resume a parked saga. An operator may be
-   * repairing a stopped one. A step that waits to be settled would be performed again, once its
-   * provider has forgotten its key.
+   * repairing a stopped one. A step in doubt would be performed again, once its provider has
+   * forgotten its key. Only a wait proves that a step began later than its saga or round, because
+   * any other step may have run in parallel.
    */
   static boolean needsOwnCommand(Saga.Standing saga, Instant now) {
     return StopNotes.isStopped(saga.status(), saga.note())
-        || (StopNotes.asksToSettle(saga.note())
-            && repeated(saga).stream()
+        || (StopNotes.isInDoubt(saga.note())
+            && repeated(saga, it -> it.participant().equals(LocalStep.WAITS)).stream()
                 .anyMatch(it -> !it.began.plus(PROVIDERS_KEY_TTL).isAfter(now)));
   }
 
-  private static List<Repeated> repeated(Saga.Standing saga) {
+  private static List<Repeated> repeated(Saga.Standing saga, Predicate<StepStanding> precedes) {
     if (saga.status() != SagaStatus.PARKED) {
       return List.of();
     }
@@ -62,7 +65,7 @@ final class ResumedSteps {
         var earlier =
             saga.steps().stream()
                 .takeWhile(it -> isBackward || !it.equals(step))
-                .filter(it -> !repeated.contains(it.status()));
+                .filter(it -> !repeated.contains(it.status()) && precedes.test(it));
         String description =
             "the %s '%s' of the saga %s"
                 .formatted(

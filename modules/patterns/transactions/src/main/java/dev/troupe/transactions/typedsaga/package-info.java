@@ -27,12 +27,12 @@
  *   <li>A saga accepts a signal before it has computed the end of its wait, and also while it waits
  *       for a deploy. The signal counts only if it came before that end, so read the saga to learn
  *       the outcome.
- *   <li>An accepted signal is unused if its saga is compensated, if its wait is skipped, if it
- *       turns out to be late, or if it has missed the last wait of a loop. It becomes a dead letter
- *       unless the wait's reversal gets it, or the wait is {@code leavingNothing}. Troupe cannot
- *       see that another step's compensation refunds it, so refund in the wait's reversal. The
- *       value {@code false} leaves no dead letter when its saga is compensated; in a loop, that
- *       holds only for the last round.
+ *   <li>An accepted signal is unused if its saga is compensated or abandoned, if its wait is
+ *       skipped, if it turns out to be late, or if it has missed the last wait of a loop. It
+ *       becomes a dead letter unless the wait's reversal gets it, or the wait is {@code
+ *       leavingNothing}. Troupe cannot see that another step's compensation refunds it, so refund
+ *       in the wait's reversal. The value {@code false} leaves no dead letter when its saga is
+ *       compensated; in a loop, that holds only for the last round.
  *   <li>In a loop, a wait's reversal gets only the signal of the last round. So book each
  *       installment in a step of its round. If the saga is compensated and earlier rounds have had
  *       signals, a dead letter says so. End a subscription with a signal or a condition instead of

@@ -9,7 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.extension.RejectedException;
 import java.io.IOException;
-import org.junit.jupiter.api.BeforeEach;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,25 +18,78 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class BulkResumeTest extends OneNodeOfSagas {
   private int rejections = 1;
+  private int requests;
 
-  @BeforeEach
-  void park() {
-    flow.step(
-            "pay",
-            it -> {
-              calls.add("request");
-              if (calls.size() == 1) {
-                throw new IOException("connection reset");
-              } else if (calls.size() <= 1 + rejections) {
-                throw new RejectedException("declined");
-              }
-            })
-        .asPivot();
+  private void pay() throws IOException {
+    if (++requests == 1) {
+      throw new IOException("connection reset");
+    } else if (requests <= 1 + rejections) {
+      throw new RejectedException("declined");
+    }
+  }
+
+  private void startWithPaymentAsPivot() {
+    flow.step("pay", it -> pay()).asPivot();
     start(1);
+  }
+
+  private void assertIsSkippedAfter(Duration time) {
+    assertThat(after(time, 0).status()).isEqualTo(PARKED);
+    assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(0);
+  }
+
+  @Test
+  void paymentAfterThePivotIsSkippedToo() {
+    flow.step("ship", it -> {}).asPivot();
+    flow.step("pay", it -> pay());
+    start(1);
+
+    assertIsSkippedAfter(ofHours(25));
+  }
+
+  @Test
+  void parallelStepThatEndsLaterDoesNotBeginAnotherDay() {
+    var isDown = new AtomicBoolean(true);
+    var reserve =
+        flow.step(
+                "reserve",
+                it -> {
+                  if (isDown.get()) {
+                    throw new IOException("503");
+                  }
+                  calls.add("reserved");
+                })
+            .reversedBy((it, nothing) -> {});
+    var payment =
+        flow.step(
+                "pay",
+                it -> {
+                  if (!calls.contains("reserved")) {
+                    throw new IOException("connection reset");
+                  }
+                  throw new RejectedException("declined");
+                })
+            .reversedBy((it, nothing) -> {});
+    flow.together(reserve, payment);
+    start(1);
+    sim.runFor(ofHours(3));
+    isDown.set(false);
+
+    assertIsSkippedAfter(ofHours(22));
+  }
+
+  @Test
+  void dayOfAStepBeginsAfterTheSleepBeforeIt() {
+    flow.sleep("trial", it -> ofHours(25));
+    startWithPaymentAsPivot();
+    assertThat(after(ofHours(26), 0).status()).isEqualTo(PARKED);
+
+    assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(1);
   }
 
   @Test
   void sagaIsResumedWhileAProviderStillKnowsItsKey() {
+    startWithPaymentAsPivot();
     assertThat(after(ofHours(1), 0).status()).isEqualTo(PARKED);
 
     assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(1);
@@ -45,18 +99,18 @@ class BulkResumeTest extends OneNodeOfSagas {
   @Test
   void resumingDoesNotBeginAnotherDay() {
     rejections = 2;
+    startWithPaymentAsPivot();
     assertThat(after(ofHours(16), 0).status()).isEqualTo(PARKED);
     assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(1);
-    assertThat(after(ofHours(9), 0).status()).isEqualTo(PARKED);
 
-    assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(0);
+    assertIsSkippedAfter(ofHours(9));
   }
 
   @Test
   void afterADayOnlyARequestWithItsKeyResumesIt() {
-    assertThat(after(ofHours(25), 0).status()).isEqualTo(PARKED);
+    startWithPaymentAsPivot();
 
-    assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(0);
+    assertIsSkippedAfter(ofHours(25));
     assertThat(after(ofSeconds(5), 0).status()).isEqualTo(PARKED);
     assertThat(call(sim, it -> sagas.deadLetterQueue().retry("0"))).isEqualTo(true);
     assertThat(after(ofSeconds(5), 0).status()).isEqualTo(COMPLETED);
