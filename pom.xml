@@ -78,47 +78,47 @@
     <!-- Only the libraries have Javadoc, and only they are published. -->
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <maven.deploy.skip>${maven.javadoc.skip}</maven.deploy.skip>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <scala.binary>2.13</scala.binary>
     <pekko.version>1.7.0</pekko.version>
     <pekko-http.version>1.4.2</pekko-http.version>
-    <pekko-management.version>1.1.1</pekko-management.version>
-    <pekko-discovery.version>1.2.1</pekko-discovery.version>
-    <pekko-http-spray-json.version>1.1.0</pekko-http-spray-json.version>
+    <pekko-management.version>1.2.1</pekko-management.version>
+    <pekko-discovery.version>1.6.0</pekko-discovery.version>
+    <pekko-http-spray-json.version>1.3.0</pekko-http-spray-json.version>
     <scalatest.version>3.2.19</scalatest.version>
-    <junit.version>5.13.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <apiguardian.version>1.1.2</apiguardian.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.4.2</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <lincheck.version>3.7</lincheck.version>
-    <asm.version>9.10.1</asm.version>
-    <byte-buddy.version>1.18.14</byte-buddy.version>
-    <jackson.version>2.21.10</jackson.version>
-    <jackson-3.version>3.1.10</jackson-3.version>
-    <spring.version>7.0.11</spring.version>
-    <pcollections.version>4.0.2</pcollections.version>
+    <asm.version>9.11.1</asm.version>
+    <byte-buddy.version>1.18.18</byte-buddy.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jackson-3.version>3.3.1</jackson-3.version>
+    <spring.version>7.1.1</spring.version>
+    <pcollections.version>5.0.0</pcollections.version>
     <pekko.projection.version>1.0.0</pekko.projection.version>
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
-    <h2.version>2.3.232</h2.version>
-    <postgresql.version>42.7.13</postgresql.version>
-    <mariadb.version>3.5.6</mariadb.version>
+    <h2.version>2.6.260</h2.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <mariadb.version>4.0.0</mariadb.version>
     <edn.version>0.7.1</edn.version>
     <!-- 1.4.10 rejects files that 1.4.9 reads, and resolves others differently: see ReleasedSyntaxTest. -->
     <config.version>1.4.9</config.version>
-    <logback.version>1.5.38</logback.version>
-    <micrometer.version>1.15.5</micrometer.version>
-    <opentelemetry.version>1.66.0</opentelemetry.version>
-    <spring-boot.version>4.2.0</spring-boot.version>
-    <prometheus.version>1.4.1</prometheus.version>
+    <logback.version>1.6.10</logback.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <picocli.version>4.7.7</picocli.version>
     <j2html.version>1.6.0</j2html.version>
-    <java-diff-utils.version>4.16</java-diff-utils.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
-    <kubernetes-model.version>7.5.2</kubernetes-model.version>
+    <kubernetes-model.version>8.0.0</kubernetes-model.version>
     <jackson-yaml.version>2.23.1</jackson-yaml.version>
     <jmh.version>1.37</jmh.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <error-prone.version>2.50.0</error-prone.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <!-- The src folder of a standalone project, which Error Prone checks along with this module. -->
     <lint.standalone>${project.basedir}/none</lint.standalone>
@@ -353,7 +353,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
       </dependency>
       <!-- Our own modules, in the order of the arrows. -->
@@ -532,7 +532,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- Every module marks what is public and yet nobody else's to use, and tests with JUnit 5 and AssertJ. -->
+  <!-- Every module marks what is public and yet nobody else's to use, and tests with JUnit and AssertJ. -->
   <dependencies>
     <dependency>
       <groupId>org.apiguardian</groupId>
@@ -577,7 +577,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.0</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <compilerArgs>
@@ -597,7 +597,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.3</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.jvm} ${test.jvm.more} ${tests.seeds}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -629,12 +629,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <executions>
             <execution>
               <id>default-jar</id>
@@ -656,12 +656,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -671,10 +671,11 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.10.4</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <googleJavaFormat>
+                <!-- Spotless fails with 1.37.0, and version 2 formats lambdas differently. -->
                 <version>1.36.1</version>
               </googleJavaFormat>
               <removeUnusedImports/>
@@ -686,17 +687,38 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <!-- Finds a JDK 21 or newer by itself, whatever runs Maven. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Troupe needs Maven 3.10 or newer, and this is ${maven.version}. See https://maven.apache.org/install.html</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Finds a JDK 25 or newer by itself, whatever runs Maven. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
+        <version>3.3.0</version>
         <executions>
           <execution>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
             <configuration>
-              <version>[21,)</version>
+              <version>[25,)</version>
             </configuration>
           </execution>
         </executions>
@@ -705,7 +727,7 @@
         <!-- The installed POMs have the version as a number, and neither a parent nor anything about this build. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.8.0</version>
+        <version>1.10.2</version>
         <configuration>
           <flattenMode>ossrh</flattenMode>
           <updatePomFile>true</updatePomFile>
@@ -737,7 +759,6 @@
             </goals>
             <configuration>
               <outputProperty>tests.class-path</outputProperty>
-              <silent>true</silent>
             </configuration>
           </execution>
         </executions>
@@ -746,7 +767,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <id>sources</id>
@@ -761,7 +782,7 @@
         <!-- Lists the internal types, which the Javadoc omits. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
+        <version>3.2.0</version>
         <executions>
           <execution>
             <id>internal-files</id>
@@ -847,7 +868,6 @@
             </goals>
             <configuration>
               <outputDirectory>${project.build.directory}</outputDirectory>
-              <overwrite>true</overwrite>
               <resources>
                 <resource>
                   <directory>${maven.multiModuleProjectDirectory}/conf/build</directory>
@@ -904,7 +924,7 @@
       <!-- To divide the tests among several JVMs, Surefire loads them in Maven's own, which an older JDK cannot do. -->
       <id>maven-on-older-jdk</id>
       <activation>
-        <jdk>(,21)</jdk>
+        <jdk>(,25)</jdk>
       </activation>
       <properties>
         <tests.forks>1</tests.forks>
@@ -927,7 +947,7 @@
     <profile>
       <!--
         Checks the formatting, and runs Error Prone and NullAway on every Java file that conf/lint/unchecked-files.txt does
-        not list. That is a compilation of its own, whose classes are discarded. Maven must run on JDK 21 or newer.
+        not list. That is a compilation of its own, whose classes are discarded. Maven must run on JDK 25 or newer.
       -->
       <id>lint</id>
       <build>
@@ -1090,7 +1110,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-deploy-plugin</artifactId>
-            <version>3.1.4</version>
+            <version>3.2.0</version>
           </plugin>
         </plugins>
       </build>

@@ -43,11 +43,9 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: |
-            21
-            25
+          java-version: 25
           cache: maven
-      - run: TROUPE_TEST_JDK=$JAVA_HOME_21_X64 .ci/run ${{ matrix.arguments }}
+      - run: .ci/run ${{ matrix.arguments }}
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

@@ -247,12 +247,12 @@
           <!-- Error Prone compiles the tests of the example project here. -->
           <groupId>org.awaitility</groupId>
           <artifactId>awaitility</artifactId>
-          <version>4.3.0</version>
+          <version>4.4.1</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit5</artifactId>
+          <artifactId>archunit</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

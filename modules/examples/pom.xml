@@ -10,10 +10,10 @@
   <name>Example shop</name>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <troupe.version>0.7.0</troupe.version>
-    <!-- If Maven runs on a JDK before 21, this name means the java of the toolchain. -->
+    <!-- If Maven runs on a JDK before 25, this name means the java of the toolchain. -->
     <shop.java>java</shop.java>
   </properties>
 
@@ -38,7 +38,7 @@
       <!-- An in-memory database for the view. -->
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
-      <version>2.3.232</version>
+      <version>2.6.260</version>
     </dependency>
     <dependency>
       <!-- Scenario scripts, and the simulation. -->
@@ -62,13 +62,13 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <version>5.13.4</version>
+      <version>6.1.3</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
-      <version>4.3.0</version>
+      <version>4.4.1</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -76,23 +76,23 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Finds a JDK 21 or newer, also if Maven runs on an older one. -->
+        <!-- Finds a JDK 25 or newer, also if Maven runs on an older one. -->
         <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
+        <version>3.3.0</version>
         <executions>
           <execution>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
             <configuration>
-              <version>[21,)</version>
+              <version>[25,)</version>
             </configuration>
           </execution>
         </executions>
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.0</version>
+        <version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
           <compilerArgs>
@@ -103,7 +103,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.3</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- The simulation loads an agent that detects nondeterminism. -->
           <argLine>-XX:+EnableDynamicAgentLoading -XX:TieredStopAtLevel=1</argLine>
@@ -113,13 +113,13 @@
         <!-- mvn compile exec:exec runs the shop as a cluster of one node. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
+        <version>3.8.1</version>
         <configuration>
           <executable>${shop.java}</executable>
           <arguments>
             <argument>-Dtroupe.node-name=127.0.0.1</argument>
             <argument>-Dtroupe.voters.0=127.0.0.1</argument>
-            <!-- Pekko uses it, and JDK 24 warns otherwise. -->
+            <!-- Pekko uses it, and the JDK warns otherwise. -->
             <argument>-Dsun.misc.unsafe.memory.access=allow</argument>
             <argument>-XX:TieredStopAtLevel=1</argument>
             <argument>-classpath</argument>
@@ -136,7 +136,7 @@
       <!-- Maven's own JDK compiles the shop, and no toolchain is selected. The PATH may have an older java. -->
       <id>without-toolchain</id>
       <activation>
-        <jdk>[21,)</jdk>
+        <jdk>[25,)</jdk>
       </activation>
       <properties>
         <shop.java>${java.home}/bin/java</shop.java>

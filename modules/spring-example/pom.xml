@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.2.0</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
 
@@ -17,11 +17,11 @@
   <name>Example bookings</name>
 
   <properties>
-    <java.version>21</java.version>
+    <java.version>25</java.version>
     <troupe.version>0.7.0</troupe.version>
-    <!-- Spring Boot's versions override Troupe's. These are newer patches; remove them when you upgrade Spring Boot. -->
-    <jackson-2-bom.version>2.21.10</jackson-2-bom.version>
-    <jackson-bom.version>3.1.10</jackson-bom.version>
+    <!-- Spring Boot's versions override Troupe's. These are newer; remove them when Spring Boot has caught up. -->
+    <jackson-2-bom.version>2.23.1</jackson-2-bom.version>
+    <jackson-bom.version>3.3.1</jackson-bom.version>
     <!-- For the tests. Mockito loads an agent. -->
     <argLine>-XX:+EnableDynamicAgentLoading -XX:TieredStopAtLevel=1</argLine>
   </properties>
@@ -65,16 +65,16 @@
     <finalName>bookings</finalName>
     <plugins>
       <plugin>
-        <!-- Finds a JDK 21 or newer, also if Maven runs on an older one. -->
+        <!-- Finds a JDK 25 or newer, also if Maven runs on an older one. -->
         <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
+        <version>3.3.0</version>
         <executions>
           <execution>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
             <configuration>
-              <version>[21,)</version>
+              <version>[25,)</version>
             </configuration>
           </execution>
         </executions>

@@ -17,21 +17,21 @@
     <module.name>dev.troupe.benchmarks.peers</module.name>
     <!-- No library: nobody programs against it. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
-    <jraft.version>1.3.15</jraft.version>
-    <ratis.version>3.2.2</ratis.version>
+    <jgroups-raft.version>1.1.6.Final</jgroups-raft.version>
+    <jraft.version>1.4.1</jraft.version>
+    <ratis.version>3.3.0</ratis.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <failsafe.version>3.3.2</failsafe.version>
     <leveldbjni.version>1.8</leveldbjni.version>
-    <postgresql.version>42.7.7</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <dbos.version>1.1.0-m6</dbos.version>
-    <db-scheduler.version>16.7.1</db-scheduler.version>
+    <db-scheduler.version>16.12.0</db-scheduler.version>
     <hikari.version>7.1.0</hikari.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <netty.version>4.2.15.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <protobuf.version>3.25.8</protobuf.version>
     <curator.version>5.9.0</curator.version>
-    <snappy.version>1.1.10.5</snappy.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <jfr-converter.version>4.5</jfr-converter.version>
   </properties>
 
@@ -41,13 +41,13 @@
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
-        <version>2.0.17</version>
+        <version>2.0.20</version>
       </dependency>
       <!-- DBOS uses Jackson 3, which shares these annotations with Pekko's Jackson 2. -->
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-annotations</artifactId>
-        <version>2.22</version>
+        <version>2.23</version>
       </dependency>
       <!-- What jetcd needs; SOFAJRaft and ZooKeeper ask for older ones. -->
       <dependency>

@@ -23,7 +23,6 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
-      <version>${archunit.version}</version>
     </dependency>
   </dependencies>
 </project>

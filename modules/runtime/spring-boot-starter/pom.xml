@@ -16,7 +16,7 @@
   <properties>
     <module.name>dev.troupe.spring</module.name>
     <!-- That of this version of Spring Boot. -->
-    <spring.version>7.1.0</spring.version>
+    <spring.version>7.1.1</spring.version>
     <!-- The oldest supported Spring Boot, and its Spring. -->
     <boot-3.version>3.5.16</boot-3.version>
     <spring-6.version>6.2.19</spring-6.version>
@@ -121,7 +121,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <id>settings-metadata</id>
@@ -156,7 +156,6 @@
               <outputDirectory>${project.build.directory}/boot-3</outputDirectory>
               <stripVersion>true</stripVersion>
               <overWriteReleases>true</overWriteReleases>
-              <silent>true</silent>
               <artifactItems>
                 <artifactItem>
                   <groupId>org.springframework.boot</groupId><artifactId>spring-boot</artifactId><version>${boot-3.version}</version>
@@ -205,7 +204,7 @@
     <profile>
       <id>without-toolchain</id>
       <activation>
-        <jdk>[21,)</jdk>
+        <jdk>[25,)</jdk>
       </activation>
       <properties>
         <metadata.java>${java.home}/bin/java</metadata.java>

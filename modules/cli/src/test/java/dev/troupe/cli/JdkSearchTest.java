@@ -31,7 +31,7 @@ class JdkSearchTest {
 
   @Test
   void jdkBehindTheStubOfMacOsIsFound() throws Exception {
-    Path jdk = jdk("my jdk", 21);
+    Path jdk = jdk("my jdk", 25);
     installStubs(jdk);
 
     assertThat(javaHome()).isEqualTo(found(jdk));
@@ -40,7 +40,7 @@ class JdkSearchTest {
 
   @Test
   void javaHomeThatNamesTheStubsFolderIsReplaced() throws Exception {
-    Path jdk = jdk("my jdk", 21);
+    Path jdk = jdk("my jdk", 25);
     installStubs(jdk);
     machine.environment.put("JAVA_HOME", root.resolve("usr").toString());
 
@@ -50,13 +50,13 @@ class JdkSearchTest {
 
   @Test
   void javaHomeIsPreferredToThePathUnlessItIsTooOld() throws Exception {
-    Path onPath = jdk("default", 25);
+    Path onPath = jdk("default", 26);
     installStubs(onPath);
 
-    machine.environment.put("JAVA_HOME", jdk("chosen", 21).toString());
+    machine.environment.put("JAVA_HOME", jdk("chosen", 25).toString());
     assertThat(javaHome()).isEqualTo(found(root.resolve("chosen")));
 
-    machine.environment.put("JAVA_HOME", jdk("old", 17).toString());
+    machine.environment.put("JAVA_HOME", jdk("old", 21).toString());
     assertThat(javaHome()).isEqualTo(found(onPath));
   }
 
@@ -66,13 +66,13 @@ class JdkSearchTest {
 
     Ended ended = javaHome();
     assertThat(ended.code()).isEqualTo(2);
-    assertThat(ended.err()).startsWith("troupe: no JDK 21 or newer was found").hasLineCount(1);
+    assertThat(ended.err()).startsWith("troupe: no JDK 25 or newer was found").hasLineCount(1);
   }
 
   /** The shims of jenv and asdf are scripts. Those of mise are links to a single program. */
   @Test
   void jdkBehindTheShimsOfAVersionManagerIsFound() throws Exception {
-    Path jdk = jdk("my jdk", 21);
+    Path jdk = jdk("my jdk", 25);
     Path manager = root.resolve("manager/bin/manager");
     program(manager, "#!/bin/sh\nexec \"%s/bin/${0##*/}\" \"$@\"\n".formatted(jdk));
     Path shims = Files.createDirectory(root.resolve("shims"));
@@ -87,22 +87,22 @@ class JdkSearchTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "opt/homebrew/opt/openjdk@21/libexec/openjdk.jdk/Contents/Home",
+        "opt/homebrew/opt/openjdk@25/libexec/openjdk.jdk/Contents/Home",
         "usr/local/opt/openjdk/libexec/openjdk.jdk/Contents/Home",
-        "Library/Java/JavaVirtualMachines/temurin-21.jdk/Contents/Home",
-        "home/Library/Java/JavaVirtualMachines/temurin-21/Contents/Home",
-        "usr/lib/jvm/temurin-21"
+        "Library/Java/JavaVirtualMachines/temurin-25.jdk/Contents/Home",
+        "home/Library/Java/JavaVirtualMachines/temurin-25/Contents/Home",
+        "usr/lib/jvm/temurin-25"
       })
   void installedJdkIsFoundWhenThePathHasAnOlderOne(String place) throws Exception {
-    installStubs(jdk("old", 17));
-    Path jdk = jdk(place, 21);
+    installStubs(jdk("old", 21));
+    Path jdk = jdk(place, 25);
 
     assertThat(javaHome()).isEqualTo(found(jdk));
   }
 
   @Test
   void localeIsChosenAlthoughItsListIsStillBeingWritten() throws Exception {
-    machine.environment.put("JAVA_HOME", jdk("my jdk", 21).toString());
+    machine.environment.put("JAVA_HOME", jdk("my jdk", 25).toString());
     machine.install(
         "locale",
         """

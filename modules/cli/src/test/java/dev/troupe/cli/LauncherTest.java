@@ -300,10 +300,10 @@ class LauncherTest {
 
   @Test
   void missingOrOldJdkExitsWith2() throws Exception {
-    Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"17.0.15\"\n");
+    Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"21.0.8\"\n");
     var old = troupe("list");
     assertThat(old.code()).isEqualTo(2);
-    assertThat(old.err()).startsWith("troupe: no JDK 21 or newer was found. Install one");
+    assertThat(old.err()).startsWith("troupe: no JDK 25 or newer was found. Install one");
     machine.environment.remove("JAVA_HOME");
     assertThat(troupe("list")).isEqualTo(old);
   }

@@ -48,10 +48,8 @@ final class NodeProcess implements AutoCloseable {
     command.add("-Djava.util.concurrent.ForkJoinPool.common.parallelism=2");
     command.add(
         "-Dlogback.configurationFile=" + Path.of("../../../conf/logback.xml").toAbsolutePath());
-    if (Runtime.version().feature() >= 23) {
-      // Else the JVM itself speaks on standard error, of Pekko's use of sun.misc.Unsafe.
-      command.add("--sun-misc-unsafe-memory-access=allow");
-    }
+    // Else the JVM itself speaks on standard error, of Pekko's use of sun.misc.Unsafe.
+    command.add("--sun-misc-unsafe-memory-access=allow");
     command.addAll(jvmFlags);
     command.addAll(List.of("-cp", classPath(), NodeMain.class.getName()));
     command.addAll(List.of(arguments));

@@ -23,7 +23,7 @@
  *
  * <p>Spring Boot's dependency management chooses the version of Jackson. For a newer patch, set
  * {@code jackson-2-bom.version} in Spring Boot 4, or {@code jackson-bom.version} in Spring Boot
- * 3.5. From JDK 24 on, the JVM warns that Pekko uses {@code sun.misc.Unsafe}, unless you pass
+ * 3.5. The JVM warns that Pekko uses {@code sun.misc.Unsafe}, unless you pass
  * {@code --sun-misc-unsafe-memory-access=allow}.
  *
  * <h2>Transactions</h2>

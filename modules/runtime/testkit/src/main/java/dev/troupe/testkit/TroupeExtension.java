@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives each JUnit 5 test a {@link TroupeTestKit} of its own as a parameter, and closes it. The
+ * Gives each JUnit test a {@link TroupeTestKit} of its own as a parameter, and closes it. The
  * {@code BeforeEach} and {@code AfterEach} methods get the same one.
  */
 @API(status = API.Status.STABLE)
@@ -36,6 +36,7 @@ public final class TroupeExtension implements ParameterResolver, AfterEachCallba
   }
 
   @Override
+  @SuppressWarnings("deprecation") // JUnit 5 lacks computeIfAbsent.
   public TroupeTestKit resolveParameter(ParameterContext parameter, ExtensionContext test) {
     if (test.getTestMethod().isEmpty()) {
       throw new ParameterResolutionException(

@@ -116,10 +116,7 @@ public record ClusterSpec(
       Path file = Path.of(logback).toAbsolutePath();
       flags.add("-Dlogback.configurationFile=" + (Files.exists(file) ? file : logback));
     }
-    if (Runtime.version().feature() >= 24) {
-      flags.add(
-          "--sun-misc-unsafe-memory-access=allow"); // Pekko's use of it, warned of at each start
-    }
+    flags.add("--sun-misc-unsafe-memory-access=allow"); // Pekko's use of it causes a warning.
     return withJvmFlags(flags);
   }
 

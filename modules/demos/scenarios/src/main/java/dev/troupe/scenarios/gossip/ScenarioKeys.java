@@ -46,7 +46,7 @@ final class ScenarioKeys {
       generator.initialize(NamedParameterSpec.ED25519, new Named(node));
       return generator.generateKeyPair();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this JVM has no Ed25519: use a JDK 21 or newer", e);
+      throw new IllegalStateException("this JVM has no Ed25519: use a JDK 25 or newer", e);
     }
   }
 

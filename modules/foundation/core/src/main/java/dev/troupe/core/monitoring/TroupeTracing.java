@@ -101,6 +101,7 @@ public final class TroupeTracing {
 
   private static final class Headers implements TextMapGetter<Map<String, String>> {
     @Override
+    @SuppressWarnings("deprecation") // It is abstract in older versions of OpenTelemetry.
     public Iterable<String> keys(Map<String, String> headers) {
       return headers.keySet();
     }

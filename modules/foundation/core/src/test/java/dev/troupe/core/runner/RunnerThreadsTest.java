@@ -19,8 +19,6 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -84,7 +82,6 @@ class RunnerThreadsTest {
   }
 
   @Test
-  @EnabledForJreRange(min = JRE.JAVA_24) // An older JDK cannot add carrier threads.
   void callsThatComputeOnVirtualThreadsDoNotStopOthers() throws InterruptedException {
     int moreThanCarriers = Runtime.getRuntime().availableProcessors() + 2;
     var allStarted = new CountDownLatch(moreThanCarriers);

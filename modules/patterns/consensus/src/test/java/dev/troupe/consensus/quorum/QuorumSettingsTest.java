@@ -56,7 +56,7 @@ class QuorumSettingsTest {
           kind = majority                                            | group.quorum.voters  | is not set
           kind = majority, voters = []                               | group.quorum.voters  | at least one voter
           kind = majority, voters = [n1, n2, n1]                     | group.quorum.voters  | named twice
-          kind = majority, voters = [n1, "?"]                        | group.quorum.voters  | '?' is not a valid node id
+          kind = majority, voters = [n1, "?"]                        | group.quorum.voters  | '''?'' is not a valid node id'
           kind = majority, voters = [n1], weights { n1 = 3 }         | group.quorum.weights | kind = majority does not read it
           kind = majority, voters = [n1], second = 1                 | group.quorum.second  | kind = majority does not read it
           kind = weighted                                            | group.quorum.weights | is not set

@@ -1,5 +1,5 @@
 /**
- * JUnit 5 support for the simulation.
+ * Support for JUnit 5 and 6 in the simulation.
  *
  * <p>{@link dev.troupe.simulation.junit.SimulationTest} runs a method as a {@link
  * dev.troupe.simulation.Sweep}: with many seeds, progress reports, and a replay command for each

@@ -103,10 +103,6 @@ public final class StartUpMain {
   }
 
   private Optional<Build> recordCache() throws IOException, InterruptedException {
-    if (Runtime.version().feature() < 25) {
-      results.line("\nThe ahead-of-time cache is left out, because it needs JDK 25.");
-      return Optional.empty();
-    }
     System.err.println("Recording the ahead-of-time cache");
     Path cache = plan.folder().resolve("app.aot");
     var recorder =
