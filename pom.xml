@@ -782,7 +782,8 @@
         <!-- Lists the internal types, which the Javadoc omits. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.2.0</version>
+        <!-- With exportAntProperties, 3.2.0 logs a warning for each of Maven's own properties. -->
+        <version>3.1.0</version>
         <executions>
           <execution>
             <id>internal-files</id>

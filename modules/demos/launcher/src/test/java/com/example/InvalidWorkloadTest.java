@@ -42,7 +42,7 @@ class InvalidWorkloadTest {
   static final class WithARawList extends Mirror {
     @Override
     public void define(Plan<Boolean> plan) {
-      var unused = plan.query("ids", List.class, writes -> new CompletableFuture<>());
+      var _ = plan.query("ids", List.class, writes -> new CompletableFuture<>());
     }
   }
 

@@ -54,7 +54,7 @@ public final class WholesaleWorkload implements Workload<WholesaleWorkload.Node>
     var provider = URI.create(system.settings().config().getString("shop.provider-url"));
     var cards = new HttpCards(HttpClient.newHttpClient(), provider);
     var sales = JdbcConnectionPool.create("jdbc:h2:mem:sales;DB_CLOSE_DELAY=-1", "", "");
-    var unused = new Shop(system, sales, mailer); // It starts the participant "stock".
+    var _ = new Shop(system, sales, mailer); // It starts the participant "stock".
     return new Node(new Wholesale(system, cards, mailer), cards);
   }
 

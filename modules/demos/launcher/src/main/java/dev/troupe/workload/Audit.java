@@ -32,7 +32,7 @@ final class Audit {
   private <I> void add(Plan.Audit<I> audit, Run run) {
     Collection<I> arguments = audit.arguments().apply(run);
     for (I argument : arguments.stream().distinct().toList()) {
-      var unused = Payloads.write(argument, audit.operation().argument); // fails here, not later
+      var _ = Payloads.write(argument, audit.operation().argument); // fails here, not later
       reads.add(session -> session.call(audit.operation(), argument));
     }
   }

@@ -104,7 +104,7 @@ final class CheckedWorkload implements AuditedClients, Transport {
   @Override
   public void send(String name, String operation, String argument, Consumer<Reply> then) {
     var reply = new CompletableFuture<Reply>();
-    var unused = reply.thenAccept(it -> sim.after(LATENCY, () -> then.accept(it)));
+    var _ = reply.thenAccept(it -> sim.after(LATENCY, () -> then.accept(it)));
     sim.after(CALL_TIMEOUT, () -> reply.complete(Reply.timedOut(CALL_TIMEOUT)));
     SimulatedNode node = sim.node(name);
     if (!ApplicationRun.isReady(node)) {

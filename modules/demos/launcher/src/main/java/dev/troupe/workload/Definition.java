@@ -145,7 +145,7 @@ public final class Definition<A> {
         .thenApply(
             result -> {
               String value = Payloads.write(result, operation.result);
-              var unused = Payloads.read(Payloads.parse(value), operation.result);
+              var _ = Payloads.read(Payloads.parse(value), operation.result);
               return new Reply(Reply.Kind.SUCCEEDED, value);
             })
         .exceptionally(this::ofFailed);

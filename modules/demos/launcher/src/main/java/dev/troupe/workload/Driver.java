@@ -121,7 +121,7 @@ public final class Driver {
     busy.add(session);
     recovery.ifPresent(Recovery::turnBegan);
     var turn = plan.turns.get(random.nextInt(plan.turns.size()));
-    var unused =
+    var _ =
         Callbacks.stage(() -> turn.apply(new Client(number, random, session)).thenRun(() -> {}))
             .whenComplete((done, failure) -> turnEnded(session, failure));
   }

@@ -43,7 +43,7 @@ final class Operator {
   static void define(Plan<EveryPattern.Node> plan) {
     plan.query("status", Status.class, node -> status(admin(node)));
     plan.operation("backup", String.class, String.class, (node, it) -> backup(admin(node), it));
-    plan.operation("promote", String.class, (node, unused) -> admin(node).promote());
+    plan.operation("promote", String.class, (node, _) -> admin(node).promote());
     plan.operation(
         "replace",
         Replacement.class,

@@ -48,7 +48,7 @@ record DiskTimeout(Duration limit, ActorSystem system) {
   private void startPart(int part, CompletableFuture<?> result) {
     Runnable next = part < PARTS ? () -> startPart(part + 1, result) : () -> timeOut(result);
     var timer = system.scheduler().scheduleOnce(limit.dividedBy(PARTS), next, system.dispatcher());
-    var unused = result.whenComplete((value, failure) -> timer.cancel());
+    var _ = result.whenComplete((value, failure) -> timer.cancel());
   }
 
   private void timeOut(CompletableFuture<?> result) {

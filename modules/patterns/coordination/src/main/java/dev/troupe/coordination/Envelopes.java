@@ -103,7 +103,7 @@ final class Envelopes {
       case KeyStore.Used(var first) when first.isFor(once) ->
           Step.of(state, CoordinationState.CODEC.message(first.reply().array()));
       case KeyStore.Used other -> Step.of(state, new Requests.KeyReused());
-      case KeyStore.Unused unused -> applyFirst(state, once, command.get(), time, context);
+      case KeyStore.Unused _ -> applyFirst(state, once, command.get(), time, context);
     };
   }
 

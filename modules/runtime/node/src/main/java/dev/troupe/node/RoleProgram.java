@@ -32,7 +32,7 @@ final class RoleProgram {
   static Program of(Config config, Roles roles, Guardian.TerminationListener listener) {
     var settings = NodeSettings.from(config, roles);
     var starters = roles.starters(settings.id(), settings.roles(), config);
-    var unused = EndpointSettings.from(config);
+    var _ = EndpointSettings.from(config);
     RequestTimeout.check(config);
     TlsStores.check(config);
     var contacts = new ContactsSetup(Addresses.contacts(settings, config), false);

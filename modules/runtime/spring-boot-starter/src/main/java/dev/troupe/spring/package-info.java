@@ -23,8 +23,8 @@
  *
  * <p>Spring Boot's dependency management chooses the version of Jackson. For a newer patch, set
  * {@code jackson-2-bom.version} in Spring Boot 4, or {@code jackson-bom.version} in Spring Boot
- * 3.5. The JVM warns that Pekko uses {@code sun.misc.Unsafe}, unless you pass
- * {@code --sun-misc-unsafe-memory-access=allow}.
+ * 3.5. The JVM warns that Pekko uses {@code sun.misc.Unsafe}, unless you pass {@code
+ * --sun-misc-unsafe-memory-access=allow}.
  *
  * <h2>Transactions</h2>
  *

@@ -51,7 +51,7 @@ public final class Soak {
     }
     nodes.awaitHealth();
     var load = Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
-    var unused =
+    var _ =
         load.scheduleAtFixedRate(
             () -> nodes.place(orders.incrementAndGet()),
             0,

@@ -59,7 +59,7 @@ class CheckedApplicationTest {
             node ->
                 Behaviors.setup(
                     context -> {
-                      var unused = sagas.apply(context.getSystem());
+                      var _ = sagas.apply(context.getSystem());
                       return Behaviors.empty();
                     }))
         .config("include required(classpath(\"troupe.conf\"))\ntroupe.voters = [n1, n2, n3]")
@@ -94,7 +94,7 @@ class CheckedApplicationTest {
                 Behaviors.setup(
                     context -> {
                       var sagas = Transactions.get(context.getSystem()).sagas(sleeping("order", 1));
-                      var unused = sagas.start("old", "data");
+                      var _ = sagas.start("old", "data");
                       return Behaviors.empty();
                     }));
     var check =
@@ -102,7 +102,7 @@ class CheckedApplicationTest {
                 node ->
                     Behaviors.setup(
                         context -> {
-                          var unused =
+                          var _ =
                               Transactions.get(context.getSystem()).sagas(sleeping(name, version));
                           return Behaviors.empty();
                         }))

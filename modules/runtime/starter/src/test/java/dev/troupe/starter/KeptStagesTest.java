@@ -59,9 +59,9 @@ class KeptStagesTest extends WalletFixture {
             "pay",
             it -> {
               try {
-                CompletableFuture.allOf(
-                        overdraw().toCompletableFuture(), overdraw().toCompletableFuture())
-                    .get();
+                var first = overdraw().toCompletableFuture();
+                var second = overdraw().toCompletableFuture();
+                CompletableFuture.allOf(first, second).get();
               } catch (ExecutionException refused) {
                 calls.add("invoice");
               }
@@ -190,13 +190,13 @@ class KeptStagesTest extends WalletFixture {
     List<Runnable> ways =
         List.of(
             () -> {
-              var unused = overdraw();
+              var _ = overdraw();
             },
             () -> {
-              var unused = guarded();
+              var _ = guarded();
             },
             () -> {
-              var unused = Stream.of(1, 2).map(any -> overdraw()).toList();
+              var _ = Stream.of(1, 2).map(any -> overdraw()).toList();
             });
     flow.step("pay", it -> ways.get(way).run()).asPivot();
 
@@ -212,7 +212,7 @@ class KeptStagesTest extends WalletFixture {
             () -> overdraw().toCompletableFuture(),
             () -> overdraw().thenApply(done -> 1).toCompletableFuture(),
             () -> {
-              var unused = overdraw().toCompletableFuture();
+              var _ = overdraw().toCompletableFuture();
             });
     flow.step("pay", it -> ways.get(way).run()).asPivot();
 

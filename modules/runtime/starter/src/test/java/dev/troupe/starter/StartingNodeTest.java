@@ -102,7 +102,7 @@ class StartingNodeTest {
   }
 
   private static void ask(ActorSystem<?> system, String id, SortedMap<String, String> homes) {
-    var unused =
+    var _ =
         ClusterSharding.get(system)
             .entityRefFor(CUSTOMER, id)
             .<String>ask(Where::new, ofSeconds(4))

@@ -169,7 +169,7 @@ class TwoPhaseOperationTest {
     try (var sim = start("")) {
       append(sim, "a");
       List.of("n2", "n3").forEach(it -> sim.node(it).pause());
-      var unused = Calls.send(sim, "n1", it -> run(it, "lost"));
+      var _ = Calls.send(sim, "n1", it -> run(it, "lost"));
       sim.runFor(ofSeconds(12));
       List.of("n2", "n3").forEach(it -> sim.node(it).resume());
       sim.runFor(ofSeconds(40));

@@ -1,6 +1,7 @@
 package dev.troupe.testkit;
 
 import com.typesafe.config.Config;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -42,7 +43,8 @@ public final class TroupeExtension implements ParameterResolver, AfterEachCallba
       throw new ParameterResolutionException(
           "Each test has its own TroupeTestKit: take it in the test, or in a @BeforeEach method");
     }
-    return test.getStore(OWN).getOrComputeIfAbsent(OWN, any -> factory.get(), TroupeTestKit.class);
+    return Objects.requireNonNull(
+        test.getStore(OWN).getOrComputeIfAbsent(OWN, _ -> factory.get(), TroupeTestKit.class));
   }
 
   @Override

@@ -97,7 +97,7 @@ public final class Admission {
     }
 
     CompletionStage<R> reply = Callbacks.stage(request);
-    var unused =
+    var _ =
         reply.handle(
             (value, failure) -> {
               ended(

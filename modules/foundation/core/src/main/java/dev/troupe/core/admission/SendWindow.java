@@ -92,7 +92,7 @@ public final class SendWindow {
     if (enter(request, mayWait)) {
       request.send();
     }
-    var unused = call.handle((value, failure) -> request.withdraw());
+    var _ = call.handle((value, failure) -> request.withdraw());
     return request.reply;
   }
 
@@ -195,7 +195,7 @@ public final class SendWindow {
 
     void send() {
       long sentAt = clock.nanos();
-      var unused =
+      var _ =
           sent.handle(
               (value, failure) -> {
                 if (failure == null) {

@@ -25,7 +25,7 @@ public final class OpenRequests {
 
   public <T> CompletionStage<T> track(CompletionStage<T> request) {
     open.incrementAndGet();
-    var unused = request.whenComplete((reply, failure) -> open.decrementAndGet());
+    var _ = request.whenComplete((reply, failure) -> open.decrementAndGet());
     return request;
   }
 }

@@ -75,7 +75,7 @@ final class NameGuard {
 
   /** Runs the task at once, unless this node first has to look for a member with its name. */
   void afterHold(Runnable task) {
-    var unused = released.thenRun(task);
+    var _ = released.thenRun(task);
   }
 
   boolean mayServe() {

@@ -16,7 +16,9 @@ import org.apache.pekko.Done;
 final class StageFamily {
   record Failure(Throwable cause, Callers callers) {}
 
+  @SuppressWarnings("UndefinedEquals") // Stages are compared by identity, and keep their order.
   private final Map<CompletableFuture<?>, Callers> members = new LinkedHashMap<>();
+
   private final CompletableFuture<Done> released = new CompletableFuture<>();
   private boolean hasStarted;
 

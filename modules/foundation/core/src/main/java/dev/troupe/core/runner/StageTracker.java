@@ -199,7 +199,7 @@ public final class StageTracker {
   private synchronized void add(StageFamily family) {
     requests++;
     unreleased.add(family);
-    var unused = family.released().thenRun(() -> remove(family));
+    var _ = family.released().thenRun(() -> remove(family));
   }
 
   private synchronized void remove(StageFamily family) {

@@ -38,10 +38,10 @@ final class TrackedStage<T> extends CompletableFuture<T> {
   static <T> CompletionStage<T> of(
       CompletableFuture<T> request, StageFamily family, Executor scope) {
     var scoped = new CompletableFuture<T>();
-    var unused =
+    var _ =
         request.whenComplete(
             (value, failure) -> scope.execute(() -> completing(scoped).accept(value, failure)));
-    unused = scoped.whenComplete(completing(request));
+    var _ = scoped.whenComplete(completing(request));
     var stage = new TrackedStage<>(family, scoped, null);
     stage.mirror(scoped);
     family.start(scoped);

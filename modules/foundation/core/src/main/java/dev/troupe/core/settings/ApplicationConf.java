@@ -81,7 +81,7 @@ public final class ApplicationConf {
         BiFunction<ConfigIncludeContext, String, ConfigObject> standard) {
       if (!name.endsWith(".conf") && !name.contains("://")) {
         var optional = context.setParseOptions(context.parseOptions().setAllowMissing(true));
-        var unused = standard.apply(optional, name + ".conf");
+        var _ = standard.apply(optional, name + ".conf");
       }
       return standard.apply(context, name);
     }

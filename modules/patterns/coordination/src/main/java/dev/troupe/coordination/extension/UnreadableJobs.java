@@ -42,7 +42,7 @@ final class UnreadableJobs {
   }
 
   private void poll(long job, String reason) {
-    var unused =
+    var _ =
         isWaiting(job)
             .whenComplete(
                 (waits, failure) -> {

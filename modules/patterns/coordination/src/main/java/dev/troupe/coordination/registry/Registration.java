@@ -134,7 +134,7 @@ final class Registration extends AbstractBehavior<Message> {
   /** The condition spares a successor with the same name. If this fails, the lease ends the key. */
   private void withdraw(ActorRef<Done> replyTo) {
     isWithdrawn = true;
-    var unused =
+    var _ =
         coordination
             .ask(change(0, ownRevision, Operation.delete(key)))
             .whenComplete((outcome, never) -> replyTo.tell(Done.done()));

@@ -45,7 +45,7 @@ public final class OtherMembers {
                 .toCompletableFuture());
       }
     }
-    var unused =
+    var _ =
         CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
             .whenComplete((done, noReply) -> any.complete(false));
     return any;

@@ -187,7 +187,7 @@ record LateSuccesses(SagaState state, Instant now) {
     if (saga.status() == SagaStatus.ABANDONED) {
       events.add(done);
       events.add(abandonedAgain(saga, "'%s'".formatted(step.name())));
-      return events;
+      return List.copyOf(events);
     }
     Progress before = resident.orElseGet(() -> Progress.of((Saga.SagaStarted) events.getFirst()));
     for (Event event : events) {
@@ -197,7 +197,7 @@ record LateSuccesses(SagaState state, Instant now) {
     if (before.status() == SagaStatus.PARKED && before.apply(done).step(step.name()).isLate()) {
       events.addAll(reconsider(before.apply(done)));
     }
-    return events;
+    return List.copyOf(events);
   }
 
   /**

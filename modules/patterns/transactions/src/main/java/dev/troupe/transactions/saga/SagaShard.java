@@ -276,7 +276,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     actions.measure(state);
     maintain(state);
     if (host.map(SagaHost::isPaused).orElseGet(() -> pause.isOn(Pause.Reason.COPY))) {
-      var unused =
+      var _ =
           pause
               .whenOver()
               .thenRun(() -> self.tell(new Continue(later -> Effect().none().thenRun(this::open))));

@@ -45,7 +45,7 @@ record DefinitionRecord(ActorSystem<?> system, SagaDefinition definition) {
             + (isPivot ? ", the pivot" : "");
     RecordedUses.declare(system, place, kind, NEW_VERSION);
     if (step.action().request() instanceof LocalStep it && it.result() != Void.class) {
-      var unused = JsonValues.of(system, it.result()); // records the shape of the type
+      var _ = JsonValues.of(system, it.result()); // records the shape of the type
       RecordedUses.declare(system, place + ", result", it.result().getName(), NEW_VERSION);
       if (step.name().startsWith(LocalStep.SIGNAL)) {
         RecordedUses.declare(

@@ -98,7 +98,7 @@ final class OpenStarts {
     for (var next = next(saga, line); next.isPresent(); next = next(saga, line)) {
       Entry entry = next.get();
       if (entry.isStart() && !entry.future().isDone()) {
-        var unused = entry.future().thenRun(() -> advance(saga, line));
+        var _ = entry.future().thenRun(() -> advance(saga, line));
         return;
       }
       entry.future().complete(Done.done());

@@ -75,7 +75,7 @@ final class ResumedSteps {
         found.add(new Repeated(description, began(saga, step, earlier)));
       }
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /**

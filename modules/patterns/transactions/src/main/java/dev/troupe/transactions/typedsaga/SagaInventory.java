@@ -90,7 +90,7 @@ public final class SagaInventory {
               timers.startTimerWithFixedDelay(Tick.INSTANCE, CHECK_INTERVAL);
               return Behaviors.receiveMessage(
                   tick -> {
-                    var unused = search(CHECK_INTERVAL).whenComplete(this::measure);
+                    var _ = search(CHECK_INTERVAL).whenComplete(this::measure);
                     return Behaviors.same();
                   });
             }));

@@ -142,7 +142,7 @@ final class ShardQueues {
     var resendNow = new CompletableFuture<Done>();
     Runnable hurry = request.awaits() ? () -> resendNow.complete(Done.done()) : () -> {};
     Runnable release = count(request.awaits(), openStarts.add(id, hurry));
-    var unused = actor.call().whenComplete((reply, failure) -> release.run());
+    var _ = actor.call().whenComplete((reply, failure) -> release.run());
     return Callbacks.stage(prepare)
         .thenCompose(
             send -> inTurn(actor.resendingOn(resendNow), lane, request.deadline().left(), send))

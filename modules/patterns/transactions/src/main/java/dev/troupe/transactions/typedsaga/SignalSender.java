@@ -101,7 +101,7 @@ final class SignalSender<V> {
         Objects.requireNonNullElse(
             latest.put(lane, ended), CompletableFuture.completedFuture(Done.done()));
     // On the dispatcher, because a long line of calls that end at once would overflow the stack.
-    var unused =
+    var _ =
         turn.runAfterBothAsync(
             actor.call().handle((reply, failure) -> Done.done()),
             () -> {

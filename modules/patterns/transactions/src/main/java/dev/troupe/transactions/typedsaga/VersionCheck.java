@@ -193,7 +193,7 @@ final class VersionCheck implements SagaStarts.Version {
       trace.emit("saga-version-refused", "definition", name, "reason", reason);
       if (version == started.version()) {
         // The status then holds a rolling deploy at its first node.
-        var unused =
+        var _ =
             UnreadableData.of(placement.system())
                 .register(() -> Optional.of("the sagas '%s': %s".formatted(name, reason)));
       }

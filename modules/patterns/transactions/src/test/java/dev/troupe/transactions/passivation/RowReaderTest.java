@@ -86,7 +86,7 @@ class RowReaderTest {
 
     lookUp(reader, keys);
     while (!mailbox.isEmpty()) {
-      var unused = mailbox.remove().apply("state");
+      var _ = mailbox.remove().apply("state");
     }
     assertThat(found).extracting(Row::key).isEqualTo(keys);
   }

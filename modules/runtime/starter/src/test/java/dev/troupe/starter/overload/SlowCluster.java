@@ -99,7 +99,7 @@ final class SlowCluster implements AutoCloseable {
 
   private void call(Runnable onAnswer) {
     int number = calls++;
-    var unused =
+    var _ =
         request
             .apply(number)
             .handle(

@@ -122,7 +122,7 @@ class SagaOverloadTest {
 
   private void orderInTurn(AtomicInteger left) {
     if (left.decrementAndGet() > 0) {
-      var unused = order(TIMEOUT).thenRun(() -> orderInTurn(left));
+      var _ = order(TIMEOUT).thenRun(() -> orderInTurn(left));
     }
   }
 

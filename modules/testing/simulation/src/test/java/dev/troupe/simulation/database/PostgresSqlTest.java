@@ -48,7 +48,7 @@ class PostgresSqlTest {
       while (rows.next()) {
         result.add(rows.getString(1));
       }
-      return result;
+      return List.copyOf(result);
     }
   }
 

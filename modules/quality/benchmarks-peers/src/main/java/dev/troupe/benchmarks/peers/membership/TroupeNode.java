@@ -24,7 +24,7 @@ public final class TroupeNode {
     var system = ApplicationJvm.system(arguments[0]);
     var node = new TroupeNode(system.settings().config().getString("troupe.node-name"));
     var membership = Membership.get(system);
-    var unused = membership.watch().runForeach(node::printChanges, system);
+    var _ = membership.watch().runForeach(node::printChanges, system);
     ChildJvm.serve(
         words -> {
           Change.UPDATED.print(node.self);

@@ -58,7 +58,7 @@ final class OpenLoop {
     for (long now = began; now - began < time.toNanos(); now = System.nanoTime()) {
       if ((double) sent < (now - began) / 1e9 * perSecond) {
         long sentAt = now;
-        var unused =
+        var _ =
             request
                 .get()
                 .handle(
