@@ -80,9 +80,11 @@
     <maven.deploy.skip>${maven.javadoc.skip}</maven.deploy.skip>
     <maven.compiler.release>25</maven.compiler.release>
     <scala.binary>2.13</scala.binary>
+    <!-- Pekko 2 changes interfaces that applications and journal plugins implement. -->
     <pekko.version>1.7.0</pekko.version>
     <pekko-http.version>1.4.2</pekko-http.version>
-    <pekko-management.version>1.2.1</pekko-management.version>
+    <!-- With a later version, an application that has Cluster Bootstrap 1.1.1 would not start. -->
+    <pekko-management.version>1.1.1</pekko-management.version>
     <pekko-discovery.version>1.6.0</pekko-discovery.version>
     <pekko-http-spray-json.version>1.3.0</pekko-http-spray-json.version>
     <scalatest.version>3.2.19</scalatest.version>
@@ -93,7 +95,8 @@
     <lincheck.version>3.7</lincheck.version>
     <asm.version>9.11.1</asm.version>
     <byte-buddy.version>1.18.18</byte-buddy.version>
-    <jackson.version>2.23.1</jackson.version>
+    <!-- With a later minor version, an application that names Pekko's jackson-databind itself would not start. -->
+    <jackson.version>2.21.10</jackson.version>
     <jackson-3.version>3.3.1</jackson-3.version>
     <spring.version>7.1.1</spring.version>
     <pcollections.version>5.0.0</pcollections.version>

@@ -144,7 +144,7 @@
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
-        <version>2.23.1</version>
+        <version>2.21.10</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

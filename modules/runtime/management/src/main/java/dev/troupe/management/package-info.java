@@ -22,7 +22,7 @@
  * <p><b>Cluster Bootstrap</b> needs {@code troupe.cluster.formation = off}, and a discovery that
  * finds nodes that are not ready. It also needs {@code pekko-discovery} and {@code
  * pekko-http-spray-json} in the versions of your Pekko and Pekko HTTP, because Pekko Management
- * 1.2.1 brings older ones. Troupe's tests use those older ones, with {@code
+ * 1.1.1 brings older ones. Troupe's tests use those older ones, with {@code
  * pekko.fail-mixed-versions = off}.
  *
  * <p><b>What a node shows.</b> It shows the sagas, outboxes and views that it has started, wherever

@@ -59,7 +59,7 @@
  *   <li><b>Seed nodes</b> are the first three nodes, regardless of your configuration, unless it
  *       names simulated addresses such as {@code pekko://simulation@node-n1:25520}. With {@code
  *       pekko.cluster.seed-nodes = []}, your application must join by itself.
- *   <li><b>Pekko Management and Cluster Bootstrap</b> run unmodified (tested with 1.2.1), and their
+ *   <li><b>Pekko Management and Cluster Bootstrap</b> run unmodified (tested with 1.1.1), and their
  *       HTTP requests cross the simulated network. Whatever Bootstrap's discovery method, it finds
  *       the nodes whose process runs.
  *   <li><b>Node names</b> in {@code troupe.voters} and {@code troupe.cluster-journal.nodes} are
