@@ -7,7 +7,6 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.simulation.pekko.ReleaseClassLoader;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
@@ -122,17 +121,12 @@ public final class Release implements Function<NodeContext, Behavior<?>> {
       String version, Path classes, String mainClass, String... arguments) {
     var loader = new ReleaseClassLoader(classes, mainClass);
     try {
-      Class<?> type = loader.loadClass(mainClass);
-      var main =
-          MethodHandles.privateLookupIn(type, MethodHandles.lookup())
-              .findStatic(type, "main", MethodType.methodType(void.class, String[].class));
-      Effect call =
-          MethodHandleProxies.asInterfaceInstance(Effect.class, main.bindTo(arguments.clone()));
+      Effect call = MainLookup.find(loader.loadClass(mainClass), arguments.clone());
       return new Release(new Main(node -> call.apply()), ConfigFactory.empty(), loader)
           .withVersion(version);
     } catch (ReflectiveOperationException absent) {
       throw new IllegalArgumentException(
-          "%s has no 'static void main(String[])' in the class %s (%s): name the class that starts the application"
+          "%s has no 'static void main(String[])' or other main method in the class %s (%s): name the class that starts the application"
               .formatted(classes, mainClass, absent),
           absent);
     }

@@ -26,6 +26,8 @@ import org.apache.pekko.japi.function.Effect;
 import org.apache.pekko.japi.function.Procedure;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import scala.concurrent.Await;
 import scala.concurrent.duration.Duration;
 import scala.io.StdIn$;
@@ -239,5 +241,16 @@ class MainMethodTest {
     }
     assertThatThrownBy(() -> Release.loadMain("1.0.0", build, Shop.class.getName()))
         .hasMessageContaining("has no 'static void main");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"WithoutArguments", "OfAnInstance", "OfAnInstanceWithoutArguments"})
+  void mainOfAnotherBuildMayHaveEveryFormThatJavaAllows(String form) throws Exception {
+    var build = Path.of(getClass().getProtectionDomain().getCodeSource().getLocation().toURI());
+    var release = Release.loadMain("1.0.0", build, BankMain.class.getName() + "$" + form, "teller");
+    try (var sim = Simulation.seeded(1).nodes(1, release).config(CLUSTER).start()) {
+      assertThat(Cluster.get(sim.node("n1").incarnation().system()).getSelfRoles())
+          .contains(form.endsWith("WithoutArguments") ? "clerk" : "teller");
+    }
   }
 }

@@ -17,4 +17,26 @@ public final class BankMain {
         .toCompletableFuture()
         .join();
   }
+
+  static final class WithoutArguments {
+    static void main() {
+      BankMain.main(new String[] {"clerk"});
+    }
+  }
+
+  static final class OfAnInstance {
+    static void main() {
+      throw new AssertionError("Java prefers the method with arguments");
+    }
+
+    void main(String[] roles) {
+      BankMain.main(roles);
+    }
+  }
+
+  static final class OfAnInstanceWithoutArguments {
+    void main() {
+      BankMain.main(new String[] {"clerk"});
+    }
+  }
 }
