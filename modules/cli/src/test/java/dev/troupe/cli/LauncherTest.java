@@ -68,6 +68,7 @@ class LauncherTest {
   private static final String MAVEN =
       """
       #!/bin/sh
+      [ "$*" != "-B -v" ] || { echo "Apache Maven ${MAVEN_VERSION:-3.10.0}"; exit; }
       echo "[INFO] Building Troupe :: log 0.1.0 [1/1]"
       echo "[ERROR] no such symbol"
       echo "mvn $*"
@@ -306,6 +307,16 @@ class LauncherTest {
     assertThat(old.err()).startsWith("troupe: no JDK 25 or newer was found. Install one");
     machine.environment.remove("JAVA_HOME");
     assertThat(troupe("list")).isEqualTo(old);
+  }
+
+  @Test
+  void oldMavenExitsWith2() throws Exception {
+    outdated();
+    maven("0");
+    machine.environment.put("MAVEN_VERSION", "3.9.16");
+    var old = troupe("list");
+    assertThat(old.code()).isEqualTo(2);
+    assertThat(old.err()).startsWith("troupe: Maven 3.9.16 is too old. Install version 3.10");
   }
 
   @Test

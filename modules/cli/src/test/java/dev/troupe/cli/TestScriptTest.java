@@ -24,6 +24,7 @@ class TestScriptTest {
   private static final String MAVEN =
       """
       #!/bin/sh
+      [ "$*" != "-B -v" ] || { echo "Apache Maven 3.10.0"; exit; }
       mkdir -p modules/shop/target/surefire-reports
       cat >modules/shop/target/surefire-reports/TEST-com.example.CartTest.xml <<END
         <testcase name="adds" classname="com.example.CartTest" time="0.1"/>
