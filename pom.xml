@@ -109,10 +109,12 @@
     <!-- 1.4.10 rejects files that 1.4.9 reads, and resolves others differently: see ReleasedSyntaxTest. -->
     <config.version>1.4.9</config.version>
     <logback.version>1.6.10</logback.version>
-    <micrometer.version>1.18.1</micrometer.version>
+    <!-- The last minor version whose Prometheus registry works with the client below. -->
+    <micrometer.version>1.16.10</micrometer.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <spring-boot.version>4.2.1</spring-boot.version>
-    <prometheus.version>1.10.0</prometheus.version>
+    <!-- With a later version, an application that has its own Prometheus client 1.4 would not start. -->
+    <prometheus.version>1.4.1</prometheus.version>
     <picocli.version>4.7.7</picocli.version>
     <j2html.version>1.6.0</j2html.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
