@@ -3,6 +3,7 @@ package dev.troupe.simulation.guard;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
+import java.nio.ByteBuffer;
 import java.security.ProtectionDomain;
 import java.util.Arrays;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
 
 /**
  * Rewrites calls to system time, randomness and default executors in all classes except those of
@@ -51,9 +53,11 @@ public final class Guard implements ClassFileTransformer {
           "dev/troupe/simulation/network/",
           "dev/troupe/simulation/disk/");
 
+  private static final int MAJOR_VERSION_OFFSET = 6;
+
   private static boolean installed;
 
-  private Guard() {}
+  Guard() {}
 
   /**
    * Installs the agent, once per JVM. Classes that are already loaded are rewritten too.
@@ -150,7 +154,11 @@ public final class Guard implements ClassFileTransformer {
     if (name == null || !isOurs(loader, name)) {
       return null;
     }
-    ClassReader reader = new ClassReader(file);
+    // ASM rejects a version that it does not know, and the JVM would then load the class unchanged.
+    // An application may bring an old ASM. The format has not changed since Java 21.
+    short version = ByteBuffer.wrap(file).getShort(MAJOR_VERSION_OFFSET);
+    ClassReader reader =
+        new ClassReader(version > Opcodes.V21 ? withVersion(file.clone(), Opcodes.V21) : file);
     ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
     boolean usersOwn = LIBRARIES.stream().noneMatch(name::startsWith);
     Sites sites = new EscapeSites(new CallSites(writer, usersOwn), usersOwn);
@@ -162,7 +170,11 @@ public final class Guard implements ClassFileTransformer {
       sites = PersistenceSites.changes(name) ? new PersistenceSites(sites) : sites;
     }
     reader.accept(sites, 0);
-    return sites.changed() ? writer.toByteArray() : null;
+    return sites.changed() ? withVersion(writer.toByteArray(), version) : null;
+  }
+
+  private static byte[] withVersion(byte[] file, int major) {
+    return ByteBuffer.wrap(file).putShort(MAJOR_VERSION_OFFSET, (short) major).array();
   }
 
   /** Returns whether a class loader is the simulation's, or descends from it. */
