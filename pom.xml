@@ -108,7 +108,8 @@
     <edn.version>0.7.1</edn.version>
     <!-- 1.4.10 rejects files that 1.4.9 reads, and resolves others differently: see ReleasedSyntaxTest. -->
     <config.version>1.4.9</config.version>
-    <logback.version>1.6.10</logback.version>
+    <!-- With 1.6, an application that names logback-core 1.5 itself would not start. -->
+    <logback.version>1.5.38</logback.version>
     <!-- The last minor version whose Prometheus registry works with the client below. -->
     <micrometer.version>1.16.10</micrometer.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
