@@ -44,6 +44,7 @@ public final class Guard implements ClassFileTransformer {
           "com/fasterxml/",
           "com/typesafe/",
           "org/h2/",
+          "io/opentelemetry/sdk/common/SystemClock", // The SDK reads it even if it has a TestClock.
           "dev/troupe/core/live/",
           "dev/troupe/pekko/",
           "dev/troupe/journal/",
