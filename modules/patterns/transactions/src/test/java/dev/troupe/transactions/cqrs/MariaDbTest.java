@@ -39,7 +39,8 @@ class MariaDbTest {
           "--innodb-log-file-size=4M");
       for (String term : List.of("CATALOG", "SCHEMA")) {
         String url =
-            "jdbc:mariadb://127.0.0.1:%d/shop?useCatalogTerm=%s".formatted(server.port(), term);
+            "jdbc:mariadb://127.0.0.1:%d/shop?sslMode=disable&useCatalogTerm=%s"
+                .formatted(server.port(), term);
         var database = new DriverDataSource(url, null, new Properties(), null, null);
         var view = new Customers(database);
         assertThatThrownBy(() -> view.generations().prepare(false))
