@@ -155,8 +155,8 @@ public final class Guard implements ClassFileTransformer {
     if (name == null || !isOurs(loader, name)) {
       return null;
     }
-    // ASM rejects a version that it does not know, and the JVM would then load the class unchanged.
-    // An application may bring an old ASM. The format has not changed since Java 21.
+    // An application may bring an old ASM, which rejects newer class files. The JVM would then load
+    // them unchanged. So ASM is told that they are of Java 21, whose format is the same.
     short version = ByteBuffer.wrap(file).getShort(MAJOR_VERSION_OFFSET);
     ClassReader reader =
         new ClassReader(version > Opcodes.V21 ? withVersion(file.clone(), Opcodes.V21) : file);

@@ -4,11 +4,11 @@
  * <p><b>Problem.</b> One {@code System.nanoTime} in a library, or one future on the common pool,
  * makes two runs of a seed differ.
  *
- * <p><b>Guarantee.</b> Inside a step, libraries (Pekko, Scala, Jackson, H2, Troupe's journals) get
- * the node's clocks, seeded randomness and the loop's executor instead of the system's. The same
- * calls in application code fail the run, naming class and line, unless the package is virtualised.
- * A {@code ClusterCheck} simulates time, randomness and executors for all packages. Outside a step
- * only the iteration order of sets and maps changes.
+ * <p><b>Guarantee.</b> Inside a step, libraries (Pekko, Scala, Jackson, H2, the clock of
+ * OpenTelemetry's SDK, Troupe's journals) get the node's clocks, seeded randomness and the loop's
+ * executor instead of the system's. The same calls in application code fail the run, naming class
+ * and line, unless the package is virtualised. A {@code ClusterCheck} simulates time, randomness
+ * and executors for all packages. Outside a step only the iteration order of sets and maps changes.
  *
  * <p><b>What is intercepted.</b>
  *
