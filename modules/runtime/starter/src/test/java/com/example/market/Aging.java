@@ -4,12 +4,14 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /** Compares heap and disk after a period of traffic that fills all caches, and after two more. */
 record Aging(Run run) {
   static final int PADDING_BYTES = 3600;
   private static final int ROUNDS = 200;
+  private static final int HEAP_SAMPLES = 10;
 
   void compare() {
     if (run.parts.contains(run.orders)) {
@@ -20,10 +22,11 @@ record Aging(Run run) {
           .forEach(id -> run.traffic.send(run.orders, id));
     }
     age();
-    var objects = objects();
     long bytes = bytes();
+    var objects = objects();
     age();
     age(); // The sagas' snapshots vary the disk's use by 200 kB, which would dominate one period.
+    long laterBytes = bytes();
 
     objects()
         .forEach(
@@ -37,7 +40,7 @@ record Aging(Run run) {
               }
             });
     // Each round leaves about 1 kB of entries and ids, and five paddings as garbage.
-    long perRound = (bytes() - bytes) / (2 * ROUNDS);
+    long perRound = (laterBytes - bytes) / (2 * ROUNDS);
     if (perRound >= PADDING_BYTES / 2) {
       run.broken(
           Promise.NO_GROWTH_WITH_AGE, "the disk", "%d bytes more per request".formatted(perRound));
@@ -55,8 +58,19 @@ record Aging(Run run) {
     run.sim.runFor(ofSeconds(10));
   }
 
+  /**
+   * Returns the mean of one sample per second. Leaders and schedules write without any traffic, so
+   * the journal's memtables fill and are flushed every few seconds. A leak is in every sample.
+   */
   private Map<String, Integer> objects() {
-    return HeapHistogram.of(run.instances.values().stream().map(Instance::system).toList());
+    var systems = run.instances.values().stream().map(Instance::system).toList();
+    Map<String, Integer> counts = new TreeMap<>();
+    for (int i = 0; i < HEAP_SAMPLES; i++) {
+      HeapHistogram.of(systems).forEach((type, count) -> counts.merge(type, count, Integer::sum));
+      run.sim.runFor(ofSeconds(1));
+    }
+    counts.replaceAll((_, sum) -> sum / HEAP_SAMPLES);
+    return counts;
   }
 
   /** Returns the mean of the voters, whose snapshots are staggered. */

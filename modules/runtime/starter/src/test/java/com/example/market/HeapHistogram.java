@@ -32,6 +32,18 @@ final class HeapHistogram {
           "org.h2.",
           "org.apache.pekko.remote.HeartbeatHistory");
 
+  private static final ClassValue<List<Field>> FIELDS =
+      new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+          return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+              .flatMap(it -> Stream.of(it.getDeclaredFields()))
+              .filter(it -> !Modifier.isStatic(it.getModifiers()) && !it.getType().isPrimitive())
+              .filter(Field::trySetAccessible)
+              .toList();
+        }
+      };
+
   private record Reference(Object target, String owner) {}
 
   private HeapHistogram() {}
@@ -77,17 +89,11 @@ final class HeapHistogram {
 
   private static List<Object> fields(Object object) {
     var values = new ArrayList<>();
-    for (Class<?> type = object.getClass(); type != null; type = type.getSuperclass()) {
-      for (Field field : type.getDeclaredFields()) {
-        if (!Modifier.isStatic(field.getModifiers())
-            && !field.getType().isPrimitive()
-            && field.trySetAccessible()) {
-          try {
-            values.add(field.get(object));
-          } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
-          }
-        }
+    for (Field field : FIELDS.get(object.getClass())) {
+      try {
+        values.add(field.get(object));
+      } catch (IllegalAccessException e) {
+        throw new IllegalStateException(e);
       }
     }
     return values;
