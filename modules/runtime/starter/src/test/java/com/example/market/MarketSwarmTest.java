@@ -82,7 +82,12 @@ class MarketSwarmTest {
 
   @SimulationTest(
       seeds = 5,
-      mustReach = {"a forgotten version number", "a refund of earlier lines", "a second renewal"})
+      mustReach = {
+        "a forgotten version number",
+        "the status stops a deploy",
+        "a refund of earlier lines",
+        "a second renewal"
+      })
   void basketsAndSubscriptionsAgreeWithTheLedgerThroughVersions(long seed) {
     Run.check(Choices.flowVersions(seed));
   }

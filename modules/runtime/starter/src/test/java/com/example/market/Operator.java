@@ -95,6 +95,26 @@ record Operator(Run run) {
     }
   }
 
+  /**
+   * Deploys a release that has changed a flow without a new version. The status must stop that
+   * deploy at its first node, and be clean again once that node has its previous release.
+   */
+  void deployAndRollBack(int number, SimulatedNode first) {
+    int previous = run.instances.get(first.toString()).release();
+    first.deploy(Releases.of(number, run));
+    restart(first);
+    String expected = "(?s)" + first + " cannot read the sagas .*Give the change a new version.*";
+    run.await(
+        Promise.PROBLEMS_ARE_VISIBLE,
+        "the journal's status",
+        () ->
+            problems().stream().anyMatch(it -> it.toString().matches(expected))
+                ? List.of()
+                : List.of("the changed flow is not reported"));
+    run.sim.reached("the status stops a deploy");
+    deploy(previous, List.of(first));
+  }
+
   private Stream<SimulatedNode> oldNodes() {
     return run.instances.values().stream()
         .filter(it -> it.release() < run.newestRelease)

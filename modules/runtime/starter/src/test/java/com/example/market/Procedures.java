@@ -123,7 +123,11 @@ final class Procedures {
             }
           });
     }
-    if (run.has(Feature.MANUAL_ROLLOUT)) {
+    if (run.has(Feature.MANUAL_ROLLOUT)
+        && run.has(Feature.FLOW_VERSIONS)
+        && number == ShopFlows.FORGETS) {
+      operator.deployAndRollBack(number, run.sim.node("n3"));
+    } else if (run.has(Feature.MANUAL_ROLLOUT)) {
       operator.deploy(number, run.sim.nodes().reversed());
     } else {
       orchestrator

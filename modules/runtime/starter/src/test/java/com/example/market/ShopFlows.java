@@ -44,7 +44,7 @@ final class ShopFlows extends Part<ShopFlows.Handle> {
   private static final int STARTS_2 = 3;
 
   /** It has the steps of version 2 under the number 1. */
-  private static final int FORGETS = 4;
+  static final int FORGETS = 4;
 
   private static final List<List<Integer>> SEQUENCES =
       List.of(
