@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class SimulatedApplicationTest extends BothWorlds {
@@ -96,6 +98,28 @@ class SimulatedApplicationTest extends BothWorlds {
   @Test
   void operationThatSucceedsAgainAfterAMinuteHolds() {
     assertThat(run(Tally.class, "settings.tally.mistake = long-outage, expect = [nothing-lost]"))
+        .contains(HOLDS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stuck", "never-answers"})
+  void entityThatKeepsFailingAmongHealthyOnesBreaksTheRun(String mistake) {
+    assertThat(run(Wallets.class, Wallets.SCRIPT + mistake))
+        .containsPattern("✗ application-recovers .*'pay' with wallet = \"w7\".*no reply");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"none", "closed", "slow-failover", "flaky"})
+  void entitiesThatAllAnswerAgainHold(String mistake) {
+    assertThat(run(Wallets.class, Wallets.SCRIPT + mistake))
+        .contains(HOLDS)
+        .doesNotContain("Not called again");
+  }
+
+  @Test
+  void entitiesThatAreNotCalledAgainAreCountedAndHold() {
+    assertThat(run(Wallets.ShortLived.class, Wallets.SCRIPT + "never-answers"))
+        .containsPattern("Not called again after the faults: pay with \\d+ values? of wallet")
         .contains(HOLDS);
   }
 

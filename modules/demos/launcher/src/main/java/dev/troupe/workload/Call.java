@@ -104,7 +104,11 @@ public final class Call<I, O> {
         .formatted(operation, argument.isNull() ? "" : cut(argument.toString()), node, how);
   }
 
-  private static String cut(String json) {
+  JsonNode argumentAsJson() {
+    return argument;
+  }
+
+  static String cut(String json) {
     return json.length() > MAX_SHOWN ? json.substring(0, MAX_SHOWN) + "…" : json;
   }
 }

@@ -1,11 +1,18 @@
 package dev.troupe.workload;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.troupe.checkers.CheckResult;
+import dev.troupe.workload.Subject.OnAnyNode;
+import dev.troupe.workload.Subject.OnNode;
+import dev.troupe.workload.Subject.WithValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /**
  * Decides whether the clients' operations succeed again, from calls that begin after the nodes have
@@ -13,37 +20,11 @@ import java.util.SequencedMap;
  * effect.
  *
  * <p>Each operation must succeed on some node. Each node that has not only rejected it must also
- * answer it, but may reject it, as a former leader does.
+ * answer it, and so must each entity that it has named.
  */
 final class Recovery {
-  /** An operation that this many turns do not call may be one that only prepares the test. */
+  /** What this many turns do not call may only have prepared the test. */
   private static final int MAX_TURNS = 100;
-
-  /** An operation on one node, or on any if that is empty. */
-  private record Subject(String operation, Optional<String> node) {
-    static Subject onAnyNode(Call<?, ?> call) {
-      return new Subject(call.operation.name(), Optional.empty());
-    }
-
-    static Subject onItsNode(Call<?, ?> call) {
-      return new Subject(call.operation.name(), Optional.of(call.node()));
-    }
-
-    static List<Subject> of(Call<?, ?> call) {
-      return List.of(onAnyNode(call), onItsNode(call));
-    }
-
-    boolean isProvedBy(Call<?, ?> call) {
-      return node.isPresent()
-          ? call.outcome() != Call.Outcome.UNKNOWN
-          : call.outcome() == Call.Outcome.SUCCEEDED;
-    }
-
-    @Override
-    public String toString() {
-      return "'%s'%s".formatted(operation, node.map(" on "::concat).orElse(""));
-    }
-  }
 
   /** By subject, its calls that have failed since the last one that did not. */
   private final SequencedMap<Subject, List<Call<?, ?>>> failures = new LinkedHashMap<>();
@@ -58,19 +39,30 @@ final class Recovery {
    * @param nodes those that turns can still call
    */
   Recovery(List<Call<?, ?>> earlier, List<String> nodes) {
-    earlier.forEach(it -> attempts.put(Subject.onAnyNode(it), 0));
+    earlier.forEach(it -> attempts.put(OnAnyNode.of(it), 0));
     for (Call<?, ?> call : earlier) {
       if (call.outcome() != Call.Outcome.REJECTED && nodes.contains(call.node())) {
-        attempts.put(Subject.onItsNode(call), 0);
+        attempts.put(OnNode.of(call), 0);
       }
-      Subject.of(call).forEach(it -> count(it, call));
     }
+    WithValue.ofEntities(earlier).forEach(it -> attempts.put(it, 0));
+    earlier.forEach(call -> pending(call).forEach(it -> count(it, call)));
+  }
+
+  private List<Subject> pending(Call<?, ?> call) {
+    return Subject.of(call).stream().filter(attempts::containsKey).toList();
   }
 
   void ended(Call<?, ?> call) {
-    for (Subject subject : Subject.of(call)) {
+    // While the whole operation is down, its failures say nothing about one entity.
+    boolean isDown = attempts.containsKey(OnAnyNode.of(call));
+    for (Subject subject : pending(call)) {
       count(subject, call);
-      attempts.computeIfPresent(subject, (it, count) -> it.isProvedBy(call) ? null : count + 1);
+      if (subject.isProvedBy(call)) {
+        attempts.remove(subject);
+      } else if (!(isDown && subject instanceof WithValue)) {
+        attempts.merge(subject, 1, Integer::sum);
+      }
     }
   }
 
@@ -98,7 +90,7 @@ final class Recovery {
 
   /** A node whose last calls failed may have left the cluster, and is then never called again. */
   private boolean wasFailing(Subject subject) {
-    return subject.node().isEmpty() && failures(subject).size() >= Outcomes.MIN_CALLS;
+    return subject instanceof OnAnyNode && failures(subject).size() >= Outcomes.MIN_CALLS;
   }
 
   private int attempts(Subject subject) {
@@ -115,7 +107,9 @@ final class Recovery {
     return failing.stream()
         .filter(it -> attempts(it) >= Outcomes.MIN_CALLS && !isRejected(it))
         .findFirst()
-        .map(it -> CheckResult.broken(Driver.RECOVERS, describe(it) + adviceOnNode(it), List.of()))
+        .map(
+            it ->
+                CheckResult.broken(Driver.RECOVERS, describe(it) + adviceOnRefusal(it), List.of()))
         .or(
             () ->
                 failing.stream()
@@ -140,22 +134,35 @@ final class Recovery {
         : ". Let more turns call it, or give the run more time to settle";
   }
 
-  private static String adviceOnNode(Subject subject) {
-    return subject.node().isPresent()
-        ? ". If that node should refuse it, fail with a RejectedException"
-        : "";
+  private static String adviceOnRefusal(Subject subject) {
+    return switch (subject) {
+      case OnAnyNode _ -> "";
+      case OnNode _ -> ". If that node should refuse it, fail with a RejectedException";
+      case WithValue _ -> ". If that value should be refused, return the refusal as the result";
+    };
   }
 
-  /** Returns a line for the report that names the operations of which nothing is known. */
+  /**
+   * Returns a line for the report that names the operations and entities of which nothing is known.
+   */
   Optional<String> summary() {
-    var uncalled =
-        attempts.keySet().stream()
-            .filter(it -> it.node().isEmpty() && attempts(it) == 0)
-            .map(Subject::operation)
-            .sorted()
-            .toList();
+    var operations = uncalled(OnAnyNode.class).map(Subject::operation).sorted().toList();
+    var values =
+        uncalled(WithValue.class)
+            .filter(it -> !attempts.containsKey(new OnAnyNode(it.operation())))
+            .collect(groupingBy(WithValue::field, LinkedHashMap::new, counting()))
+            .entrySet()
+            .stream()
+            .map(it -> it.getKey().describe(it.getValue()));
+    var uncalled = Stream.concat(operations.stream(), values).toList();
     return uncalled.isEmpty()
         ? Optional.empty()
         : Optional.of("Not called again after the faults: " + String.join(", ", uncalled));
+  }
+
+  private <S extends Subject> Stream<S> uncalled(Class<S> kind) {
+    return attempts.keySet().stream()
+        .filter(it -> kind.isInstance(it) && attempts(it) == 0)
+        .map(kind::cast);
   }
 }
