@@ -27,8 +27,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** The dead letters of a definition, through the operator commands of {@link Saga}. */
-record ParkedSagas(Placement placement, String name, String operator, boolean isConfirmed)
+/**
+ * The dead letters of a definition, through the operator commands of {@link Saga}.
+ *
+ * @param hasReversal whether a version on this node uses {@code reversedBy}. Resuming all sagas
+ *     then needs a confirmation after a day already; for other flows, that would break released
+ *     programs
+ */
+record ParkedSagas(
+    Placement placement, String name, boolean hasReversal, String operator, boolean isConfirmed)
     implements DeadLetters {
 
   private static final Set<StepStatus> FAILED =
@@ -65,7 +72,7 @@ record ParkedSagas(Placement placement, String name, String operator, boolean is
 
   @Override
   public DeadLetters confirmed() {
-    return new ParkedSagas(placement, name, operator, true);
+    return new ParkedSagas(placement, name, hasReversal, operator, true);
   }
 
   /** Fails if resuming this saga needs a confirmation. */
@@ -100,9 +107,17 @@ record ParkedSagas(Placement placement, String name, String operator, boolean is
             Sagas.find(actor, saga.id())
                 .thenApply(
                     found -> {
-                      found.filter(this::isResumedInBulk).ifPresent(check);
+                      found
+                          .filter(this::isResumedInBulk)
+                          .ifPresent(check.andThen(this::checkProvidersKeys));
                       return Optional.empty();
                     }));
+  }
+
+  private void checkProvidersKeys(Saga.Standing saga) {
+    if (hasReversal) {
+      ResumedSteps.checkProvidersKeys(saga, lateRetries().now());
+    }
   }
 
   private Saga.Command resume(RequestKey id, ActorRef<Saga.OperatorReply> replyTo) {

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.calendar.LateRetries;
+import dev.troupe.core.extension.RejectedException;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.Saga.StepStanding;
@@ -28,7 +29,7 @@ final class ResumedSteps {
   /** For how long providers commonly remember an idempotency key, at the least. */
   private static final Duration PROVIDERS_KEY_TTL = Duration.ofDays(1);
 
-  private record Repeated(String description, Instant began) {}
+  private record Repeated(String description, Instant began, boolean mayHaveHadEffect) {}
 
   private ResumedSteps() {}
 
@@ -40,14 +41,38 @@ final class ResumedSteps {
   /**
    * Returns whether only a command with its id may resume a parked saga. An operator may be
    * repairing a stopped one. A step in doubt would be performed again, once its provider has
-   * forgotten its key. Only a wait proves that a step began later than its saga or round, because
-   * any other step may have run in parallel.
+   * forgotten its key.
    */
   static boolean needsOwnCommand(Saga.Standing saga, Instant now) {
     return StopNotes.isStopped(saga.status(), saga.note())
-        || (StopNotes.isInDoubt(saga.note())
-            && repeated(saga, it -> it.participant().equals(LocalStep.WAITS)).stream()
-                .anyMatch(it -> !it.began.plus(PROVIDERS_KEY_TTL).isAfter(now)));
+        || (StopNotes.isInDoubt(saga.note()) && !olderThanProvidersKeys(saga, now).isEmpty());
+  }
+
+  /**
+   * Asks for a confirmation if a step that may have had an effect would be called again, after its
+   * provider may have forgotten its key.
+   */
+  static void checkProvidersKeys(Saga.Standing saga, Instant now) {
+    for (Repeated step : olderThanProvidersKeys(saga, now)) {
+      if (step.mayHaveHadEffect) {
+        throw RejectedException.unconfirmed(
+            ("Nothing was retried: %s may have had an effect, and may have begun %d hours ago."
+                    + " Many providers forget an idempotency key after 24 hours, and would perform it again."
+                    + " Look such steps up and settle them, or check that your providers keep their keys for longer."
+                    + " Then retry with --confirm, ?confirm=true or deadLetterQueue().confirmed()")
+                .formatted(step.description, Duration.between(step.began, now).toHours()));
+      }
+    }
+  }
+
+  /**
+   * Only a wait proves that a step began later than its saga or round, because any other step may
+   * have run in parallel.
+   */
+  private static List<Repeated> olderThanProvidersKeys(Saga.Standing saga, Instant now) {
+    return repeated(saga, it -> it.participant().equals(LocalStep.WAITS)).stream()
+        .filter(it -> !it.began.plus(PROVIDERS_KEY_TTL).isAfter(now))
+        .toList();
   }
 
   private static List<Repeated> repeated(Saga.Standing saga, Predicate<StepStanding> precedes) {
@@ -72,7 +97,8 @@ final class ResumedSteps {
                     isBackward ? "compensation of" : "step",
                     LocalStep.label(step.name()),
                     saga.id().client());
-        found.add(new Repeated(description, began(saga, step, earlier)));
+        boolean mayHaveHadEffect = step.status() != StepStatus.REFUSED || step.attempts() > 1;
+        found.add(new Repeated(description, began(saga, step, earlier), mayHaveHadEffect));
       }
     }
     return List.copyOf(found);

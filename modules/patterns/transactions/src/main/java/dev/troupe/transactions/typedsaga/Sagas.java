@@ -384,10 +384,12 @@ public final class Sagas<T> {
   /**
    * Returns the sagas that are parked or wait for a deploy, with their keys as ids. Dropping one
    * abandons it, without compensation. {@code retryAll} skips those that were {@linkplain #stop
-   * stopped} or settled, because an operator may be repairing them by hand.
+   * stopped} or settled, because an operator may be repairing them by hand. If this node has
+   * registered the flow and it uses {@code reversedBy}, {@code retryAll} also needs a {@linkplain
+   * DeadLetters#confirmed confirmation} to repeat a failed step that may be a day old.
    */
   public DeadLetters deadLetterQueue() {
-    return new ParkedSagas(placement, name, "the dead-letter queue", false);
+    return repairs.parked("the dead-letter queue", false);
   }
 
   /** Returns the orchestrator's actor, with which an operator lists, resumes and abandons sagas. */

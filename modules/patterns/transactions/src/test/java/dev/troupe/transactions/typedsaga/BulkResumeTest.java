@@ -8,6 +8,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.RetryPolicy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,6 +37,63 @@ class BulkResumeTest extends OneNodeOfSagas {
   private void assertIsSkippedAfter(Duration time) {
     assertThat(after(time, 0).status()).isEqualTo(PARKED);
     assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(0);
+  }
+
+  /** The provider pays at the first attempt, but the step cannot read any of its replies. */
+  private void startWithUnreadableReplies(boolean hasReversal) {
+    var step = flow.step("reserve", it -> {});
+    var _ = hasReversal ? step.reversedBy((it, nothing) -> {}) : step.leavingNothing();
+    flow.step(
+            "pay",
+            it -> {
+              requests++;
+              throw new IOException("unknown field in the reply");
+            })
+        .retried(RetryPolicy.DEFAULT.withMaxAttempts(2), ofSeconds(5))
+        .asPivot();
+    start(1);
+  }
+
+  @Test
+  void failedStepOfAFlowWithReversalsNeedsAConfirmationAfterADay() {
+    startWithUnreadableReplies(true);
+    assertThat(after(ofHours(23), 0).status()).isEqualTo(PARKED);
+    assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(1);
+    assertThat(after(ofHours(2), 0).status()).isEqualTo(PARKED);
+    int before = requests;
+
+    assertThat(
+            call(
+                sim, it -> sagas.deadLetterQueue().retryAll().handle((n, failure) -> "" + failure)))
+        .asString()
+        .contains("RejectedException", "the step 'pay' of the saga order:0", "--confirm");
+    assertThat(after(ofSeconds(5), 0).status()).isEqualTo(PARKED);
+    assertThat(requests).isEqualTo(before);
+    assertThat(call(sim, it -> sagas.deadLetterQueue().confirmed().retryAll())).isEqualTo(1);
+  }
+
+  /** Version 0.6 has resumed these. */
+  @Test
+  void failedStepOfAFlowWithoutReversalsNeedsNoConfirmationAfterADay() {
+    startWithUnreadableReplies(false);
+    assertThat(after(ofHours(25), 0).status()).isEqualTo(PARKED);
+
+    assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(1);
+  }
+
+  @Test
+  void stepThatWasRejectedAtOnceNeedsNoConfirmationAfterADay() {
+    flow.step("reserve", it -> {}).reversedBy((it, nothing) -> {});
+    flow.step("ship", it -> {}).asPivot();
+    flow.step(
+        "mail",
+        it -> {
+          throw new RejectedException("the account is suspended");
+        });
+    start(1);
+    assertThat(after(ofHours(25), 0).status()).isEqualTo(PARKED);
+
+    assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(1);
   }
 
   @Test
