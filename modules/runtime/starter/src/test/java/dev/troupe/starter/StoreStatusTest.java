@@ -197,6 +197,41 @@ class StoreStatusTest {
   }
 
   @Test
+  void nodeWithOtherPartitionsOrAnotherReplicationFactorCannotJoin() {
+    try (var sim = start(3, "", Replication::get)) {
+      sim.addNode("n4", node -> running(Replication::get), "troupe.store.partitions = 8");
+      sim.addNode("n5", node -> running(Replication::get), "troupe.store.replication-factor = 2");
+      sim.addNode("n6", node -> running(Replication::get), "troupe.store.copies = 2");
+      sim.addNode("n7", node -> running(Replication::get), "troupe.store.copies = 3");
+      sim.runFor(ofSeconds(30));
+
+      assertThat(sim.nodes())
+          .filteredOn(SimulatedNode::isUp)
+          .map(it -> it.id().name())
+          .containsExactly("n1", "n2", "n3", "n7");
+    }
+  }
+
+  /** Only the member that admits a node compares their settings, and it may have no store. */
+  @Test
+  void admittedNodeWithAnotherRingIsAProblem() {
+    String unchecked = "pekko.cluster.configuration-compatibility-check.enforce-on-join = off\n";
+    try (var sim = start(3, unchecked, Replication::get)) {
+      sim.addNode("n4", node -> running(Replication::get), "troupe.store.nodes = [n1, n2, n3, n4]");
+      sim.runFor(ofSeconds(30));
+
+      assertThat(status(sim).problems())
+          .anySatisfy(
+              it ->
+                  assertThat(it)
+                      .contains(
+                          "place the keys of the store differently",
+                          "[n4] with",
+                          "[n1, n2, n3] with"));
+    }
+  }
+
+  @Test
   void groupWithItsOwnVotersCountsInTheStatus() {
     try (var sim = start(4, OWN_VOTERS, StoreStatusTest::storeAndJob)) {
       Calls.stop(sim, "n4");

@@ -30,6 +30,7 @@ public final class ReplicatedParts {
    * @param problems what else is degraded on this node, each with its remedy
    * @param ifLost what to do about a node that is permanently gone, as a sentence
    * @param inBackup whether a backup of the journal contains the part's data
+   * @param layout the settings that must be equal on all nodes, as text; empty if there are none
    */
   public record Part(
       String name,
@@ -38,7 +39,8 @@ public final class ReplicatedParts {
       Optional<String> obstacle,
       List<String> problems,
       String ifLost,
-      boolean inBackup) {}
+      boolean inBackup,
+      Optional<String> layout) {}
 
   private final Map<String, Supplier<CompletionStage<Part>>> sources =
       new ConcurrentSkipListMap<>();

@@ -4,7 +4,9 @@ import dev.troupe.clusterjournal.admin.Survey;
 import dev.troupe.clusterjournal.operations.StatusReport.Kind;
 import dev.troupe.clusterjournal.replica.NodeInfo;
 import dev.troupe.core.extension.ReplicatedParts.Part;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +51,7 @@ record PartSurvey(Survey survey, String name, SortedMap<String, Part> reports) {
    * @return how many more nodes can fail; -1 if some requests fail already
    */
   int check(Collection<String> journalNodes, BiConsumer<Kind, String> problems) {
+    disagreement().ifPresent(it -> problems.accept(Kind.SETTINGS, it));
     // The other nodes may be waiting for such a replica, which must not hold a deploy up either.
     boolean isComplete = replicas().noneMatch(it -> isUnknown(it, journalNodes));
     SortedMap<String, String> missing = new TreeMap<>();
@@ -78,6 +81,33 @@ record PartSurvey(Survey survey, String name, SortedMap<String, Part> reports) {
       tolerated = Math.clamp(serving - (set.size() / 2 + 1), 0, tolerated);
     }
     return tolerated;
+  }
+
+  /** Layouts without a common replica belong to separate parts, which only share their name. */
+  private Optional<String> disagreement() {
+    SortedMap<String, List<String>> nodes = new TreeMap<>();
+    reports.forEach(
+        (node, part) ->
+            part.layout()
+                .filter(_ -> reports.values().stream().anyMatch(it -> conflict(part, it)))
+                .ifPresent(it -> nodes.computeIfAbsent(it, _ -> new ArrayList<>()).add(node)));
+    return nodes.entrySet().stream()
+        .map(it -> it.getValue() + " with " + it.getKey())
+        .reduce((all, next) -> all + "; " + next)
+        .map(
+            it ->
+                "the nodes place the keys of %s differently, so reads can miss acknowledged writes: %s. Restart each node that differs with the settings with which the data was first written, and with empty folders"
+                    .formatted(name, it));
+  }
+
+  private static boolean conflict(Part one, Part other) {
+    return other.layout().isPresent()
+        && !other.layout().equals(one.layout())
+        && !Collections.disjoint(replicasOf(one), replicasOf(other));
+  }
+
+  private static List<String> replicasOf(Part part) {
+    return part.replicaSets().stream().flatMap(List::stream).distinct().toList();
   }
 
   private Stream<List<String>> replicaSets() {

@@ -90,6 +90,7 @@ public final class UnoperatedGroup {
         obstacle,
         List.of(),
         IF_LOST,
-        isInBackup);
+        isInBackup,
+        Optional.empty());
   }
 }

@@ -16,6 +16,7 @@ import dev.troupe.replication.store.StoreKeeper;
 import dev.troupe.replication.store.StoreSettings;
 import dev.troupe.replication.store.StoreStatus;
 import dev.troupe.time.version.Siblings;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -108,7 +109,8 @@ public final class HintedStore {
           var repair = AntiEntropyKeeper.create(node, directory, antiEntropy, store.timeout());
           ActorRef<MarkedRepair> repairs = context.spawn(repair, "anti-entropy").unsafeUpcast();
           var status = new StoreStatus(node, directory);
-          Runnable unregister = status.register(context.getSystem(), plugins);
+          var fixedRing = Optional.of(store.ring()).filter(_ -> sharing.agreement().isEmpty());
+          Runnable unregister = status.register(context.getSystem(), plugins, fixedRing);
           var shared =
               new HintsContext(
                   node, hints, store.ring(), repairs::tell, plugins, status::stalledHints);

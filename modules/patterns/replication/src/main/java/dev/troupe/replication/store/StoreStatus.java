@@ -46,14 +46,23 @@ public final class StoreStatus {
     this.directory = directory;
   }
 
-  /** Adds the store to the status, and returns what removes it. */
-  public Runnable register(ActorSystem<?> system, Plugins plugins) {
+  /**
+   * Adds the store to the status, and returns what removes it.
+   *
+   * @param fixedRing empty if the nodes agree on the ring
+   */
+  public Runnable register(ActorSystem<?> system, Plugins plugins, Optional<Ring> fixedRing) {
     String journal =
         plugins.journal().isEmpty()
             ? system.settings().config().getString("pekko.persistence.journal.plugin")
             : plugins.journal();
     boolean inBackup = journal.equals("troupe.cluster-journal");
-    return ReplicatedParts.of(system).register(NAME, () -> completedStage(part(inBackup)));
+    Optional<String> layout =
+        fixedRing.map(
+            it ->
+                "troupe.store { nodes = %s, partitions = %d, replication-factor = %d }"
+                    .formatted(it.nodes(), it.partitions(), it.replicationFactor()));
+    return ReplicatedParts.of(system).register(NAME, () -> completedStage(part(inBackup, layout)));
   }
 
   void copiesFrom(int partition, Set<NodeId> others) {
@@ -65,7 +74,7 @@ public final class StoreStatus {
     stalledHints.put(target, count);
   }
 
-  private Part part(boolean inBackup) {
+  private Part part(boolean inBackup, Optional<String> layout) {
     var replicas = node.discovery().peers(Replica.KEY);
     return new Part(
         NAME,
@@ -86,7 +95,8 @@ public final class StoreStatus {
                         .formatted(it.getKey(), MAX_HINT_STALL.toSeconds(), it.getValue()))
             .toList(),
         IF_LOST,
-        inBackup);
+        inBackup,
+        layout);
   }
 
   /** A partition that is moving to this node is left out, because its old replicas still serve. */
