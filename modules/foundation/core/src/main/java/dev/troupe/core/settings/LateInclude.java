@@ -9,8 +9,10 @@ import com.typesafe.config.ConfigIncludeContext;
 import com.typesafe.config.ConfigIncluder;
 import com.typesafe.config.ConfigIncluderClasspath;
 import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
+import java.io.File;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -39,19 +41,28 @@ public final class LateInclude {
         .findFirst();
   }
 
-  /** An application may load any resource. The origins of its settings name those that it has. */
+  /** An application may load any resource or file. The origins of its settings name them. */
   private static Stream<Source> sources(Config settings, String key) {
-    Stream<String> resources =
+    List<ConfigOrigin> origins =
         settings.hasPath(key) && isTroupes(settings.getValue(key).origin().resource())
-            ? settings.entrySet().stream()
-                .map(it -> it.getValue().origin().resource())
-                .filter(it -> it != null && !isTroupes(it) && !it.endsWith("reference.conf"))
-                .distinct()
-                .sorted()
-            : Stream.empty();
-    return Stream.<Source>concat(
-        Stream.of(ConfigFactory::defaultApplication),
-        resources.map(name -> options -> ConfigFactory.parseResources(name, options)));
+            ? settings.entrySet().stream().map(it -> it.getValue().origin()).toList()
+            : List.of();
+    Stream<Source> resources =
+        origins.stream()
+            .map(ConfigOrigin::resource)
+            .filter(it -> it != null && !isTroupes(it) && !it.endsWith("reference.conf"))
+            .distinct()
+            .sorted()
+            .map(name -> options -> ConfigFactory.parseResources(name, options));
+    Stream<Source> files =
+        origins.stream()
+            .filter(it -> it.resource() == null && it.filename() != null)
+            .map(ConfigOrigin::filename)
+            .distinct()
+            .sorted()
+            .map(name -> options -> ConfigFactory.parseFile(new File(name), options));
+    return Stream.concat(
+        Stream.<Source>of(ConfigFactory::defaultApplication), Stream.concat(resources, files));
   }
 
   private static boolean isTroupes(@Nullable String resource) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -47,6 +48,19 @@ class LateIncludeTest {
     write("prod.conf", OWN + INCLUDE);
 
     assertThat(overridden(it -> ConfigFactory.load(it, "prod.conf"))).contains("jdbc");
+  }
+
+  @Test
+  void findsItInAFileThatTheApplicationParses() throws IOException {
+    write("prod.conf", OWN + INCLUDE);
+    var file = folder.resolve("prod.conf").toFile();
+
+    assertThat(
+            overridden(
+                it ->
+                    ConfigFactory.parseFile(
+                        file, ConfigParseOptions.defaults().setClassLoader(it))))
+        .contains("jdbc");
   }
 
   @Test
