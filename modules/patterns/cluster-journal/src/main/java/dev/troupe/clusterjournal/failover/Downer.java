@@ -78,6 +78,7 @@ final class Downer {
   private final Peers<ReplicatedLog.Command> peers;
   private final ActorRef<Reply> replies;
   private final DowningState state;
+  private final SingletonCheck singletons;
   private final Lasting removalIsBlocked = new Lasting();
   private Downed downed = Downed.NONE;
   private boolean isReading;
@@ -111,6 +112,7 @@ final class Downer {
     this.peers = node.discovery().peers(ReplicatedLog.key(ClusterJournalSettings.group(GROUP)));
     this.replies = context.messageAdapter(Reply.class, Replied::new);
     this.state = new DowningState(self, settings, now());
+    this.singletons = new SingletonCheck(context.getSystem(), node, now());
     this.majoritySeenAt = now();
     this.nextProposalAt = now();
     BrokenLink.onQuarantine(context, QuarantinedBy::new);
@@ -125,7 +127,10 @@ final class Downer {
             .map(reason -> Exit.<Message>because(context.getSystem(), node.trace(), reason))
             .orElseGet(Behaviors::same);
       }
-      case Tick.READ -> read();
+      case Tick.READ -> {
+        read();
+        singletons.runIfDue(now());
+      }
       case Read(var result) -> {
         isReading = false;
         result.ifPresent(this::committed);
