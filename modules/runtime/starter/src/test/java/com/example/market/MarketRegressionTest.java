@@ -1,6 +1,7 @@
 package com.example.market;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +13,7 @@ import dev.troupe.simulation.network.Latency;
 import dev.troupe.simulation.network.LinkSettings;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -36,6 +38,43 @@ class MarketRegressionTest {
         run.traffic.send(quotes, run.traffic.nextId());
       }
     }
+  }
+
+  @SimulationTest(seeds = 1, mustReach = "a late success of a parked pivot")
+  void pivotThatSucceedsOnANodeThatIsCutOffAfterItsShardHasMovedIsPaidOnce(long seed) {
+    Run.check(
+        Choices.of(seed, List.of(Feature.PAYMENTS, Feature.LARGE_BURST, Feature.PARTITIONED_NODE)),
+        Feature.PAYMENTS,
+        MarketRegressionTest::cutOffOpenPivots);
+  }
+
+  /**
+   * A shard that has moved to the new node retries a call whose node is silent for a minute. That
+   * node can report the first attempt's success only if it has not been downed meanwhile.
+   */
+  private static void cutOffOpenPivots(Run run) {
+    String lateDowning = "pekko.cluster.split-brain-resolver.stable-after = 2m";
+    run.traffic.pause();
+    run.operator.rollOut(it -> it.configure(lateDowning));
+    run.payments.provider.stallPivots(ofMinutes(5));
+    LongStream.generate(run.traffic::nextId)
+        .filter(
+            it -> it % 10 == 2 && it % 3 != 0) // Their retries are refused, and none is cancelled.
+        .limit(20)
+        .forEach(it -> run.traffic.send(run.payments, it));
+    run.sim.runFor(ofSeconds(5));
+    run.sim.addNode(Run.CLIENT, Releases.of(1, run), lateDowning);
+    for (String voter : Run.VOTERS) {
+      run.operator.awaitCluster();
+      run.sim.runFor(ofSeconds(20));
+      run.payments.calls.failing(run.instances.get(voter));
+      var id = new NodeId(voter);
+      var others = run.sim.nodes().stream().map(SimulatedNode::id).filter(it -> !it.equals(id));
+      var cut = run.sim.network().partition(others.toList(), List.of(id));
+      run.sim.runFor(ofSeconds(70));
+      cut.heal();
+    }
+    run.sim.runFor(ofMinutes(1)); // The pivots succeed, and their nodes report that.
   }
 
   @SimulationTest(seeds = 1)

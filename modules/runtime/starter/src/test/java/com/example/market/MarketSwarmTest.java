@@ -67,7 +67,6 @@ class MarketSwarmTest {
       seeds = 6,
       also = {977203, 977286},
       mustReach = {
-        "a late success of a parked pivot",
         "a success after its compensation",
         "a cancellation during a call",
         "a payment past its deadline",

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,7 @@ final class Provider {
   private final Queue<Request> queue = new ArrayDeque<>();
   private final List<String> inProgress = new ArrayList<>();
   private final Queue<Duration> stalls = new ArrayDeque<>();
+  private Optional<Duration> pivotLatency = Optional.empty();
 
   Provider(Run run) {
     this.run = run;
@@ -43,6 +45,11 @@ final class Provider {
   /** Gives one of the next requests this latency. */
   void stall(Duration latency) {
     stalls.add(latency);
+  }
+
+  /** Gives all further requests of pivots this latency. */
+  void stallPivots(Duration latency) {
+    pivotLatency = Optional.of(latency);
   }
 
   /** Returns the keys of the requests that the workers have. */
@@ -108,7 +115,11 @@ final class Provider {
       Request request = queue.remove();
       inProgress.add(request.key());
       boolean isStalled = !stalls.isEmpty() && random.nextInt(10) == 0;
-      run.sim.after(isStalled ? stalls.remove() : usualLatency(), () -> finish(request));
+      Duration latency =
+          pivotLatency
+              .filter(_ -> request.key().contains(Payments.PIVOT))
+              .orElseGet(() -> isStalled ? stalls.remove() : usualLatency());
+      run.sim.after(latency, () -> finish(request));
     }
   }
 

@@ -52,7 +52,7 @@ public final class Run implements AutoCloseable {
   final Receipts receipts;
   final Reports reports;
   final Carts carts;
-  private final Payments payments;
+  final Payments payments;
   final ShopFlows shop;
   final Settlements settlements;
   final List<Part<?>> parts;
