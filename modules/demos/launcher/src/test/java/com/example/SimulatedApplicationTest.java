@@ -109,7 +109,8 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"none", "closed", "slow-failover", "flaky"})
+  @ValueSource(
+      strings = {"none", "closed", "error-reply", "allowed-exception", "slow-failover", "flaky"})
   void entitiesThatAllAnswerAgainHold(String mistake) {
     assertThat(run(Wallets.class, Wallets.SCRIPT + mistake))
         .contains(HOLDS)

@@ -10,6 +10,7 @@ import dev.troupe.workload.Workload;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.pattern.StatusReply;
 
 /** Twelve wallets that take payments. The setting {@code wallets.mistake} plants a bug. */
 class Wallets implements Workload<Wallets.Node> {
@@ -26,6 +27,12 @@ class Wallets implements Workload<Wallets.Node> {
       boolean isLate = payment.turn > TURNS;
       if (mistake.equals("closed") && isSeventh) {
         return failedStage(new RejectedException("this wallet is closed"));
+      }
+      if (mistake.equals("error-reply") && isSeventh) {
+        return failedStage(new StatusReply.ErrorMessage("insufficient funds"));
+      }
+      if (mistake.equals("allowed-exception") && isSeventh) {
+        return failedStage(new ArithmeticException("insufficient funds"));
       }
       boolean timesOut =
           switch (mistake) {
@@ -64,6 +71,7 @@ class Wallets implements Workload<Wallets.Node> {
   @Override
   public void define(Plan<Node> plan) {
     var pay = plan.operation("pay", Payment.class, Node::pay);
+    plan.allowFailure(ArithmeticException.class);
     plan.clients(
         client ->
             client.call(

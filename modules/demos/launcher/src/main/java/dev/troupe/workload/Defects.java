@@ -37,17 +37,16 @@ public final class Defects {
 
   private Defects() {}
 
-  /**
-   * Returns whether a call that fails with this exception shows a mistake in the code. The user's
-   * code may throw or wrap a timeout or one of Troupe's exceptions to state the outcome of the
-   * call.
-   */
+  /** Returns whether a call that fails with this exception shows a mistake in the code. */
   static boolean isDefect(Throwable failure) {
-    boolean isOutcome =
-        FailureText.causes(failure)
-            .anyMatch(it -> it instanceof TroupeException || it instanceof TimeoutException);
     return PROGRAMMING_ERRORS.stream().anyMatch(it -> it.isInstance(failure))
-        || (!isOutcome && isThrownByUser(failure));
+        || (!statesOutcome(failure) && isThrownByUser(failure));
+  }
+
+  /** The user's code may throw or wrap a timeout or one of Troupe's exceptions. */
+  static boolean statesOutcome(Throwable failure) {
+    return FailureText.causes(failure)
+        .anyMatch(it -> it instanceof TroupeException || it instanceof TimeoutException);
   }
 
   /** Returns whether the user's code has thrown it, directly or in a method of the JDK. */

@@ -154,6 +154,6 @@ public final class Definition<A> {
   private Reply ofFailed(Throwable failure) {
     Reply reply = Reply.of(failure);
     boolean isExcused = reply.kind() == Reply.Kind.DEFECT && allows(failure);
-    return isExcused ? new Reply(Reply.Kind.UNKNOWN, reply.value()) : reply;
+    return isExcused ? new Reply(Reply.Kind.ERROR, reply.value()) : reply;
   }
 }

@@ -107,9 +107,7 @@ final class Recovery {
     return failing.stream()
         .filter(it -> attempts(it) >= Outcomes.MIN_CALLS && !isRejected(it))
         .findFirst()
-        .map(
-            it ->
-                CheckResult.broken(Driver.RECOVERS, describe(it) + adviceOnRefusal(it), List.of()))
+        .map(it -> CheckResult.broken(Driver.RECOVERS, describe(it) + adviceOnNode(it), List.of()))
         .or(
             () ->
                 failing.stream()
@@ -134,12 +132,10 @@ final class Recovery {
         : ". Let more turns call it, or give the run more time to settle";
   }
 
-  private static String adviceOnRefusal(Subject subject) {
-    return switch (subject) {
-      case OnAnyNode _ -> "";
-      case OnNode _ -> ". If that node should refuse it, fail with a RejectedException";
-      case WithValue _ -> ". If that value should be refused, return the refusal as the result";
-    };
+  private static String adviceOnNode(Subject subject) {
+    return subject instanceof OnNode
+        ? ". If that node should refuse it, fail with a RejectedException"
+        : "";
   }
 
   /**

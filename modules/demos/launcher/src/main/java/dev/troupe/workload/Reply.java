@@ -19,7 +19,10 @@ public record Reply(Kind kind, String value) {
     /** The node is down or still starting, so the client may try another. */
     NOT_SENT,
     REJECTED,
+    /** A timeout, a lost connection or an outage of Troupe has ended the call. */
     UNKNOWN,
+    /** The application has answered with an error, which does not say what effect the call had. */
+    ERROR,
     /** The user's code has thrown an exception that no fault explains. */
     DEFECT
   }
@@ -33,14 +36,15 @@ public record Reply(Kind kind, String value) {
     if (cause instanceof RejectedException) {
       return new Reply(Kind.REJECTED, String.valueOf(cause.getMessage()));
     }
-    return new Reply(Defects.isDefect(cause) ? Kind.DEFECT : Kind.UNKNOWN, Defects.describe(cause));
+    Kind kind = Defects.statesOutcome(cause) ? Kind.UNKNOWN : Kind.ERROR;
+    return new Reply(Defects.isDefect(cause) ? Kind.DEFECT : kind, Defects.describe(cause));
   }
 
   Call.Outcome outcome() {
     return switch (kind) {
       case SUCCEEDED -> Call.Outcome.SUCCEEDED;
       case NOT_SENT, REJECTED -> Call.Outcome.REJECTED;
-      case UNKNOWN, DEFECT -> Call.Outcome.UNKNOWN;
+      case UNKNOWN, ERROR, DEFECT -> Call.Outcome.UNKNOWN;
     };
   }
 }

@@ -14,9 +14,7 @@ sealed interface Subject {
   String operation();
 
   /** Returns whether this call, which belongs to the subject, shows that it is served. */
-  default boolean isProvedBy(Call<?, ?> call) {
-    return call.outcome() != Call.Outcome.UNKNOWN;
-  }
+  boolean isProvedBy(Call<?, ?> call);
 
   /** Returns all subjects to which a call belongs. */
   static List<Subject> of(Call<?, ?> call) {
@@ -49,6 +47,11 @@ sealed interface Subject {
     }
 
     @Override
+    public boolean isProvedBy(Call<?, ?> call) {
+      return call.outcome() != Call.Outcome.UNKNOWN;
+    }
+
+    @Override
     public String toString() {
       return "'%s' on %s".formatted(operation, node);
     }
@@ -71,7 +74,10 @@ sealed interface Subject {
     }
   }
 
-  /** The calls with one JSON value in a field, such as an account. They may be rejected. */
+  /**
+   * The calls with one JSON value in a field, such as an account. Any answer counts, because the
+   * value may also be an amount that always gets the error "insufficient funds".
+   */
   record WithValue(Field field, String value) implements Subject {
     /** With more values, turns would take too long to choose a failing one again. */
     private static final int MAX_VALUES = 100;
@@ -113,6 +119,11 @@ sealed interface Subject {
     private static boolean recur(List<WithValue> values) {
       long repeated = values.size() - values.stream().distinct().count();
       return repeated > 0 && 4 * repeated >= values.size();
+    }
+
+    @Override
+    public boolean isProvedBy(Call<?, ?> call) {
+      return call.reply.kind() != Reply.Kind.UNKNOWN;
     }
 
     @Override
