@@ -99,25 +99,21 @@ record ParkedSagas(
         : call(actor -> ageCheck(actor).thenCompose(check -> checkEach(actor, check)));
   }
 
-  private CompletionStage<List<Object>> checkEach(Resender actor, Consumer<Saga.Standing> check) {
+  private CompletionStage<Void> checkEach(Resender actor, Consumer<Saga.Standing> check) {
+    Function<Saga.Standing, List<String>> unconfirmedSteps =
+        saga -> {
+          check.accept(saga);
+          return hasReversal
+              ? ResumedSteps.outlastingProvidersKeys(saga, lateRetries().now())
+              : List.of();
+        };
     return forEach(
-        actor,
-        Integer.MAX_VALUE,
-        saga ->
-            Sagas.find(actor, saga.id())
-                .thenApply(
-                    found -> {
-                      found
-                          .filter(this::isResumedInBulk)
-                          .ifPresent(check.andThen(this::checkProvidersKeys));
-                      return Optional.empty();
-                    }));
-  }
-
-  private void checkProvidersKeys(Saga.Standing saga) {
-    if (hasReversal) {
-      ResumedSteps.checkProvidersKeys(saga, lateRetries().now());
-    }
+            actor,
+            Integer.MAX_VALUE,
+            saga ->
+                Sagas.find(actor, saga.id())
+                    .thenApply(it -> it.filter(this::isResumedInBulk).map(unconfirmedSteps)))
+        .thenAccept(all -> ResumedSteps.requireNone(all.stream().flatMap(List::stream).toList()));
   }
 
   private Saga.Command resume(RequestKey id, ActorRef<Saga.OperatorReply> replyTo) {

@@ -29,7 +29,13 @@ final class ResumedSteps {
   /** For how long providers commonly remember an idempotency key, at the least. */
   private static final Duration PROVIDERS_KEY_TTL = Duration.ofDays(1);
 
-  private record Repeated(String description, Instant began, boolean mayHaveHadEffect) {}
+  private static final int MAX_NAMED = 5;
+
+  private record Repeated(StepStanding step, String description, Instant began) {
+    boolean isForgottenAt(Instant time) {
+      return !began.plus(PROVIDERS_KEY_TTL).isAfter(time);
+    }
+  }
 
   private ResumedSteps() {}
 
@@ -45,23 +51,35 @@ final class ResumedSteps {
    */
   static boolean needsOwnCommand(Saga.Standing saga, Instant now) {
     return StopNotes.isStopped(saga.status(), saga.note())
-        || (StopNotes.isInDoubt(saga.note()) && !olderThanProvidersKeys(saga, now).isEmpty());
+        || (StopNotes.isInDoubt(saga.note())
+            && repeatedSinceAWait(saga).stream().anyMatch(it -> it.isForgottenAt(now)));
   }
 
   /**
-   * Asks for a confirmation if a step that may have had an effect would be called again, after its
-   * provider may have forgotten its key.
+   * Describes the steps that may have had an effect, and whose new attempts could come after their
+   * provider has forgotten their key. Those attempts can take as long as the earlier ones did.
    */
-  static void checkProvidersKeys(Saga.Standing saga, Instant now) {
-    for (Repeated step : olderThanProvidersKeys(saga, now)) {
-      if (step.mayHaveHadEffect) {
-        throw RejectedException.unconfirmed(
-            ("Nothing was retried: %s may have had an effect, and may have begun %d hours ago."
-                    + " Many providers forget an idempotency key after 24 hours, and would perform it again."
-                    + " Look such steps up and settle them, or check that your providers keep their keys for longer."
-                    + " Then retry with --confirm, ?confirm=true or deadLetterQueue().confirmed()")
-                .formatted(step.description, Duration.between(step.began, now).toHours()));
-      }
+  static List<String> outlastingProvidersKeys(Saga.Standing saga, Instant now) {
+    return repeatedSinceAWait(saga).stream()
+        .filter(it -> it.step.status() != StepStatus.REFUSED || it.step.attempts() > 1)
+        .filter(it -> it.isForgottenAt(now.plus(Duration.between(it.began, it.step.since()))))
+        .map(Repeated::description)
+        .toList();
+  }
+
+  /** Asks for a confirmation unless this result of {@link #outlastingProvidersKeys} is empty. */
+  static void requireNone(List<String> steps) {
+    if (!steps.isEmpty()) {
+      throw RejectedException.unconfirmed(
+          ("Nothing was retried, because a step could be called again more than 24 hours after its first attempt."
+                  + " Many providers forget an idempotency key by then, so an attempt that has had an effect would have a second one."
+                  + " Look such steps up and settle them, or check that your providers keep their keys for longer."
+                  + " Then retry with --confirm, ?confirm=true or deadLetterQueue().confirmed()."
+                  + " Number of steps that need a confirmation: %d (%s%s)")
+              .formatted(
+                  steps.size(),
+                  String.join(", ", steps.subList(0, Math.min(steps.size(), MAX_NAMED))),
+                  steps.size() > MAX_NAMED ? ", …" : ""));
     }
   }
 
@@ -69,10 +87,8 @@ final class ResumedSteps {
    * Only a wait proves that a step began later than its saga or round, because any other step may
    * have run in parallel.
    */
-  private static List<Repeated> olderThanProvidersKeys(Saga.Standing saga, Instant now) {
-    return repeated(saga, it -> it.participant().equals(LocalStep.WAITS)).stream()
-        .filter(it -> !it.began.plus(PROVIDERS_KEY_TTL).isAfter(now))
-        .toList();
+  private static List<Repeated> repeatedSinceAWait(Saga.Standing saga) {
+    return repeated(saga, it -> it.participant().equals(LocalStep.WAITS));
   }
 
   private static List<Repeated> repeated(Saga.Standing saga, Predicate<StepStanding> precedes) {
@@ -97,8 +113,7 @@ final class ResumedSteps {
                     isBackward ? "compensation of" : "step",
                     LocalStep.label(step.name()),
                     saga.id().client());
-        boolean mayHaveHadEffect = step.status() != StepStatus.REFUSED || step.attempts() > 1;
-        found.add(new Repeated(description, began(saga, step, earlier), mayHaveHadEffect));
+        found.add(new Repeated(step, description, began(saga, step, earlier)));
       }
     }
     return List.copyOf(found);

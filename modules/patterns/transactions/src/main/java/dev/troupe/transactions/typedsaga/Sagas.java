@@ -386,7 +386,8 @@ public final class Sagas<T> {
    * abandons it, without compensation. {@code retryAll} skips those that were {@linkplain #stop
    * stopped} or settled, because an operator may be repairing them by hand. If this node has
    * registered the flow and it uses {@code reversedBy}, {@code retryAll} also needs a {@linkplain
-   * DeadLetters#confirmed confirmation} to repeat a failed step that may be a day old.
+   * DeadLetters#confirmed confirmation} if a failed step could be retried a day after its first
+   * attempt.
    */
   public DeadLetters deadLetterQueue() {
     return repairs.parked("the dead-letter queue", false);

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 /** A payment's reply was lost, and its retry was rejected. A third request would pay again. */
 @Tag("slow")
 class BulkResumeTest extends OneNodeOfSagas {
+  private static final RetryPolicy TWO_ATTEMPTS = RetryPolicy.DEFAULT.withMaxAttempts(2);
+
   private int rejections = 1;
   private int requests;
 
@@ -40,7 +42,7 @@ class BulkResumeTest extends OneNodeOfSagas {
   }
 
   /** The provider pays at the first attempt, but the step cannot read any of its replies. */
-  private void startWithUnreadableReplies(boolean hasReversal) {
+  private void startWithUnreadableReplies(boolean hasReversal, RetryPolicy policy, int count) {
     var step = flow.step("reserve", it -> {});
     var _ = hasReversal ? step.reversedBy((it, nothing) -> {}) : step.leavingNothing();
     flow.step(
@@ -49,23 +51,43 @@ class BulkResumeTest extends OneNodeOfSagas {
               requests++;
               throw new IOException("unknown field in the reply");
             })
-        .retried(RetryPolicy.DEFAULT.withMaxAttempts(2), ofSeconds(5))
+        .retried(policy, ofSeconds(5))
         .asPivot();
-    start(1);
+    start(count);
+  }
+
+  private String failureOfRetryAll() {
+    return "" + call(sim, _ -> sagas.deadLetterQueue().retryAll().handle((_, it) -> "" + it));
+  }
+
+  /** The default attempts take about 18 hours, and resuming grants them again. */
+  @Test
+  void stepWhoseNewAttemptsWouldOutlastTheDayNeedsAConfirmation() {
+    startWithUnreadableReplies(true, RetryPolicy.DEFAULT, 1);
+    assertThat(after(ofHours(20), 0).status()).isEqualTo(PARKED);
+
+    assertThat(failureOfRetryAll()).contains("RejectedException", "--confirm");
+  }
+
+  @Test
+  void requestForAConfirmationCountsTheStepsAndNamesTheFirst() {
+    startWithUnreadableReplies(true, TWO_ATTEMPTS, 7);
+    sim.runFor(ofHours(25));
+
+    assertThat(failureOfRetryAll())
+        .contains("steps that need a confirmation: 7")
+        .containsPattern("(the step 'pay' of the saga order:\\d, ){5}…");
   }
 
   @Test
   void failedStepOfAFlowWithReversalsNeedsAConfirmationAfterADay() {
-    startWithUnreadableReplies(true);
+    startWithUnreadableReplies(true, TWO_ATTEMPTS, 1);
     assertThat(after(ofHours(23), 0).status()).isEqualTo(PARKED);
     assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(1);
     assertThat(after(ofHours(2), 0).status()).isEqualTo(PARKED);
     int before = requests;
 
-    assertThat(
-            call(
-                sim, it -> sagas.deadLetterQueue().retryAll().handle((n, failure) -> "" + failure)))
-        .asString()
+    assertThat(failureOfRetryAll())
         .contains("RejectedException", "the step 'pay' of the saga order:0", "--confirm");
     assertThat(after(ofSeconds(5), 0).status()).isEqualTo(PARKED);
     assertThat(requests).isEqualTo(before);
@@ -75,7 +97,7 @@ class BulkResumeTest extends OneNodeOfSagas {
   /** Version 0.6 has resumed these. */
   @Test
   void failedStepOfAFlowWithoutReversalsNeedsNoConfirmationAfterADay() {
-    startWithUnreadableReplies(false);
+    startWithUnreadableReplies(false, TWO_ATTEMPTS, 1);
     assertThat(after(ofHours(25), 0).status()).isEqualTo(PARKED);
 
     assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(1);
