@@ -96,7 +96,7 @@ record PartSurvey(Survey survey, String name, SortedMap<String, Part> reports) {
         .reduce((all, next) -> all + "; " + next)
         .map(
             it ->
-                "the nodes place the keys of %s differently, so reads can miss acknowledged writes: %s. Restart each node that differs with the settings with which the data was first written, and with empty folders"
+                "the nodes place the keys of %s differently, so reads can miss acknowledged writes: %s. Give the nodes that differ the settings with which the data was first written, and restart them with empty folders, one at a time"
                     .formatted(name, it));
   }
 
