@@ -110,7 +110,7 @@ class SimulatedApplicationTest extends BothWorlds {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"none", "closed", "error-reply", "allowed-exception", "slow-failover", "flaky"})
+      strings = {"none", "closed", "large-is-declined", "large-waits", "slow-failover", "flaky"})
   void entitiesThatAllAnswerAgainHold(String mistake) {
     assertThat(run(Wallets.class, Wallets.SCRIPT + mistake))
         .contains(HOLDS)
@@ -118,9 +118,16 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @Test
+  void entityThatAnswersOnlyWithErrorsIsInconclusiveWithAdvice() {
+    assertThat(run(Wallets.class, Wallets.SCRIPT + "errors"))
+        .containsPattern("\\? application-recovers .*w7.*return the refusal as its result")
+        .doesNotContain("✗");
+  }
+
+  @Test
   void entitiesThatAreNotCalledAgainAreCountedAndHold() {
-    assertThat(run(Wallets.ShortLived.class, Wallets.SCRIPT + "never-answers"))
-        .containsPattern("Not called again after the faults: pay with \\d+ values? of wallet")
+    assertThat(run(Wallets.Retired.class, Wallets.SCRIPT + "none"))
+        .containsPattern("Not called again after the faults: .*read with 1 value of its argument")
         .contains(HOLDS);
   }
 

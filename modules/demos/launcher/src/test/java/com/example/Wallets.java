@@ -7,17 +7,25 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.workload.Client;
 import dev.troupe.workload.Plan;
 import dev.troupe.workload.Workload;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.pattern.StatusReply;
 
-/** Twelve wallets that take payments. The setting {@code wallets.mistake} plants a bug. */
+/**
+ * Twenty wallets, which a quarter of the turns pay into. The setting {@code wallets.mistake} plants
+ * a bug.
+ */
 class Wallets implements Workload<Wallets.Node> {
   /** Followed by a mistake, this lets the clients take {@link #TURNS} before the first audit. */
-  static final String SCRIPT = "duration = 10s, settings.wallets.mistake = ";
+  static final String SCRIPT = "duration = 40s, settings.wallets.mistake = ";
 
-  private static final int TURNS = 100;
+  private static final int TURNS = 400;
+  private static final List<Integer> CENTS = List.of(5, 20, 2500);
+  private static final List<String> WALLETS =
+      IntStream.range(0, 20).mapToObj(it -> "w" + it).toList();
 
   record Payment(String wallet, int turn, int cents) {}
 
@@ -28,17 +36,16 @@ class Wallets implements Workload<Wallets.Node> {
       if (mistake.equals("closed") && isSeventh) {
         return failedStage(new RejectedException("this wallet is closed"));
       }
-      if (mistake.equals("error-reply") && isSeventh) {
+      if ((mistake.equals("errors") && isSeventh)
+          || (mistake.equals("large-is-declined") && payment.cents == CENTS.getLast())) {
         return failedStage(new StatusReply.ErrorMessage("insufficient funds"));
-      }
-      if (mistake.equals("allowed-exception") && isSeventh) {
-        return failedStage(new ArithmeticException("insufficient funds"));
       }
       boolean timesOut =
           switch (mistake) {
             case "stuck" -> isSeventh && isLate;
             case "never-answers" -> isSeventh;
-            case "slow-failover" -> isSeventh && isLate && payment.turn < 5 * TURNS;
+            case "slow-failover" -> isSeventh && isLate && payment.turn < 2 * TURNS;
+            case "large-waits" -> payment.cents == CENTS.getLast();
             case "flaky" -> payment.turn % 5 == 0;
             default -> false;
           };
@@ -46,16 +53,16 @@ class Wallets implements Workload<Wallets.Node> {
     }
   }
 
-  /** Each wallet is used in five consecutive turns, and then never again. */
-  static final class ShortLived extends Wallets {
+  /** Only the first turns use the last wallet. */
+  static final class Retired extends Wallets {
     @Override
     String wallet(Client client) {
-      return "w" + client.turn() / 5;
+      return client.turn() <= 5 ? WALLETS.getLast() : client.oneOf(WALLETS.subList(0, 19));
     }
   }
 
   String wallet(Client client) {
-    return "w" + client.random().nextInt(12);
+    return WALLETS.get(client.random().nextInt(WALLETS.size()));
   }
 
   @Override
@@ -71,11 +78,13 @@ class Wallets implements Workload<Wallets.Node> {
   @Override
   public void define(Plan<Node> plan) {
     var pay = plan.operation("pay", Payment.class, Node::pay);
-    plan.allowFailure(ArithmeticException.class);
+    var read = plan.operation("read", String.class, (_, _) -> completedStage(true));
     plan.clients(
         client ->
-            client.call(
-                pay, new Payment(wallet(client), client.turn(), client.random().nextInt(1000))));
+            client.random().nextInt(4) == 0
+                ? client.call(pay, new Payment(wallet(client), client.turn(), client.oneOf(CENTS)))
+                : client.call(read, wallet(client)));
+    plan.audit(read, _ -> WALLETS);
     plan.expect("has-nodes", run -> run.check(!run.nodes().isEmpty(), "no node"));
   }
 }

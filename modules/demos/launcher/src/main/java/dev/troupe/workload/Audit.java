@@ -1,13 +1,16 @@
 package dev.troupe.workload;
 
 import dev.troupe.checkers.history.HistoryRecorder;
+import dev.troupe.workload.Subject.OnEntity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** One round of the audit: makes each read on every node, and retries it until it succeeds. */
@@ -18,6 +21,7 @@ final class Audit {
   private final List<Consumer<Session>> reads = new ArrayList<>();
   private final List<Call<?, ?>> results = new ArrayList<>();
   private final SortedMap<String, Call<?, ?>> failing = new TreeMap<>();
+  private final Set<String> ids = new TreeSet<>();
   private final Consumer<Call<?, ?>> onEnd;
   private Runnable onComplete = () -> {};
   private int openNodes;
@@ -32,9 +36,15 @@ final class Audit {
   private <I> void add(Plan.Audit<I> audit, Run run) {
     Collection<I> arguments = audit.arguments().apply(run);
     for (I argument : arguments.stream().distinct().toList()) {
-      var _ = Payloads.write(argument, audit.operation().argument); // fails here, not later
+      var json = Payloads.parse(Payloads.write(argument, audit.operation().argument));
+      OnEntity.candidates(audit.operation().name(), json).forEach(it -> ids.add(it.entity()));
       reads.add(session -> session.call(audit.operation(), argument));
     }
+  }
+
+  /** Returns the texts and numbers in the arguments of the reads, as JSON. */
+  Set<String> ids() {
+    return ids;
   }
 
   void start(HistoryRecorder history, Runnable then) {

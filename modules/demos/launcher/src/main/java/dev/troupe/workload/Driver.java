@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -208,11 +209,24 @@ public final class Driver {
     isUnconfirmed = recovery.isEmpty() && isPass(results);
     if (isUnconfirmed) {
       transport.awaitBackgroundWork(
-          () -> confirm(new Recovery(calls, transport.nodes()), expected));
+          () -> confirm(new Recovery(calls, transport.nodes(), entities()), expected));
     } else if (mayChange && !isFinallyBroken) {
       transport.after(AUDIT_AGAIN_AFTER, () -> awaitClients(expected));
     } else {
       isSettled = true;
+    }
+  }
+
+  /**
+   * Returns the ids that the audit reads even without any call, unlike those that turns make up.
+   */
+  private Set<String> entities() {
+    var noCalls =
+        new Run(plan, transport.nodes(), List.of(), List.of(), List.of(), history::history);
+    try {
+      return new Audit(plan, noCalls, transport, _ -> {}).ids();
+    } catch (RuntimeException | AssertionError needsCalls) {
+      return Set.of(); // Only a ClusterCheck gets here, because it has no audit before the calls.
     }
   }
 

@@ -5,13 +5,14 @@ import static java.util.stream.Collectors.groupingBy;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.workload.Subject.OnAnyNode;
+import dev.troupe.workload.Subject.OnEntity;
 import dev.troupe.workload.Subject.OnNode;
-import dev.troupe.workload.Subject.WithValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -26,26 +27,38 @@ final class Recovery {
   /** What this many turns do not call may only have prepared the test. */
   private static final int MAX_TURNS = 100;
 
+  /** Even if only a quarter of the turns call an operation, these choose nearly every entity. */
+  private static final int TURNS_PER_ENTITY = 25;
+
+  /** These take 50 s, so that the second audit fits into the default time to settle. */
+  private static final int MAX_TURNS_FOR_ENTITIES = 500;
+
   /** By subject, its calls that have failed since the last one that did not. */
   private final SequencedMap<Subject, List<Call<?, ?>>> failures = new LinkedHashMap<>();
 
   /** By subject that has not recovered, its calls since the nodes have. */
   private final SequencedMap<Subject, Integer> attempts = new LinkedHashMap<>();
 
+  private final int turnsForEntities;
   private int turns;
 
   /**
    * @param earlier all calls so far; none may be in flight
    * @param nodes those that turns can still call
+   * @param entities their ids, as JSON
    */
-  Recovery(List<Call<?, ?>> earlier, List<String> nodes) {
+  Recovery(List<Call<?, ?>> earlier, List<String> nodes, Set<String> entities) {
+    turnsForEntities = Math.min(TURNS_PER_ENTITY * entities.size(), MAX_TURNS_FOR_ENTITIES);
     earlier.forEach(it -> attempts.put(OnAnyNode.of(it), 0));
     for (Call<?, ?> call : earlier) {
       if (call.outcome() != Call.Outcome.REJECTED && nodes.contains(call.node())) {
         attempts.put(OnNode.of(call), 0);
       }
     }
-    WithValue.ofEntities(earlier).forEach(it -> attempts.put(it, 0));
+    earlier.stream()
+        .flatMap(OnEntity::candidates)
+        .filter(it -> entities.contains(it.entity()))
+        .forEach(it -> attempts.put(it, 0));
     earlier.forEach(call -> pending(call).forEach(it -> count(it, call)));
   }
 
@@ -60,7 +73,7 @@ final class Recovery {
       count(subject, call);
       if (subject.isProvedBy(call)) {
         attempts.remove(subject);
-      } else if (!(isDown && subject instanceof WithValue)) {
+      } else if (!(isDown && subject instanceof OnEntity)) {
         attempts.merge(subject, 1, Integer::sum);
       }
     }
@@ -81,7 +94,9 @@ final class Recovery {
   }
 
   boolean needsTurn() {
-    return !failing().isEmpty() || (!attempts.isEmpty() && turns < MAX_TURNS);
+    return !failing().isEmpty()
+        || (!attempts.isEmpty() && turns < MAX_TURNS)
+        || (turns < turnsForEntities && uncalledEntities().findAny().isPresent());
   }
 
   private List<Subject> failing() {
@@ -105,19 +120,29 @@ final class Recovery {
   Optional<CheckResult> verdict() {
     List<Subject> failing = failing();
     return failing.stream()
-        .filter(it -> attempts(it) >= Outcomes.MIN_CALLS && !isRejected(it))
+        .filter(it -> attempts(it) >= Outcomes.MIN_CALLS && !isDeclined(it))
         .findFirst()
         .map(it -> CheckResult.broken(Driver.RECOVERS, describe(it) + adviceOnNode(it), List.of()))
         .or(
             () ->
                 failing.stream()
                     .findFirst()
-                    .map(it -> CheckResult.unknown(Driver.RECOVERS, describe(it) + advice(it))));
+                    .map(it -> CheckResult.unknown(Driver.RECOVERS, describe(it) + advice(it))))
+        .or(
+            () ->
+                summary()
+                    .filter(_ -> needsTurn())
+                    .map(
+                        it ->
+                            CheckResult.unknown(
+                                Driver.RECOVERS,
+                                "the time to settle was over. %s. Raise the script's settle"
+                                    .formatted(it))));
   }
 
-  /** A rejection may be a decision, such as "sold out", or an outage that never ends. */
-  private boolean isRejected(Subject subject) {
-    return failures(subject).getLast().outcome() == Call.Outcome.REJECTED;
+  /** A rejection or an error may be a decision, such as "sold out", or an endless outage. */
+  private boolean isDeclined(Subject subject) {
+    return failures(subject).getLast().reply.kind() != Reply.Kind.UNKNOWN;
   }
 
   private String describe(Subject subject) {
@@ -127,7 +152,7 @@ final class Recovery {
   }
 
   private String advice(Subject subject) {
-    return isRejected(subject)
+    return isDeclined(subject)
         ? ". If it should be refused, return the refusal as its result"
         : ". Let more turns call it, or give the run more time to settle";
   }
@@ -144,9 +169,8 @@ final class Recovery {
   Optional<String> summary() {
     var operations = uncalled(OnAnyNode.class).map(Subject::operation).sorted().toList();
     var values =
-        uncalled(WithValue.class)
-            .filter(it -> !attempts.containsKey(new OnAnyNode(it.operation())))
-            .collect(groupingBy(WithValue::field, LinkedHashMap::new, counting()))
+        uncalledEntities()
+            .collect(groupingBy(OnEntity::field, LinkedHashMap::new, counting()))
             .entrySet()
             .stream()
             .map(it -> it.getKey().describe(it.getValue()));
@@ -154,6 +178,12 @@ final class Recovery {
     return uncalled.isEmpty()
         ? Optional.empty()
         : Optional.of("Not called again after the faults: " + String.join(", ", uncalled));
+  }
+
+  /** Leaves out those of an operation that has not succeeded again at all. */
+  private Stream<OnEntity> uncalledEntities() {
+    return uncalled(OnEntity.class)
+        .filter(it -> !attempts.containsKey(new OnAnyNode(it.operation())));
   }
 
   private <S extends Subject> Stream<S> uncalled(Class<S> kind) {

@@ -1,12 +1,8 @@
 package dev.troupe.workload;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toList;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /** Some calls of an operation, of which one must show that the application serves them again. */
@@ -14,12 +10,14 @@ sealed interface Subject {
   String operation();
 
   /** Returns whether this call, which belongs to the subject, shows that it is served. */
-  boolean isProvedBy(Call<?, ?> call);
+  default boolean isProvedBy(Call<?, ?> call) {
+    return call.outcome() != Call.Outcome.UNKNOWN;
+  }
 
-  /** Returns all subjects to which a call belongs. */
+  /** Returns all subjects to which a call may belong. */
   static List<Subject> of(Call<?, ?> call) {
     return Stream.<Subject>concat(
-            Stream.of(OnAnyNode.of(call), OnNode.of(call)), WithValue.of(call))
+            Stream.of(OnAnyNode.of(call), OnNode.of(call)), OnEntity.candidates(call))
         .toList();
   }
 
@@ -47,11 +45,6 @@ sealed interface Subject {
     }
 
     @Override
-    public boolean isProvedBy(Call<?, ?> call) {
-      return call.outcome() != Call.Outcome.UNKNOWN;
-    }
-
-    @Override
     public String toString() {
       return "'%s' on %s".formatted(operation, node);
     }
@@ -74,56 +67,25 @@ sealed interface Subject {
     }
   }
 
-  /**
-   * The calls with one JSON value in a field, such as an account. Any answer counts, because the
-   * value may also be an amount that always gets the error "insufficient funds".
-   */
-  record WithValue(Field field, String value) implements Subject {
-    /** With more values, turns would take too long to choose a failing one again. */
-    private static final int MAX_VALUES = 100;
+  /** The calls that name one entity, such as an account, in a field. They may be rejected. */
+  record OnEntity(Field field, String entity) implements Subject {
 
-    static Stream<WithValue> of(Call<?, ?> call) {
-      return in(new Field(call.operation.name(), ""), call.argumentAsJson()).distinct();
+    /** Returns a subject for each text, number and boolean in the argument, as JSON. */
+    static Stream<OnEntity> candidates(String operation, JsonNode argument) {
+      return in(new Field(operation, ""), argument).distinct();
     }
 
-    private static Stream<WithValue> in(Field field, JsonNode json) {
+    static Stream<OnEntity> candidates(Call<?, ?> call) {
+      return candidates(call.operation.name(), call.argumentAsJson());
+    }
+
+    private static Stream<OnEntity> in(Field field, JsonNode json) {
       if (json.isObject()) {
         return json.propertyStream().flatMap(it -> in(field.child(it.getKey()), it.getValue()));
       } else if (json.isArray()) {
         return json.valueStream().flatMap(it -> in(field, it));
       }
-      return json.isNull() ? Stream.empty() : Stream.of(new WithValue(field, json.toString()));
-    }
-
-    /**
-     * Returns the values of the fields that may name an entity. Unlike a request's id, such a field
-     * repeats an earlier value in at least a quarter of the successful calls. Failed calls do not
-     * count for that, because their retries repeat any field.
-     */
-    static List<WithValue> ofEntities(List<Call<?, ?>> calls) {
-      var succeeded = byField(calls.stream().filter(it -> it.outcome() == Call.Outcome.SUCCEEDED));
-      return byField(calls.stream()).entrySet().stream()
-          .filter(it -> recur(succeeded.getOrDefault(it.getKey(), List.of())))
-          .map(it -> it.getValue().stream().distinct().toList())
-          .filter(values -> values.size() <= MAX_VALUES)
-          .flatMap(List::stream)
-          .toList();
-    }
-
-    private static SequencedMap<Field, List<WithValue>> byField(Stream<Call<?, ?>> calls) {
-      return calls
-          .flatMap(WithValue::of)
-          .collect(groupingBy(WithValue::field, LinkedHashMap::new, toList()));
-    }
-
-    private static boolean recur(List<WithValue> values) {
-      long repeated = values.size() - values.stream().distinct().count();
-      return repeated > 0 && 4 * repeated >= values.size();
-    }
-
-    @Override
-    public boolean isProvedBy(Call<?, ?> call) {
-      return call.reply.kind() != Reply.Kind.UNKNOWN;
+      return json.isNull() ? Stream.empty() : Stream.of(new OnEntity(field, json.toString()));
     }
 
     @Override
@@ -133,7 +95,7 @@ sealed interface Subject {
 
     @Override
     public String toString() {
-      return "'%s' with %s = %s".formatted(operation(), field, Call.cut(value));
+      return "'%s' with %s = %s".formatted(operation(), field, Call.cut(entity));
     }
   }
 }

@@ -37,17 +37,17 @@ import org.apiguardian.api.API;
  * <p><b>Confirming a pass.</b> If all expectations hold, the run waits for the jobs, sagas,
  * outboxes and views that are running or due within ten seconds. The clients then take ten turns a
  * second until each operation that they have called has succeeded again, each node that had not
- * only rejected it has answered it, and each entity has answered it, if only with an error. An
- * entity is a value of a field of the argument, if the field has had at most 100 values, and at
- * least a quarter of the successful calls have repeated one. Then the audit is repeated. The report
- * names the operations and counts the entities that 100 such turns do not call. The script's {@code
- * settle} time starts again for all this.
+ * only rejected it has answered it, and each entity that it has named has answered it. The entities
+ * are the arguments that an audit reads even without any call, such as a fixed list of accounts.
+ * Then the audit is repeated. The report names an operation that 100 such turns do not call. It
+ * also counts the entities that were not called within 25 turns for each entity, or 500 in all. The
+ * script's {@code settle} time starts again for all this.
  *
  * <p><b>Built-in checks.</b> Beside the workload's own expectations, {@code application-recovers}
  * breaks if a read of the audit, a retried call or one of those operations still fails when the
- * script's {@code settle} time is over. It is inconclusive if the operation is rejected, or if that
- * work is unfinished. {@code no-exceptions} breaks in these cases, unless {@link Plan#allowFailure}
- * exempts the exception:
+ * script's {@code settle} time is over. It is inconclusive if the operation is rejected or answers
+ * with an error, or if that work is unfinished. {@code no-exceptions} breaks in these cases, unless
+ * {@link Plan#allowFailure} exempts the exception:
  *
  * <ul>
  *   <li>The application's code throws in an operation or in its stage. A timeout and a {@code
