@@ -281,7 +281,8 @@ record Interventions(SagaState state, AttemptRows attempts, Instant now) {
             saga,
             it ->
                 parked.isPresent()
-                    && verdictOnSettling(saga, parked.get(), it, false) == Verdict.ACCEPTED));
+                    && verdictOnSettling(saga, parked.get(), it, false) == Verdict.ACCEPTED),
+        state.definition(saga).filter(Plan::hasReversal).isPresent());
   }
 
   /** Returns false if resuming would park the saga again without calling anything. */

@@ -13,6 +13,7 @@ import org.apiguardian.api.API;
  * @param signals the names of the waits that would accept a signal
  * @param done the names of the steps that can be settled as done
  * @param undone the names of the steps that can be settled as undone
+ * @param hasReversal whether the saga's definition uses a reversal; false from version 0.6
  */
 @API(status = API.Status.INTERNAL)
 public record Remedies(
@@ -22,10 +23,11 @@ public record Remedies(
     boolean abandon,
     List<String> signals,
     List<String> done,
-    List<String> undone)
+    List<String> undone,
+    boolean hasReversal)
     implements Wire {
   public static final Remedies NONE =
-      new Remedies(false, false, false, false, List.of(), List.of(), List.of());
+      new Remedies(false, false, false, false, List.of(), List.of(), List.of(), false);
 
   /** Returns the latest steps that can be settled, which include all that were called last. */
   public List<String> latestSteps() {
@@ -44,7 +46,8 @@ public record Remedies(
         abandon,
         signals,
         done.stream().filter(it -> !steps.contains(it)).toList(),
-        undone.stream().filter(it -> !steps.contains(it)).toList());
+        undone.stream().filter(it -> !steps.contains(it)).toList(),
+        hasReversal);
   }
 
   /** Asks a shard. One of version 0.5 does not reply. */

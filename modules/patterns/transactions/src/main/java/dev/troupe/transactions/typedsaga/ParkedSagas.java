@@ -10,11 +10,14 @@ import dev.troupe.core.runner.StageTracker;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.DefinitionCatalog.Consult;
 import dev.troupe.transactions.saga.DefinitionCatalog.Found;
+import dev.troupe.transactions.saga.Remedies;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.StepStatus;
 import dev.troupe.transactions.saga.StopNotes;
+import dev.troupe.transactions.typedsaga.ResumedSteps.Repeated;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -27,15 +30,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/**
- * The dead letters of a definition, through the operator commands of {@link Saga}.
- *
- * @param hasReversal whether a version on this node uses {@code reversedBy}. Resuming all sagas
- *     then needs a confirmation after a day already; for other flows, that would break released
- *     programs
- */
-record ParkedSagas(
-    Placement placement, String name, boolean hasReversal, String operator, boolean isConfirmed)
+/** The dead letters of a definition, through the operator commands of {@link Saga}. */
+record ParkedSagas(Placement placement, String name, String operator, boolean isConfirmed)
     implements DeadLetters {
 
   private static final Set<StepStatus> FAILED =
@@ -72,7 +68,7 @@ record ParkedSagas(
 
   @Override
   public DeadLetters confirmed() {
-    return new ParkedSagas(placement, name, hasReversal, operator, true);
+    return new ParkedSagas(placement, name, operator, true);
   }
 
   /** Fails if resuming this saga needs a confirmation. */
@@ -100,20 +96,35 @@ record ParkedSagas(
   }
 
   private CompletionStage<Void> checkEach(Resender actor, Consumer<Saga.Standing> check) {
-    Function<Saga.Standing, List<String>> unconfirmedSteps =
-        saga -> {
-          check.accept(saga);
-          return hasReversal
-              ? ResumedSteps.outlastingProvidersKeys(saga, lateRetries().now())
-              : List.of();
-        };
+    Instant now = lateRetries().now();
     return forEach(
             actor,
             Integer.MAX_VALUE,
             saga ->
                 Sagas.find(actor, saga.id())
-                    .thenApply(it -> it.filter(this::isResumedInBulk).map(unconfirmedSteps)))
-        .thenAccept(all -> ResumedSteps.requireNone(all.stream().flatMap(List::stream).toList()));
+                    .thenCompose(
+                        found -> {
+                          var resumed = found.filter(this::isResumedInBulk);
+                          resumed.ifPresent(check);
+                          var risky =
+                              resumed.map(it -> ResumedSteps.risky(it, now)).orElse(List.of());
+                          return ifFlowHasReversal(actor, saga.id(), risky);
+                        }))
+        .thenAccept(
+            all -> ResumedSteps.requireNone(all.stream().flatMap(List::stream).toList(), now));
+  }
+
+  /**
+   * Other flows are resumed without a confirmation, as in version 0.6. The shard is asked, because
+   * this node may not have the flow. A shard of version 0.5 would not reply.
+   */
+  private CompletionStage<Optional<List<Repeated>>> ifFlowHasReversal(
+      Resender actor, RequestKey id, List<Repeated> steps) {
+    return steps.isEmpty() || !placement.hasLevel5("saga-" + name)
+        ? CompletableFuture.completedStage(Optional.empty())
+        : actor
+            .<Remedies>ask(it -> new Remedies.GetRemedies(id, it), Resender.TIMEOUT, this::noReply)
+            .thenApply(it -> Optional.of(steps).filter(_ -> it.hasReversal()));
   }
 
   private Saga.Command resume(RequestKey id, ActorRef<Saga.OperatorReply> replyTo) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the steps that resuming a saga would call again, and checks their age. */
@@ -29,11 +30,17 @@ final class ResumedSteps {
   /** For how long providers commonly remember an idempotency key, at the least. */
   private static final Duration PROVIDERS_KEY_TTL = Duration.ofDays(1);
 
+  /**
+   * Resuming grants a step its attempts again, which take up to a day by default. So they can
+   * outlast its key unless the step is still about as young as a new one.
+   */
+  private static final Duration MAX_UNCONFIRMED_AGE = Duration.ofHours(1);
+
   private static final int MAX_NAMED = 5;
 
-  private record Repeated(StepStanding step, String description, Instant began) {
-    boolean isForgottenAt(Instant time) {
-      return !began.plus(PROVIDERS_KEY_TTL).isAfter(time);
+  record Repeated(StepStanding step, String description, Instant began) {
+    private boolean isOlderThan(Duration age, Instant now) {
+      return !began.plus(age).isAfter(now);
     }
   }
 
@@ -52,43 +59,46 @@ final class ResumedSteps {
   static boolean needsOwnCommand(Saga.Standing saga, Instant now) {
     return StopNotes.isStopped(saga.status(), saga.note())
         || (StopNotes.isInDoubt(saga.note())
-            && repeatedSinceAWait(saga).stream().anyMatch(it -> it.isForgottenAt(now)));
+            && repeatedSinceAWait(saga).anyMatch(it -> it.isOlderThan(PROVIDERS_KEY_TTL, now)));
   }
 
-  /**
-   * Describes the steps that may have had an effect, and whose new attempts could come after their
-   * provider has forgotten their key. Those attempts can take as long as the earlier ones did.
-   */
-  static List<String> outlastingProvidersKeys(Saga.Standing saga, Instant now) {
-    return repeatedSinceAWait(saga).stream()
+  /** Returns the steps that may have had an effect, and whose new attempts could repeat it. */
+  static List<Repeated> risky(Saga.Standing saga, Instant now) {
+    return repeatedSinceAWait(saga)
         .filter(it -> it.step.status() != StepStatus.REFUSED || it.step.attempts() > 1)
-        .filter(it -> it.isForgottenAt(now.plus(Duration.between(it.began, it.step.since()))))
-        .map(Repeated::description)
+        .filter(it -> it.isOlderThan(MAX_UNCONFIRMED_AGE, now))
         .toList();
   }
 
-  /** Asks for a confirmation unless this result of {@link #outlastingProvidersKeys} is empty. */
-  static void requireNone(List<String> steps) {
-    if (!steps.isEmpty()) {
-      throw RejectedException.unconfirmed(
-          ("Nothing was retried, because a step could be called again more than 24 hours after its first attempt."
-                  + " Many providers forget an idempotency key by then, so an attempt that has had an effect would have a second one."
-                  + " Look such steps up and settle them, or check that your providers keep their keys for longer."
-                  + " Then retry with --confirm, ?confirm=true or deadLetterQueue().confirmed()."
-                  + " Number of steps that need a confirmation: %d (%s%s)")
-              .formatted(
-                  steps.size(),
-                  String.join(", ", steps.subList(0, Math.min(steps.size(), MAX_NAMED))),
-                  steps.size() > MAX_NAMED ? ", …" : ""));
+  /** Asks for a confirmation if there are any {@link #risky} steps. */
+  static void requireNone(List<Repeated> risky, Instant now) {
+    if (risky.isEmpty()) {
+      return;
     }
+    String oldest =
+        risky.stream()
+            .sorted(Comparator.comparing(Repeated::began))
+            .limit(MAX_NAMED)
+            .map(
+                it ->
+                    "%s (%d h)"
+                        .formatted(it.description, Duration.between(it.began, now).toHours()))
+            .collect(Collectors.joining(", "));
+    throw RejectedException.unconfirmed(
+        ("Nothing was retried, because some failed steps may have had an effect."
+                + " A retry repeats it if the provider has forgotten the idempotency key, which many do after 24 hours."
+                + " Steps in all: %d; the oldest: %s."
+                + " Check that the cause is fixed, and settle the steps that are older than your provider's keys."
+                + " Then retry with --confirm, ?confirm=true or deadLetterQueue().confirmed()")
+            .formatted(risky.size(), oldest));
   }
 
   /**
    * Only a wait proves that a step began later than its saga or round, because any other step may
    * have run in parallel.
    */
-  private static List<Repeated> repeatedSinceAWait(Saga.Standing saga) {
-    return repeated(saga, it -> it.participant().equals(LocalStep.WAITS));
+  private static Stream<Repeated> repeatedSinceAWait(Saga.Standing saga) {
+    return repeated(saga, it -> it.participant().equals(LocalStep.WAITS)).stream();
   }
 
   private static List<Repeated> repeated(Saga.Standing saga, Predicate<StepStanding> precedes) {

@@ -77,17 +77,17 @@ public final class SagaOperator {
 
   /** Resumes the parked sagas that no operator has stopped, and returns their number. */
   public CompletionStage<Integer> resumeAll(String operator) {
-    return repairs.parked(operator, true).retryAll();
+    return new ParkedSagas(placement, name, operator, true).retryAll();
   }
 
   /** Fails with {@link RejectedException} if {@link #resumeAll} needs a confirmation. */
   public CompletionStage<?> checkAges() {
-    return repairs.parked("", false).checkAges();
+    return new ParkedSagas(placement, name, "", false).checkAges();
   }
 
   /** Fails with {@link RejectedException} if resuming this saga needs a confirmation. */
   public CompletionStage<?> checkAge(Saga.Standing saga) {
-    return repairs.parked("", false).checkAge(saga);
+    return new ParkedSagas(placement, name, "", false).checkAge(saga);
   }
 
   /** Returns what would work now; empty if the saga's shard may run version 0.5. */

@@ -57,16 +57,6 @@ record SagaRepairs(Placement placement, String name, List<SagaDefinition> versio
     return repair(key, it -> it.settle(settlement, cut(by), cut(reason)));
   }
 
-  ParkedSagas parked(String operator, boolean isConfirmed) {
-    boolean hasReversal =
-        versions.stream()
-            .flatMap(it -> it.stages().stream())
-            .flatMap(it -> it.steps().stream())
-            .flatMap(it -> it.undo().stream())
-            .anyMatch(it -> it.request() instanceof LocalStep.Call call && call.isReversal());
-    return new ParkedSagas(placement, name, hasReversal, operator, isConfirmed);
-  }
-
   /** Completes empty at once if the shard may run version 0.5, which would not reply. */
   CompletionStage<Optional<Remedies>> remedies(RequestKey id) {
     return placement.hasLevel5("saga-" + name)

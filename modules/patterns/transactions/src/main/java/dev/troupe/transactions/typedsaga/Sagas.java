@@ -384,13 +384,12 @@ public final class Sagas<T> {
   /**
    * Returns the sagas that are parked or wait for a deploy, with their keys as ids. Dropping one
    * abandons it, without compensation. {@code retryAll} skips those that were {@linkplain #stop
-   * stopped} or settled, because an operator may be repairing them by hand. If this node has
-   * registered the flow and it uses {@code reversedBy}, {@code retryAll} also needs a {@linkplain
-   * DeadLetters#confirmed confirmation} if a failed step could be retried a day after its first
-   * attempt.
+   * stopped} or settled, because an operator may be repairing them by hand. In a flow that uses
+   * {@code reversedBy}, it also needs a {@linkplain DeadLetters#confirmed confirmation} to retry a
+   * step that may have had an effect, once that is an hour old.
    */
   public DeadLetters deadLetterQueue() {
-    return repairs.parked("the dead-letter queue", false);
+    return new ParkedSagas(placement, name, "the dead-letter queue", false);
   }
 
   /** Returns the orchestrator's actor, with which an operator lists, resumes and abandons sagas. */

@@ -4,11 +4,13 @@ import static dev.troupe.transactions.saga.SagaStatus.COMPLETED;
 import static dev.troupe.transactions.saga.SagaStatus.PARKED;
 import static dev.troupe.transactions.typedsaga.SagasTest.call;
 import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.transactions.Transactions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,6 +24,7 @@ class BulkResumeTest extends OneNodeOfSagas {
 
   private int rejections = 1;
   private int requests;
+  private Transactions transactions;
 
   private void pay() throws IOException {
     if (++requests == 1) {
@@ -43,6 +46,7 @@ class BulkResumeTest extends OneNodeOfSagas {
 
   /** The provider pays at the first attempt, but the step cannot read any of its replies. */
   private void startWithUnreadableReplies(boolean hasReversal, RetryPolicy policy, int count) {
+    participants = it -> transactions = it;
     var step = flow.step("reserve", it -> {});
     var _ = hasReversal ? step.reversedBy((it, nothing) -> {}) : step.leavingNothing();
     flow.step(
@@ -70,21 +74,31 @@ class BulkResumeTest extends OneNodeOfSagas {
   }
 
   @Test
-  void requestForAConfirmationCountsTheStepsAndNamesTheFirst() {
+  void handleWithoutTheFlowNeedsTheConfirmationToo() {
+    startWithUnreadableReplies(true, TWO_ATTEMPTS, 1);
+    sim.runFor(ofHours(25));
+    sagas = transactions.remoteSagas("order", 1, Integer.class);
+
+    assertThat(failureOfRetryAll()).contains("RejectedException", "--confirm");
+  }
+
+  @Test
+  void requestForAConfirmationCountsTheStepsAndNamesTheOldest() {
     startWithUnreadableReplies(true, TWO_ATTEMPTS, 7);
     sim.runFor(ofHours(25));
 
     assertThat(failureOfRetryAll())
-        .contains("steps that need a confirmation: 7")
-        .containsPattern("(the step 'pay' of the saga order:\\d, ){5}…");
+        .contains("Steps in all: 7")
+        .containsPattern(
+            "the oldest: (the step 'pay' of the saga order:\\d \\(25 h\\)[,.] ){5}Check");
   }
 
   @Test
-  void failedStepOfAFlowWithReversalsNeedsAConfirmationAfterADay() {
+  void failedStepOfAFlowWithReversalsNeedsAConfirmationAfterAnHour() {
     startWithUnreadableReplies(true, TWO_ATTEMPTS, 1);
-    assertThat(after(ofHours(23), 0).status()).isEqualTo(PARKED);
+    assertThat(after(ofMinutes(55), 0).status()).isEqualTo(PARKED);
     assertThat(call(sim, it -> sagas.deadLetterQueue().retryAll())).isEqualTo(1);
-    assertThat(after(ofHours(2), 0).status()).isEqualTo(PARKED);
+    assertThat(after(ofMinutes(10), 0).status()).isEqualTo(PARKED);
     int before = requests;
 
     assertThat(failureOfRetryAll())

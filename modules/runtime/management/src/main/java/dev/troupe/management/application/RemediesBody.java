@@ -42,7 +42,8 @@ record RemediesBody(
   /** The low-level orchestrator has only two commands. */
   static RemediesBody ofLowLevel(Standing saga) {
     boolean isParked = saga.status() == SagaStatus.PARKED;
-    return of(new Remedies(false, false, isParked, isParked, List.of(), List.of(), List.of()));
+    return of(
+        new Remedies(false, false, isParked, isParked, List.of(), List.of(), List.of(), false));
   }
 
   /** Returns those commands of version 0.5 that fit the saga's status. */
@@ -56,7 +57,7 @@ record RemediesBody(
             .filter(it -> it.startsWith(LocalStep.SIGNAL))
             .toList();
     return of(
-        new Remedies(false, isRunning, isParked, isParked, waits, List.of(), List.of()),
+        new Remedies(false, isRunning, isParked, isParked, waits, List.of(), List.of(), false),
         "Its commands are presumed from its state, and leave out stop and settle: " + cause);
   }
 }

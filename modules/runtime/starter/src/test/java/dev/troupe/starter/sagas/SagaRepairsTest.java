@@ -252,7 +252,14 @@ class SagaRepairsTest {
       assertThat(remedies(order))
           .isEqualTo(
               new Remedies(
-                  true, true, false, false, List.of("signal:approval"), List.of(), List.of()));
+                  true,
+                  true,
+                  false,
+                  false,
+                  List.of("signal:approval"),
+                  List.of(),
+                  List.of(),
+                  false));
     }
     assertThat(storedKeys()).isEqualTo(stored);
 
