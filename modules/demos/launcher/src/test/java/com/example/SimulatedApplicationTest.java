@@ -113,8 +113,14 @@ class SimulatedApplicationTest extends BothWorlds {
       strings = {"none", "closed", "large-is-declined", "large-waits", "slow-failover", "flaky"})
   void entitiesThatAllAnswerAgainHold(String mistake) {
     assertThat(run(Wallets.class, Wallets.SCRIPT + mistake))
-        .contains(HOLDS)
+        .contains("that answered again: 20;", HOLDS)
         .doesNotContain("Not called again");
+  }
+
+  @Test
+  void passWithoutAFixedListSaysThatItCheckedNoEntity() {
+    assertThat(run(Tally.class, "expect = [nothing-lost]"))
+        .contains("that answered again: 0;", HOLDS);
   }
 
   @Test

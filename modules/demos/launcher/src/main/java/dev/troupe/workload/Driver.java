@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -339,10 +338,15 @@ public final class Driver {
         : outcomes().shortfall().map(it -> CheckResult.unknown(result.name(), it)).orElse(result);
   }
 
-  /** Returns a line for each operation that the clients have called, with its outcomes. */
+  /**
+   * Returns a line for each operation that the clients have called, with its outcomes, and then
+   * what the confirmation has covered.
+   */
   public List<String> summary() {
-    return Stream.concat(outcomes().lines().stream(), recovery.flatMap(Recovery::summary).stream())
-        .toList();
+    var lines = new ArrayList<>(outcomes().lines());
+    recovery.map(Recovery::coverage).ifPresent(lines::add);
+    recovery.flatMap(Recovery::summary).ifPresent(lines::add);
+    return List.copyOf(lines);
   }
 
   private Outcomes outcomes() {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +41,7 @@ final class Recovery {
   private final SequencedMap<Subject, Integer> attempts = new LinkedHashMap<>();
 
   private final int turnsForEntities;
+  private final Set<String> answeringEntities = new TreeSet<>();
   private int turns;
 
   /**
@@ -73,6 +75,9 @@ final class Recovery {
       count(subject, call);
       if (subject.isProvedBy(call)) {
         attempts.remove(subject);
+        if (subject instanceof OnEntity it) {
+          answeringEntities.add(it.entity());
+        }
       } else if (!(isDown && subject instanceof OnEntity)) {
         attempts.merge(subject, 1, Integer::sum);
       }
@@ -178,6 +183,12 @@ final class Recovery {
     return uncalled.isEmpty()
         ? Optional.empty()
         : Optional.of("Not called again after the faults: " + String.join(", ", uncalled));
+  }
+
+  /** Returns a line for the report, because a pass says nothing about any other entity. */
+  String coverage() {
+    return "Entities of the audit's fixed list that answered again: %d; no other was checked by itself"
+        .formatted(answeringEntities.size());
   }
 
   /** Leaves out those of an operation that has not succeeded again at all. */
