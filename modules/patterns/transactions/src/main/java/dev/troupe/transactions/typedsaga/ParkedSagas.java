@@ -78,10 +78,13 @@ record ParkedSagas(Placement placement, String name, String operator, boolean is
 
   private CompletionStage<Consumer<Saga.Standing>> ageCheck(Resender actor) {
     var retries = lateRetries();
-    return actor
-        .<Found>ask(
-            it -> new Consult(List.of(), Optional.empty(), it), Resender.TIMEOUT, this::noReply)
+    return catalog(actor)
         .thenApply(found -> saga -> ResumedSteps.check(saga, retries, found.longKeysSince()));
+  }
+
+  private CompletionStage<Found> catalog(Resender actor) {
+    return actor.ask(
+        it -> new Consult(List.of(), Optional.empty(), it), Resender.TIMEOUT, this::noReply);
   }
 
   private LateRetries lateRetries() {
@@ -92,35 +95,37 @@ record ParkedSagas(Placement placement, String name, String operator, boolean is
   CompletionStage<?> checkAges() {
     return isConfirmed
         ? CompletableFuture.completedStage(List.of())
-        : call(actor -> ageCheck(actor).thenCompose(check -> checkEach(actor, check)));
+        : call(actor -> catalog(actor).thenCompose(it -> checkEach(actor, it.longKeysSince())));
   }
 
-  private CompletionStage<Void> checkEach(Resender actor, Consumer<Saga.Standing> check) {
-    Instant now = lateRetries().now();
+  /**
+   * @param longKeysSince empty while a shard may run version 0.5, which has no reversals
+   */
+  private CompletionStage<Void> checkEach(Resender actor, Optional<Instant> longKeysSince) {
+    var retries = lateRetries();
+    Function<Saga.Standing, List<Repeated>> check =
+        saga -> {
+          ResumedSteps.check(saga, retries, longKeysSince);
+          return longKeysSince.isPresent() ? ResumedSteps.risky(saga, retries.now()) : List.of();
+        };
     return forEach(
             actor,
             Integer.MAX_VALUE,
             saga ->
                 Sagas.find(actor, saga.id())
-                    .thenCompose(
-                        found -> {
-                          var resumed = found.filter(this::isResumedInBulk);
-                          resumed.ifPresent(check);
-                          var risky =
-                              resumed.map(it -> ResumedSteps.risky(it, now)).orElse(List.of());
-                          return ifFlowHasReversal(actor, saga.id(), risky);
-                        }))
-        .thenAccept(
-            all -> ResumedSteps.requireNone(all.stream().flatMap(List::stream).toList(), now));
+                    .thenApply(it -> it.filter(this::isResumedInBulk).map(check).orElse(List.of()))
+                    .thenCompose(steps -> ifFlowHasReversal(actor, saga.id(), steps)))
+        .thenApply(all -> all.stream().flatMap(List::stream).toList())
+        .thenAccept(steps -> ResumedSteps.requireNone(steps, retries.now()));
   }
 
   /**
    * Other flows are resumed without a confirmation, as in version 0.6. The shard is asked, because
-   * this node may not have the flow. A shard of version 0.5 would not reply.
+   * this node may not have the flow.
    */
   private CompletionStage<Optional<List<Repeated>>> ifFlowHasReversal(
       Resender actor, RequestKey id, List<Repeated> steps) {
-    return steps.isEmpty() || !placement.hasLevel5("saga-" + name)
+    return steps.isEmpty()
         ? CompletableFuture.completedStage(Optional.empty())
         : actor
             .<Remedies>ask(it -> new Remedies.GetRemedies(id, it), Resender.TIMEOUT, this::noReply)

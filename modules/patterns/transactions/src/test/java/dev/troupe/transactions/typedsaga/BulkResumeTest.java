@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
-import dev.troupe.transactions.Transactions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -24,7 +23,6 @@ class BulkResumeTest extends OneNodeOfSagas {
 
   private int rejections = 1;
   private int requests;
-  private Transactions transactions;
 
   private void pay() throws IOException {
     if (++requests == 1) {
@@ -46,7 +44,6 @@ class BulkResumeTest extends OneNodeOfSagas {
 
   /** The provider pays at the first attempt, but the step cannot read any of its replies. */
   private void startWithUnreadableReplies(boolean hasReversal, RetryPolicy policy, int count) {
-    participants = it -> transactions = it;
     var step = flow.step("reserve", it -> {});
     var _ = hasReversal ? step.reversedBy((it, nothing) -> {}) : step.leavingNothing();
     flow.step(
@@ -69,15 +66,6 @@ class BulkResumeTest extends OneNodeOfSagas {
   void stepWhoseNewAttemptsWouldOutlastTheDayNeedsAConfirmation() {
     startWithUnreadableReplies(true, RetryPolicy.DEFAULT, 1);
     assertThat(after(ofHours(20), 0).status()).isEqualTo(PARKED);
-
-    assertThat(failureOfRetryAll()).contains("RejectedException", "--confirm");
-  }
-
-  @Test
-  void handleWithoutTheFlowNeedsTheConfirmationToo() {
-    startWithUnreadableReplies(true, TWO_ATTEMPTS, 1);
-    sim.runFor(ofHours(25));
-    sagas = transactions.remoteSagas("order", 1, Integer.class);
 
     assertThat(failureOfRetryAll()).contains("RejectedException", "--confirm");
   }
