@@ -15,6 +15,8 @@
 
   <properties>
     <module.name>dev.troupe.transactions</module.name>
+    <!-- With three faults, the largest state space of ExhaustiveSagaTest takes 670 MB. -->
+    <test.jvm.more>-Xmx1500m</test.jvm.more>
   </properties>
 
   <dependencies>
