@@ -127,7 +127,10 @@ class ScenarioRegressionTest {
         """);
   }
 
-  /** The services of node-1 must run again before the second failure, or the two outages add up. */
+  /**
+   * The services of node-1 must run again before the second failure, or the two outages add up. The
+   * faults begin after the journal's first {@code reconnect-timeout}, which delays any downing.
+   */
   @SimulationTest(seeds = 2)
   void servicesRestartSoonAfterTheirNodeIsDowned(long seed) throws IOException {
     check(
@@ -135,11 +138,11 @@ class ScenarioRegressionTest {
         "lost-home",
         """
         faults = [
-          { at = 1s, kill = node-1, for = 12s }
-          { at = 13s, drop = { from = node-3, to = [node-2, node-4, node-5] }, for = 2s }
-          { at = 13s, drop = { from = [node-2, node-4, node-5], to = node-1 }, for = 2s }
-          { at = 13s, drop = { from = node-1, to = [node-2, node-4, node-5] }, for = 2s }
-          { at = 15s, kill = node-3, for = 40s }
+          { at = 4s, kill = node-1, for = 12s }
+          { at = 16s, drop = { from = node-3, to = [node-2, node-4, node-5] }, for = 2s }
+          { at = 16s, drop = { from = [node-2, node-4, node-5], to = node-1 }, for = 2s }
+          { at = 16s, drop = { from = node-1, to = [node-2, node-4, node-5] }, for = 2s }
+          { at = 18s, kill = node-3, for = 40s }
         ]
         """);
   }
