@@ -187,7 +187,7 @@ final class Recovery {
 
   /** Returns a line for the report, because a pass says nothing about any other entity. */
   String coverage() {
-    return "Entities of the audit's fixed list that answered again: %d; no other was checked by itself"
+    return "Entities that answered again: %d; only those in the audit's fixed list are checked"
         .formatted(answeringEntities.size());
   }
 

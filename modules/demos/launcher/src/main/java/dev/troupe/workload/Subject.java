@@ -1,6 +1,5 @@
 package dev.troupe.workload;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.stream.Stream;
