@@ -113,14 +113,36 @@ class SimulatedApplicationTest extends BothWorlds {
       strings = {"none", "closed", "large-is-declined", "large-waits", "slow-failover", "flaky"})
   void entitiesThatAllAnswerAgainHold(String mistake) {
     assertThat(run(Wallets.class, Wallets.SCRIPT + mistake))
-        .contains("that answered again: 20;", HOLDS)
-        .doesNotContain("Not called again");
+        .contains("that answered again: 20", HOLDS)
+        .doesNotContain("Not called again", "outside the audit's fixed list");
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Wallets.Computed.class, Wallets.Sampled.class})
+  void stuckEntityOutsideTheFixedListPreventsAPass(Class<? extends Wallets> workload) {
+    assertThat(run(workload, Wallets.SCRIPT + "stuck"))
+        .containsPattern("\\? application-recovers .*calls still time out.*w7.*no reply")
+        .doesNotContain(HOLDS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"none", "closed", "large-is-declined"})
+  void passWithoutAFixedListSaysHowManyTurnsHadNoTimeout(String mistake) {
+    assertThat(run(Wallets.Computed.class, Wallets.SCRIPT + mistake))
+        .containsPattern("outside the audit's fixed list .* in the last [34]\\d\\d turns")
+        .contains(HOLDS);
   }
 
   @Test
-  void passWithoutAFixedListSaysThatItCheckedNoEntity() {
-    assertThat(run(Tally.class, "expect = [nothing-lost]"))
-        .contains("that answered again: 0;", HOLDS);
+  void hundredTurnsConfirmAPassIfEachCallsEveryOperation() {
+    assertThat(run(Tally.class, "duration = 40s, expect = [nothing-lost]"))
+        .containsPattern("timed out in the last 10\\d turns")
+        .contains(HOLDS);
+  }
+
+  @Test
+  void entityOutsideTheFixedListThatAnswersAgainLateHolds() {
+    assertThat(run(Wallets.Computed.class, Wallets.SCRIPT + "slow-failover")).contains(HOLDS);
   }
 
   @Test

@@ -61,6 +61,26 @@ class Wallets implements Workload<Wallets.Node> {
     }
   }
 
+  /** The audit reads the wallets that the clients have paid into, so it has no fixed list. */
+  static final class Computed extends Wallets {
+    @Override
+    List<String> audited(List<Payment> confirmed) {
+      return confirmed.stream().map(Payment::wallet).toList();
+    }
+  }
+
+  /** The audit reads only the first wallets. */
+  static final class Sampled extends Wallets {
+    @Override
+    List<String> audited(List<Payment> confirmed) {
+      return WALLETS.subList(0, 3);
+    }
+  }
+
+  List<String> audited(List<Payment> confirmed) {
+    return WALLETS;
+  }
+
   String wallet(Client client) {
     return WALLETS.get(client.random().nextInt(WALLETS.size()));
   }
@@ -84,7 +104,7 @@ class Wallets implements Workload<Wallets.Node> {
             client.random().nextInt(4) == 0
                 ? client.call(pay, new Payment(wallet(client), client.turn(), client.oneOf(CENTS)))
                 : client.call(read, wallet(client)));
-    plan.audit(read, _ -> WALLETS);
+    plan.audit(read, run -> audited(run.succeeded(pay).stream().map(it -> it.argument()).toList()));
     plan.expect("has-nodes", run -> run.check(!run.nodes().isEmpty(), "no node"));
   }
 }

@@ -62,6 +62,9 @@ public final class Driver {
   private boolean isSettled;
   private int lastTurn;
 
+  /** The turns since the previous confirmation. */
+  private int unconfirmedTurns;
+
   /**
    * @param clients how many turns can be in progress at once
    */
@@ -119,6 +122,7 @@ public final class Driver {
     Collections.shuffle(nodes, random);
     session.use(nodes);
     busy.add(session);
+    unconfirmedTurns++;
     recovery.ifPresent(Recovery::turnBegan);
     var turn = plan.turns.get(random.nextInt(plan.turns.size()));
     var _ =
@@ -208,7 +212,9 @@ public final class Driver {
     isUnconfirmed = recovery.isEmpty() && isPass(results);
     if (isUnconfirmed) {
       transport.awaitBackgroundWork(
-          () -> confirm(new Recovery(calls, transport.nodes(), entities()), expected));
+          () ->
+              confirm(
+                  new Recovery(calls, unconfirmedTurns, transport.nodes(), entities()), expected));
     } else if (mayChange && !isFinallyBroken) {
       transport.after(AUDIT_AGAIN_AFTER, () -> awaitClients(expected));
     } else {
@@ -243,6 +249,7 @@ public final class Driver {
     if (operations.needsTurn()) {
       turn();
     } else if (busy.isEmpty()) {
+      unconfirmedTurns = 0;
       transport.awaitBackgroundWork(() -> awaitClients(expected));
       return;
     }
@@ -344,8 +351,7 @@ public final class Driver {
    */
   public List<String> summary() {
     var lines = new ArrayList<>(outcomes().lines());
-    recovery.map(Recovery::coverage).ifPresent(lines::add);
-    recovery.flatMap(Recovery::summary).ifPresent(lines::add);
+    recovery.map(Recovery::summary).ifPresent(lines::addAll);
     return List.copyOf(lines);
   }
 

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * effect.
  *
  * <p>Each operation must succeed on some node. Each node that has not only rejected it must also
- * answer it, and so must each entity that it has named.
+ * answer it, and so must each listed entity that it has named. A {@link Streak} covers the other
+ * entities.
  */
 final class Recovery {
   /** What this many turns do not call may only have prepared the test. */
@@ -42,14 +43,17 @@ final class Recovery {
 
   private final int turnsForEntities;
   private final Set<String> answeringEntities = new TreeSet<>();
+  private final Streak streak;
   private int turns;
 
   /**
    * @param earlier all calls so far; none may be in flight
+   * @param earlierTurns those since the previous confirmation
    * @param nodes those that turns can still call
    * @param entities their ids, as JSON
    */
-  Recovery(List<Call<?, ?>> earlier, List<String> nodes, Set<String> entities) {
+  Recovery(List<Call<?, ?>> earlier, int earlierTurns, List<String> nodes, Set<String> entities) {
+    streak = new Streak(earlier, Math.min(earlierTurns, MAX_TURNS_FOR_ENTITIES), entities);
     turnsForEntities = Math.min(TURNS_PER_ENTITY * entities.size(), MAX_TURNS_FOR_ENTITIES);
     earlier.forEach(it -> attempts.put(OnAnyNode.of(it), 0));
     for (Call<?, ?> call : earlier) {
@@ -69,6 +73,7 @@ final class Recovery {
   }
 
   void ended(Call<?, ?> call) {
+    streak.ended(call);
     // While the whole operation is down, its failures say nothing about one entity.
     boolean isDown = attempts.containsKey(OnAnyNode.of(call));
     for (Subject subject : pending(call)) {
@@ -95,11 +100,13 @@ final class Recovery {
 
   /** A failing operation may end each turn before it reaches the others, so those do not count. */
   void turnBegan() {
+    streak.turnBegan();
     turns += attempts.values().stream().allMatch(it -> it == 0) ? 1 : 0;
   }
 
   boolean needsTurn() {
     return !failing().isEmpty()
+        || streak.needsTurn()
         || (!attempts.isEmpty() && turns < MAX_TURNS)
         || (turns < turnsForEntities && uncalledEntities().findAny().isPresent());
   }
@@ -133,9 +140,10 @@ final class Recovery {
                 failing.stream()
                     .findFirst()
                     .map(it -> CheckResult.unknown(Driver.RECOVERS, describe(it) + advice(it))))
+        .or(() -> streak.shortfall().map(it -> CheckResult.unknown(Driver.RECOVERS, it)))
         .or(
             () ->
-                summary()
+                uncalled()
                     .filter(_ -> needsTurn())
                     .map(
                         it ->
@@ -168,10 +176,17 @@ final class Recovery {
         : "";
   }
 
-  /**
-   * Returns a line for the report that names the operations and entities of which nothing is known.
-   */
-  Optional<String> summary() {
+  /** Returns the lines of the report that say what the confirmation has covered. */
+  List<String> summary() {
+    var entities =
+        Optional.of(answeringEntities.size())
+            .filter(it -> it > 0)
+            .map("Entities of the audit's fixed list that answered again: %d"::formatted);
+    return Stream.of(entities, streak.summary(), uncalled()).flatMap(Optional::stream).toList();
+  }
+
+  /** Names the operations and entities of which nothing is known. */
+  private Optional<String> uncalled() {
     var operations = uncalled(OnAnyNode.class).map(Subject::operation).sorted().toList();
     var values =
         uncalledEntities()
@@ -183,12 +198,6 @@ final class Recovery {
     return uncalled.isEmpty()
         ? Optional.empty()
         : Optional.of("Not called again after the faults: " + String.join(", ", uncalled));
-  }
-
-  /** Returns a line for the report, because a pass says nothing about any other entity. */
-  String coverage() {
-    return "Entities that answered again: %d; only those in the audit's fixed list are checked"
-        .formatted(answeringEntities.size());
   }
 
   /** Leaves out those of an operation that has not succeeded again at all. */

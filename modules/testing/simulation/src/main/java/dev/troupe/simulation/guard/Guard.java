@@ -156,7 +156,7 @@ public final class Guard implements ClassFileTransformer {
       return null;
     }
     // An application may bring an old ASM, which rejects newer class files. The JVM would then load
-    // them unchanged. So ASM is told that they are of Java 21, whose format is the same.
+    // them unchanged. So ASM reads them as classes of Java 21, whose format is the same.
     short version = ByteBuffer.wrap(file).getShort(MAJOR_VERSION_OFFSET);
     ClassReader reader =
         new ClassReader(version > Opcodes.V21 ? withVersion(file.clone(), Opcodes.V21) : file);
