@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,12 +110,29 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"none", "closed", "large-is-declined", "large-waits", "slow-failover", "flaky"})
+  @ValueSource(strings = {"none", "closed", "large-is-declined", "slow-failover"})
   void entitiesThatAllAnswerAgainHold(String mistake) {
     assertThat(run(Wallets.class, Wallets.SCRIPT + mistake))
         .contains("that answered again: 20", HOLDS)
-        .doesNotContain("Not called again", "outside the audit's fixed list");
+        .doesNotContain("Not called again");
+  }
+
+  /** A stuck entity behind a listed one looks the same, such as a product that a wallet buys. */
+  @ParameterizedTest
+  @ValueSource(strings = {"large-waits", "flaky"})
+  void callsThatKeepTimingOutPreventAPassEvenIfEachListedEntityAnswers(String mistake) {
+    assertThat(run(Wallets.class, Wallets.SCRIPT + mistake))
+        .containsPattern("\\? application-recovers .*calls still time out")
+        .doesNotContain("✗", HOLDS);
+  }
+
+  /** With this seed, over 400 turns in a row do not pay into the stuck wallet. */
+  @Test
+  void luckyTurnsDoNotOutweighEarlierTimeouts() {
+    String script = "settings.wallets.mistake = never-answers, duration = 3s";
+
+    assertThat(run(Wallets.Computed.class, script))
+        .containsPattern("\\? application-recovers .*calls still time out.*w7");
   }
 
   @ParameterizedTest
@@ -129,7 +147,7 @@ class SimulatedApplicationTest extends BothWorlds {
   @ValueSource(strings = {"none", "closed", "large-is-declined"})
   void passWithoutAFixedListSaysHowManyTurnsHadNoTimeout(String mistake) {
     assertThat(run(Wallets.Computed.class, Wallets.SCRIPT + mistake))
-        .containsPattern("outside the audit's fixed list .* in the last [34]\\d\\d turns")
+        .containsPattern("No call timed out in the last [34]\\d\\d turns")
         .contains(HOLDS);
   }
 
@@ -176,6 +194,16 @@ class SimulatedApplicationTest extends BothWorlds {
   void clusterCheckFailsAnOperationThatNeverSucceedsAgain() {
     assertThatThrownBy(() -> checkWithoutFaults("wedged").run(1))
         .hasMessageContainingAll("'application-recovers' is broken", "'add'");
+  }
+
+  @Test
+  void clusterCheckFailsAtTheFirstStageAfterWhichCallsKeepTimingOut() {
+    var laterStage = new AtomicBoolean();
+    var check = checkWithoutFaults("flaky").stage("LATER", _ -> laterStage.set(true));
+
+    assertThatThrownBy(() -> check.run(1))
+        .hasMessageContainingAll("'application-recovers' is inconclusive", "still time out");
+    assertThat(laterStage).isFalse();
   }
 
   @Test

@@ -51,6 +51,9 @@ public final class Tally implements Workload<Tally.Node> {
       if (turn > FATAL_TURN && turn < RECOVERED_TURN && mistake.equals("long-outage")) {
         return CompletableFuture.failedFuture(new TimeoutException("failing over"));
       }
+      if (turn % SPLIT_TURN == 0 && mistake.equals("flaky")) {
+        return CompletableFuture.failedFuture(new TimeoutException("no reply"));
+      }
       if (turn > FATAL_TURN && mistake.equals("sold-out")) {
         return CompletableFuture.failedFuture(new RejectedException("sold out"));
       }

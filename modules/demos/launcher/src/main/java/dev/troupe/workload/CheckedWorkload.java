@@ -71,9 +71,11 @@ final class CheckedWorkload implements AuditedClients, Transport {
           return driver.isSettled();
         });
     driver.giveUp();
+    // A later stage may supply what a check has lacked, but its restart would hide a stuck entity.
+    boolean isFinal = isLast || driver.isTimingOut();
     for (CheckResult result : driver.verdicts(expected)) {
       boolean isBroken = result.verdict() == Verdict.BROKEN;
-      if (isBroken || (isLast && result.verdict() == Verdict.UNKNOWN)) {
+      if (isBroken || (isFinal && result.verdict() == Verdict.UNKNOWN)) {
         String kind = "'%s' is %s".formatted(result.name(), isBroken ? "broken" : "inconclusive");
         String details = result.evidence().stream().findFirst().orElse(result.detail());
         throw ApplicationRun.failure(sim, kind, details);

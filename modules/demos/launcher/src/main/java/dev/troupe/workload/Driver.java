@@ -62,9 +62,6 @@ public final class Driver {
   private boolean isSettled;
   private int lastTurn;
 
-  /** The turns since the previous confirmation. */
-  private int unconfirmedTurns;
-
   /**
    * @param clients how many turns can be in progress at once
    */
@@ -122,7 +119,6 @@ public final class Driver {
     Collections.shuffle(nodes, random);
     session.use(nodes);
     busy.add(session);
-    unconfirmedTurns++;
     recovery.ifPresent(Recovery::turnBegan);
     var turn = plan.turns.get(random.nextInt(plan.turns.size()));
     var _ =
@@ -212,9 +208,7 @@ public final class Driver {
     isUnconfirmed = recovery.isEmpty() && isPass(results);
     if (isUnconfirmed) {
       transport.awaitBackgroundWork(
-          () ->
-              confirm(
-                  new Recovery(calls, unconfirmedTurns, transport.nodes(), entities()), expected));
+          () -> confirm(new Recovery(calls, transport.nodes(), entities()), expected));
     } else if (mayChange && !isFinallyBroken) {
       transport.after(AUDIT_AGAIN_AFTER, () -> awaitClients(expected));
     } else {
@@ -249,7 +243,6 @@ public final class Driver {
     if (operations.needsTurn()) {
       turn();
     } else if (busy.isEmpty()) {
-      unconfirmedTurns = 0;
       transport.awaitBackgroundWork(() -> awaitClients(expected));
       return;
     }
@@ -277,6 +270,11 @@ public final class Driver {
   /** Returns whether the first audit has passed. */
   public boolean isConfirming() {
     return isUnconfirmed || recovery.isPresent();
+  }
+
+  /** Returns whether timeouts have kept a pass from being confirmed. */
+  boolean isTimingOut() {
+    return recovery.filter(Recovery::isTimingOut).isPresent();
   }
 
   /** Stops waiting. */

@@ -33,7 +33,7 @@ final class Recovery {
   private static final int TURNS_PER_ENTITY = 25;
 
   /** These take 50 s, so that the second audit fits into the default time to settle. */
-  private static final int MAX_TURNS_FOR_ENTITIES = 500;
+  static final int LONGEST_SERIES = 500;
 
   /** By subject, its calls that have failed since the last one that did not. */
   private final SequencedMap<Subject, List<Call<?, ?>>> failures = new LinkedHashMap<>();
@@ -43,18 +43,17 @@ final class Recovery {
 
   private final int turnsForEntities;
   private final Set<String> answeringEntities = new TreeSet<>();
-  private final Streak streak;
+  private final Streak streak = new Streak();
   private int turns;
 
   /**
    * @param earlier all calls so far; none may be in flight
-   * @param earlierTurns those since the previous confirmation
    * @param nodes those that turns can still call
    * @param entities their ids, as JSON
    */
-  Recovery(List<Call<?, ?>> earlier, int earlierTurns, List<String> nodes, Set<String> entities) {
-    streak = new Streak(earlier, Math.min(earlierTurns, MAX_TURNS_FOR_ENTITIES), entities);
-    turnsForEntities = Math.min(TURNS_PER_ENTITY * entities.size(), MAX_TURNS_FOR_ENTITIES);
+  Recovery(List<Call<?, ?>> earlier, List<String> nodes, Set<String> entities) {
+
+    turnsForEntities = Math.min(TURNS_PER_ENTITY * entities.size(), LONGEST_SERIES);
     earlier.forEach(it -> attempts.put(OnAnyNode.of(it), 0));
     for (Call<?, ?> call : earlier) {
       if (call.outcome() != Call.Outcome.REJECTED && nodes.contains(call.node())) {
@@ -109,6 +108,10 @@ final class Recovery {
         || streak.needsTurn()
         || (!attempts.isEmpty() && turns < MAX_TURNS)
         || (turns < turnsForEntities && uncalledEntities().findAny().isPresent());
+  }
+
+  boolean isTimingOut() {
+    return streak.isTimingOut();
   }
 
   private List<Subject> failing() {

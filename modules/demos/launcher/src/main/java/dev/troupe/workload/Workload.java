@@ -38,19 +38,18 @@ import org.apiguardian.api.API;
  * outboxes and views that are running or due within ten seconds. The clients then take ten turns a
  * second until each operation that they have called has succeeded again, each node that had not
  * only rejected it has answered it, and each entity that it has named has answered it. The entities
- * are the arguments that an audit reads even without any call, such as a fixed list of accounts. If
- * calls name none of them, the clients also take 100 turns in a row without a timeout of such a
- * call. To call each operation 100 times, that series grows to as many turns as before, up to 500.
- * Then the audit is repeated. The report names an operation that 100 such turns do not call. It
- * also counts the entities that were not called within 25 turns for each entity, or 500 in all. The
- * script's {@code settle} time starts again for all this.
+ * are the arguments that an audit reads even without any call, such as a fixed list of accounts.
+ * There must also be 100 turns in a row without a timeout. That series must call each operation 100
+ * times, and each timeout adds 100 to both numbers, but 500 turns always suffice. Then the audit is
+ * repeated. The report names an operation that 100 such turns do not call. It also counts the
+ * entities that were not called within 25 turns for each entity, or 500 in all. The script's {@code
+ * settle} time starts again for all this.
  *
  * <p><b>Built-in checks.</b> Beside the workload's own expectations, {@code application-recovers}
  * breaks if a read of the audit, a retried call or one of those operations still fails when the
  * script's {@code settle} time is over. It is inconclusive if the operation is rejected or answers
- * with an error, if calls that name no entity keep timing out, or if that work is unfinished.
- * {@code no-exceptions} breaks in these cases, unless {@link Plan#allowFailure} exempts the
- * exception:
+ * with an error, if some calls keep timing out, or if that work is unfinished. {@code
+ * no-exceptions} breaks in these cases, unless {@link Plan#allowFailure} exempts the exception:
  *
  * <ul>
  *   <li>The application's code throws in an operation or in its stage. A timeout and a {@code
