@@ -147,20 +147,46 @@ class SimulatedApplicationTest extends BothWorlds {
   @ValueSource(strings = {"none", "closed", "large-is-declined"})
   void passWithoutAFixedListSaysHowManyTurnsHadNoTimeout(String mistake) {
     assertThat(run(Wallets.Computed.class, Wallets.SCRIPT + mistake))
-        .containsPattern("No call timed out in the last [34]\\d\\d turns")
+        .containsPattern("No request stayed unanswered in the last [34]\\d\\d turns")
         .contains(HOLDS);
   }
 
   @Test
   void hundredTurnsConfirmAPassIfEachCallsEveryOperation() {
     assertThat(run(Tally.class, "duration = 40s, expect = [nothing-lost]"))
-        .containsPattern("timed out in the last 10\\d turns")
+        .containsPattern("unanswered in the last 10\\d turns")
         .contains(HOLDS);
   }
 
   @Test
   void entityOutsideTheFixedListThatAnswersAgainLateHolds() {
     assertThat(run(Wallets.Computed.class, Wallets.SCRIPT + "slow-failover")).contains(HOLDS);
+  }
+
+  @Test
+  void timeoutThatAnotherActorTurnsIntoAnErrorPreventsAPass() {
+    assertThat(run(Rooms.class, "settings.rooms.event = silent-room"))
+        .containsPattern("\\? application-recovers .*calls still time out.*r3");
+  }
+
+  @Test
+  void timeoutsWhoseRetriesSucceedHold() {
+    assertThat(run(Rooms.Retrying.class, "settings.rooms.event = lost-replies")).contains(HOLDS);
+  }
+
+  @Test
+  void secondAuditHasTheWholeTimeToSettle() {
+    assertThat(run(Rooms.class, "settings.rooms.event = late-expiry")).contains(HOLDS);
+  }
+
+  @Test
+  void secondAuditOfAClusterCheckHasTheWholeRecoveryTimeout() {
+    var check =
+        ClusterCheck.of(Rooms.class)
+            .config("rooms.event = late-expiry")
+            .without(ClusterStage.values());
+
+    assertThatNoException().isThrownBy(() -> check.run(1));
   }
 
   @Test

@@ -63,13 +63,18 @@ final class CheckedWorkload implements AuditedClients, Transport {
   public void audit(Duration timeout, boolean isLast) {
     isSending = false;
     driver.settle(expected);
-    sim.runUntil(
-        timeout,
-        () -> {
-          sim.events().subList(eventsSeen, sim.events().size()).forEach(this::observe);
-          eventsSeen = sim.events().size();
-          return driver.isSettled();
-        });
+    boolean isInTime;
+    do {
+      int phase = driver.phase();
+      isInTime =
+          sim.runUntil(
+              timeout,
+              () -> {
+                sim.events().subList(eventsSeen, sim.events().size()).forEach(this::observe);
+                eventsSeen = sim.events().size();
+                return driver.isSettled() || driver.phase() != phase;
+              });
+    } while (isInTime && !driver.isSettled());
     driver.giveUp();
     // A later stage may supply what a check has lacked, but its restart would hide a stuck entity.
     boolean isFinal = isLast || driver.isTimingOut();

@@ -61,6 +61,7 @@ public final class Driver {
 
   private boolean isSettled;
   private int lastTurn;
+  private int phase;
 
   /**
    * @param clients how many turns can be in progress at once
@@ -207,6 +208,7 @@ public final class Driver {
     }
     isUnconfirmed = recovery.isEmpty() && isPass(results);
     if (isUnconfirmed) {
+      phase++;
       transport.awaitBackgroundWork(
           () -> confirm(new Recovery(calls, transport.nodes(), entities()), expected));
     } else if (mayChange && !isFinallyBroken) {
@@ -243,6 +245,7 @@ public final class Driver {
     if (operations.needsTurn()) {
       turn();
     } else if (busy.isEmpty()) {
+      phase++;
       transport.awaitBackgroundWork(() -> awaitClients(expected));
       return;
     }
@@ -267,9 +270,9 @@ public final class Driver {
     return isSettled || !defects.isEmpty();
   }
 
-  /** Returns whether the first audit has passed. */
-  public boolean isConfirming() {
-    return isUnconfirmed || recovery.isPresent();
+  /** Counts up when the further turns begin, and when they end. Each phase has its own time. */
+  public int phase() {
+    return phase;
   }
 
   /** Returns whether timeouts have kept a pass from being confirmed. */

@@ -1,10 +1,14 @@
 package dev.troupe.workload;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The series of turns without a timeout that a pass needs. The id of a stuck entity may look like
@@ -14,8 +18,17 @@ final class Streak {
   /** This many turns, or calls, choose a given one of twenty entities in 99 % of the runs. */
   private static final int ENOUGH = 100;
 
-  private final List<Call<?, ?>> timeouts = new ArrayList<>();
-  private final SortedMap<String, Integer> callsByOperation = new TreeMap<>();
+  /** A refusal comes at once. A later error may come from an actor whose own ask has timed out. */
+  private static final Duration LATE_ERROR = Duration.ofSeconds(1);
+
+  /** A call that has timed out, with the numbers of turns and calls up to its end. */
+  private record Timeout(Call<?, ?> call, int turns, int calls) {}
+
+  /** Those that have not been repeated successfully. */
+  private final List<Timeout> timeouts = new ArrayList<>();
+
+  private final List<Call<?, ?>> calls = new ArrayList<>();
+  private final Set<String> operations = new TreeSet<>();
   private int turns;
 
   void turnBegan() {
@@ -23,19 +36,42 @@ final class Streak {
   }
 
   void ended(Call<?, ?> call) {
-    callsByOperation.merge(call.operation.name(), 1, Integer::sum);
-    if (call.reply.kind() == Reply.Kind.UNKNOWN) {
-      timeouts.add(call);
-      callsByOperation.replaceAll((_, _) -> 0);
-      turns = 0;
+    calls.add(call);
+    operations.add(call.operation.name());
+    if (hasTimedOut(call)) {
+      timeouts.add(new Timeout(call, turns, calls.size()));
+    } else if (call.outcome() == Call.Outcome.SUCCEEDED) {
+      timeouts.removeIf(it -> isSameRequest(it.call, call));
     }
+  }
+
+  private static boolean hasTimedOut(Call<?, ?> call) {
+    boolean isLate = Duration.between(call.start(), call.end()).compareTo(LATE_ERROR) >= 0;
+    return call.reply.kind() == Reply.Kind.UNKNOWN
+        || (call.reply.kind() == Reply.Kind.ERROR && isLate);
+  }
+
+  private static boolean isSameRequest(Call<?, ?> one, Call<?, ?> other) {
+    return one.operation.name().equals(other.operation.name())
+        && one.argumentAsJson().equals(other.argumentAsJson());
+  }
+
+  private int length() {
+    return turns - (timeouts.isEmpty() ? 0 : timeouts.getLast().turns);
   }
 
   /** Each timeout lengthens the series, so that a stuck entity is not missed in the end by luck. */
   boolean needsTurn() {
     int needed = ENOUGH * (1 + timeouts.size());
-    return turns < Recovery.LONGEST_SERIES
-        && (turns < needed || callsByOperation.values().stream().anyMatch(it -> it < needed));
+    return length() < Recovery.LONGEST_SERIES && (length() < needed || hasFewerCallsThan(needed));
+  }
+
+  private boolean hasFewerCallsThan(int needed) {
+    var counts =
+        calls.stream()
+            .skip(timeouts.isEmpty() ? 0 : timeouts.getLast().calls)
+            .collect(groupingBy(it -> it.operation.name(), counting()));
+    return operations.stream().anyMatch(it -> counts.getOrDefault(it, 0L) < needed);
   }
 
   boolean isTimingOut() {
@@ -46,12 +82,12 @@ final class Streak {
   Optional<String> shortfall() {
     if (isTimingOut()) {
       return Optional.of(
-          "calls still time out after the nodes have recovered. Look for a stuck entity. If a call is meant to wait, let its operation return earlier. Timeouts: %d; turns since then: %d; the last, %s"
-              .formatted(timeouts.size(), turns, timeouts.getLast()));
+          "calls still time out after the nodes have recovered, or fail after a second or more. Look for a stuck entity. If a fake loses replies, let the client use callUntilSucceeded. If a call is meant to wait or to be refused, let its operation return that as its result. Such calls: %d; turns since then: %d; the last, %s"
+              .formatted(timeouts.size(), length(), timeouts.getLast().call));
     }
     return needsTurn()
         ? Optional.of(
-            "the time to settle was over after %d of the turns that confirm a pass. Raise the script's settle"
+            "the time to settle was over after %d of the turns that confirm a pass. Raise the script's settle, or the recoveryTimeout of a ClusterCheck"
                 .formatted(turns))
         : Optional.empty();
   }
@@ -60,6 +96,6 @@ final class Streak {
   Optional<String> summary() {
     return needsTurn()
         ? Optional.empty()
-        : Optional.of("No call timed out in the last %d turns".formatted(turns));
+        : Optional.of("No request stayed unanswered in the last %d turns".formatted(length()));
   }
 }

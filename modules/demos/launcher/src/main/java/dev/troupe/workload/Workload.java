@@ -40,10 +40,11 @@ import org.apiguardian.api.API;
  * only rejected it has answered it, and each entity that it has named has answered it. The entities
  * are the arguments that an audit reads even without any call, such as a fixed list of accounts.
  * There must also be 100 turns in a row without a timeout. That series must call each operation 100
- * times, and each timeout adds 100 to both numbers, but 500 turns always suffice. Then the audit is
- * repeated. The report names an operation that 100 such turns do not call. It also counts the
- * entities that were not called within 25 turns for each entity, or 500 in all. The script's {@code
- * settle} time starts again for all this.
+ * times, and each timeout adds 100 to both numbers, but 500 turns always suffice. An error after a
+ * second or more counts as a timeout, and a request that succeeds when it is repeated does not.
+ * Then the audit is repeated. The report names an operation that 100 such turns do not call. It
+ * also counts the entities that were not called within 25 turns for each entity, or 500 in all. The
+ * script's {@code settle} time starts again for the turns, and for the second audit.
  *
  * <p><b>Built-in checks.</b> Beside the workload's own expectations, {@code application-recovers}
  * breaks if a read of the audit, a retried call or one of those operations still fails when the

@@ -31,9 +31,9 @@ public interface Clients {
     return true;
   }
 
-  /** Returns whether a first result is being confirmed, which gets the time to settle again. */
-  default boolean isConfirming() {
-    return false;
+  /** Numbers the phases of settling. The time to settle starts again with each. */
+  default int phase() {
+    return 0;
   }
 
   /** Records the current result even if it is not final. Called when the time to settle is over. */

@@ -251,12 +251,13 @@ public final class Run {
     workload.finish();
     progress.accept("clients stopped; settling");
     Duration before = world.now();
-    boolean settled =
-        world.runUntil(() -> workload.settled() || workload.isConfirming(), script.settle());
-    if (workload.isConfirming()) {
-      settled = world.runUntil(workload::settled, script.settle());
-    }
-    if (settled) {
+    boolean isInTime;
+    do {
+      int phase = workload.phase();
+      isInTime =
+          world.runUntil(() -> workload.settled() || workload.phase() != phase, script.settle());
+    } while (isInTime && !workload.settled());
+    if (isInTime) {
       progress.accept("settled after " + seconds(world.now().minus(before)));
     } else {
       progress.accept(
@@ -265,7 +266,7 @@ public final class Run {
       workload.giveUp();
       world.runUntil(workload::settled, script.settle());
     }
-    return settled;
+    return isInTime;
   }
 
   private static String seconds(Duration duration) {

@@ -121,8 +121,8 @@ final class ApplicationClients implements Clients, Transport {
   }
 
   @Override
-  public boolean isConfirming() {
-    return driver.isConfirming();
+  public int phase() {
+    return driver.phase();
   }
 
   @Override
