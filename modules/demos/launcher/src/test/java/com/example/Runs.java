@@ -15,8 +15,9 @@ final class Runs {
   private Runs() {}
 
   static Path file(Path folder, Class<?> workload, String rest) {
+    String rate = rest.contains("workload.rate") ? "" : ", rate = 10/s";
     String text =
-        "nodes = 3\nworkload { kind = %s, rate = 10/s }\n".formatted(workload.getCanonicalName());
+        "nodes = 3\nworkload { kind = %s%s }\n".formatted(workload.getCanonicalName(), rate);
     try {
       return Files.writeString(folder.resolve("test.conf"), text + rest);
     } catch (IOException e) {

@@ -175,6 +175,20 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @Test
+  void successOfAnEqualRequestInAnotherTurnIsNoRetry() {
+    assertThat(run(Desk.class, "settings.desk.mode = one-of-four-is-stuck"))
+        .containsPattern("\\? application-recovers .*calls still time out");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"answers-when-served", "answers-at-once"})
+  void applicationThatSustainsOnlyTheRateOfItsScriptHolds(String mode) {
+    String script = "workload.rate = 0.5/s, settings.desk.mode = " + mode;
+
+    assertThat(run(Desk.class, script)).contains(HOLDS);
+  }
+
+  @Test
   void secondAuditHasTheWholeTimeToSettle() {
     assertThat(run(Rooms.class, "settings.rooms.event = late-expiry")).contains(HOLDS);
   }
@@ -222,13 +236,14 @@ class SimulatedApplicationTest extends BothWorlds {
         .hasMessageContainingAll("'application-recovers' is broken", "'add'");
   }
 
-  @Test
-  void clusterCheckFailsAtTheFirstStageAfterWhichCallsKeepTimingOut() {
+  @ParameterizedTest
+  @ValueSource(strings = {"flaky", "sold-out"})
+  void clusterCheckFailsAtTheFirstStageAfterWhichCallsKeepFailing(String mistake) {
     var laterStage = new AtomicBoolean();
-    var check = checkWithoutFaults("flaky").stage("LATER", _ -> laterStage.set(true));
+    var check = checkWithoutFaults(mistake).stage("LATER", _ -> laterStage.set(true));
 
     assertThatThrownBy(() -> check.run(1))
-        .hasMessageContainingAll("'application-recovers' is inconclusive", "still time out");
+        .hasMessageContainingAll("'application-recovers' is inconclusive", "add(");
     assertThat(laterStage).isFalse();
   }
 

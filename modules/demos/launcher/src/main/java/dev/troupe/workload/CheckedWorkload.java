@@ -38,7 +38,7 @@ final class CheckedWorkload implements AuditedClients, Transport {
     this.sim = sim;
     this.expected = definition.expectations();
     var history = HistoryRecorder.inMemory(() -> sim.time().toNanos());
-    this.driver = new Driver(definition, this, history, CLIENTS, sim.seed());
+    this.driver = new Driver(definition, this, history, CLIENTS, TURN_INTERVAL, sim.seed());
     turn();
   }
 
@@ -63,21 +63,14 @@ final class CheckedWorkload implements AuditedClients, Transport {
   public void audit(Duration timeout, boolean isLast) {
     isSending = false;
     driver.settle(expected);
-    boolean isInTime;
-    do {
-      int phase = driver.phase();
-      isInTime =
-          sim.runUntil(
-              timeout,
-              () -> {
-                sim.events().subList(eventsSeen, sim.events().size()).forEach(this::observe);
-                eventsSeen = sim.events().size();
-                return driver.isSettled() || driver.phase() != phase;
-              });
-    } while (isInTime && !driver.isSettled());
+    Duration end = sim.time().plus(timeout);
+    Duration left = timeout;
+    while (left.isPositive() && !sim.runUntil(left, this::isSettled)) {
+      left = end.plus(driver.extraTime()).minus(sim.time());
+    }
     driver.giveUp();
     // A later stage may supply what a check has lacked, but its restart would hide a stuck entity.
-    boolean isFinal = isLast || driver.isTimingOut();
+    boolean isFinal = isLast || driver.isNotRecovered();
     for (CheckResult result : driver.verdicts(expected)) {
       boolean isBroken = result.verdict() == Verdict.BROKEN;
       if (isBroken || (isFinal && result.verdict() == Verdict.UNKNOWN)) {
@@ -87,6 +80,12 @@ final class CheckedWorkload implements AuditedClients, Transport {
       }
     }
     isSending = !isLast;
+  }
+
+  private boolean isSettled() {
+    sim.events().subList(eventsSeen, sim.events().size()).forEach(this::observe);
+    eventsSeen = sim.events().size();
+    return driver.isSettled();
   }
 
   private void observe(TraceEvent event) {

@@ -43,6 +43,7 @@ public final class Driver {
   private final Transport transport;
   private final HistoryRecorder history;
   private final long seed;
+  private final Pace pace;
   private final List<Session> clients;
   private final List<Session> busy = new ArrayList<>();
   private final List<Call<?, ?>> calls = new ArrayList<>();
@@ -61,21 +62,23 @@ public final class Driver {
 
   private boolean isSettled;
   private int lastTurn;
-  private int phase;
 
   /**
    * @param clients how many turns can be in progress at once
+   * @param ownInterval the time between two turns at the workload's own rate
    */
   public Driver(
       Definition<?> workload,
       Transport transport,
       HistoryRecorder history,
       int clients,
+      Duration ownInterval,
       long seed) {
     this.plan = workload.plan;
     this.transport = transport;
     this.history = history;
     this.seed = seed;
+    this.pace = new Pace(transport::now, ownInterval);
     this.clients =
         IntStream.range(0, clients)
             .mapToObj(i -> new Session(transport, history, this::ended))
@@ -119,12 +122,18 @@ public final class Driver {
     var nodes = new ArrayList<>(transport.nodes());
     Collections.shuffle(nodes, random);
     session.use(nodes);
+    session.beginTurn(number);
     busy.add(session);
-    recovery.ifPresent(Recovery::turnBegan);
+    recovery.ifPresent(this::furtherTurnBegan);
     var turn = plan.turns.get(random.nextInt(plan.turns.size()));
     var _ =
         Callbacks.stage(() -> turn.apply(new Client(number, random, session)).thenRun(() -> {}))
             .whenComplete((done, failure) -> turnEnded(session, failure));
+  }
+
+  private void furtherTurnBegan(Recovery operations) {
+    operations.turnBegan();
+    pace.turnBegan(operations.isProgressing());
   }
 
   private void turnEnded(Session session, @Nullable Throwable failure) {
@@ -134,9 +143,9 @@ public final class Driver {
     }
   }
 
-  private void ended(Call<?, ?> call) {
+  private void ended(Call<?, ?> call, int turn) {
     calls.add(call);
-    recovery.ifPresent(it -> it.ended(call));
+    recovery.ifPresent(it -> it.ended(call, turn));
     findDefect(call);
     listener.accept(call);
   }
@@ -162,6 +171,7 @@ public final class Driver {
     audit = Optional.empty();
     recovery = Optional.empty();
     isUnconfirmed = false;
+    pace.settlingBegan();
     awaitClients(expected);
   }
 
@@ -208,7 +218,7 @@ public final class Driver {
     }
     isUnconfirmed = recovery.isEmpty() && isPass(results);
     if (isUnconfirmed) {
-      phase++;
+      pace.firstAuditPassed();
       transport.awaitBackgroundWork(
           () -> confirm(new Recovery(calls, transport.nodes(), entities()), expected));
     } else if (mayChange && !isFinallyBroken) {
@@ -243,9 +253,11 @@ public final class Driver {
     }
     recovery = Optional.of(operations);
     if (operations.needsTurn()) {
-      turn();
+      if (busy.isEmpty() || pace.allowsOverlap()) {
+        turn();
+      }
     } else if (busy.isEmpty()) {
-      phase++;
+      pace.turnsEnded();
       transport.awaitBackgroundWork(() -> awaitClients(expected));
       return;
     }
@@ -270,14 +282,14 @@ public final class Driver {
     return isSettled || !defects.isEmpty();
   }
 
-  /** Counts up when the further turns begin, and when they end. Each phase has its own time. */
-  public int phase() {
-    return phase;
+  /** Returns by how much the confirmation has extended the time to settle so far. */
+  public Duration extraTime() {
+    return pace.extraTime();
   }
 
-  /** Returns whether timeouts have kept a pass from being confirmed. */
-  boolean isTimingOut() {
-    return recovery.filter(Recovery::isTimingOut).isPresent();
+  /** Returns whether the further turns have begun, and have not confirmed the pass. */
+  boolean isNotRecovered() {
+    return recovery.filter(Recovery::needsTurn).isPresent();
   }
 
   /** Stops waiting. */

@@ -32,7 +32,7 @@ final class Recovery {
   /** Even if only a quarter of the turns call an operation, these choose nearly every entity. */
   private static final int TURNS_PER_ENTITY = 25;
 
-  /** These take 50 s, so that the second audit fits into the default time to settle. */
+  /** These take at least 50 s, and so fit twice into the default time to settle. */
   static final int LONGEST_SERIES = 500;
 
   /** By subject, its calls that have failed since the last one that did not. */
@@ -71,8 +71,8 @@ final class Recovery {
     return Subject.of(call).stream().filter(attempts::containsKey).toList();
   }
 
-  void ended(Call<?, ?> call) {
-    streak.ended(call);
+  void ended(Call<?, ?> call, int turn) {
+    streak.ended(call, turn);
     // While the whole operation is down, its failures say nothing about one entity.
     boolean isDown = attempts.containsKey(OnAnyNode.of(call));
     for (Subject subject : pending(call)) {
@@ -110,8 +110,11 @@ final class Recovery {
         || (turns < turnsForEntities && uncalledEntities().findAny().isPresent());
   }
 
-  boolean isTimingOut() {
-    return streak.isTimingOut();
+  /**
+   * Returns whether further turns are progress, which can be true only a limited number of times.
+   */
+  boolean isProgressing() {
+    return streak.isGrowing();
   }
 
   private List<Subject> failing() {

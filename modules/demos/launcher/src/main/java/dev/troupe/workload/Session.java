@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the calls of one client or of the audit, and records them in the history. */
@@ -28,18 +29,26 @@ final class Session {
 
   private final Transport transport;
   private final HistoryRecorder history;
-  private final Consumer<Call<?, ?>> onEnd;
+  private final ObjIntConsumer<Call<?, ?>> onEnd;
 
   /** Its processes of the history without a pending call. An unknown outcome retires one. */
   private final Deque<Integer> idle = new ArrayDeque<>();
 
   private List<String> nodes = List.of();
   private Optional<String> retried = Optional.empty();
+  private int turn;
 
-  Session(Transport transport, HistoryRecorder history, Consumer<Call<?, ?>> onEnd) {
+  /**
+   * @param onEnd gets each call with the number of its turn
+   */
+  Session(Transport transport, HistoryRecorder history, ObjIntConsumer<Call<?, ?>> onEnd) {
     this.transport = transport;
     this.history = history;
     this.onEnd = onEnd;
+  }
+
+  void beginTurn(int number) {
+    turn = number;
   }
 
   /** Sends further calls to the first of these nodes that is up. */
@@ -59,7 +68,7 @@ final class Session {
         transport.now(),
         call -> {
           record(process, call.reply);
-          onEnd.accept(call);
+          onEnd.accept(call, turn);
           if (call.outcome() == Call.Outcome.SUCCEEDED) {
             result.complete(call.result());
           } else {

@@ -21,10 +21,10 @@ final class Streak {
   /** A refusal comes at once. A later error may come from an actor whose own ask has timed out. */
   private static final Duration LATE_ERROR = Duration.ofSeconds(1);
 
-  /** A call that has timed out, with the numbers of turns and calls up to its end. */
-  private record Timeout(Call<?, ?> call, int turns, int calls) {}
+  /** A call that has timed out, with its turn, and the numbers of turns and calls up to its end. */
+  private record Timeout(Call<?, ?> call, int turn, int turns, int calls) {}
 
-  /** Those that have not been repeated successfully. */
+  /** Those that their turn has not repeated successfully. */
   private final List<Timeout> timeouts = new ArrayList<>();
 
   private final List<Call<?, ?>> calls = new ArrayList<>();
@@ -35,13 +35,13 @@ final class Streak {
     turns++;
   }
 
-  void ended(Call<?, ?> call) {
+  void ended(Call<?, ?> call, int turn) {
     calls.add(call);
     operations.add(call.operation.name());
     if (hasTimedOut(call)) {
-      timeouts.add(new Timeout(call, turns, calls.size()));
+      timeouts.add(new Timeout(call, turn, turns, calls.size()));
     } else if (call.outcome() == Call.Outcome.SUCCEEDED) {
-      timeouts.removeIf(it -> isSameRequest(it.call, call));
+      timeouts.removeIf(it -> it.turn == turn && isSameRequest(it.call, call));
     }
   }
 
@@ -74,22 +74,19 @@ final class Streak {
     return operations.stream().anyMatch(it -> counts.getOrDefault(it, 0L) < needed);
   }
 
-  boolean isTimingOut() {
-    return needsTurn() && !timeouts.isEmpty();
+  /** Returns whether it is incomplete only for lack of turns. */
+  boolean isGrowing() {
+    return needsTurn() && timeouts.isEmpty();
   }
 
-  /** Says why the series is incomplete, if it is. */
+  /** Describes the timeouts that have kept the series from completing, if any have. */
   Optional<String> shortfall() {
-    if (isTimingOut()) {
-      return Optional.of(
-          "calls still time out after the nodes have recovered, or fail after a second or more. Look for a stuck entity. If a fake loses replies, let the client use callUntilSucceeded. If a call is meant to wait or to be refused, let its operation return that as its result. Such calls: %d; turns since then: %d; the last, %s"
-              .formatted(timeouts.size(), length(), timeouts.getLast().call));
+    if (!needsTurn() || timeouts.isEmpty()) {
+      return Optional.empty();
     }
-    return needsTurn()
-        ? Optional.of(
-            "the time to settle was over after %d of the turns that confirm a pass. Raise the script's settle, or the recoveryTimeout of a ClusterCheck"
-                .formatted(turns))
-        : Optional.empty();
+    return Optional.of(
+        "calls still time out after the nodes have recovered, or fail after a second or more. Look for a stuck entity. If a fake loses replies, let the client use callUntilSucceeded. If a call is meant to wait or to be refused, let its operation return that as its result. Such calls: %d; turns since then: %d; the last, %s"
+            .formatted(timeouts.size(), length(), timeouts.getLast().call));
   }
 
   /** Returns a line for the report, if the series is complete. */

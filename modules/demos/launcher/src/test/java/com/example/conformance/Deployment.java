@@ -73,7 +73,7 @@ final class Deployment implements Transport, AutoCloseable {
     Definition<?> definition = Definition.of(EveryPattern.class);
     expectations = definition.expectations();
     var history = HistoryRecorder.inMemory(() -> world.now().toNanos());
-    driver = new Driver(definition, this, history, 16, seed);
+    driver = new Driver(definition, this, history, 16, TURN_INTERVAL, seed);
   }
 
   void startFirstNodes() {

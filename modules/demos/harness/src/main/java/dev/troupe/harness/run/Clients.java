@@ -31,9 +31,9 @@ public interface Clients {
     return true;
   }
 
-  /** Numbers the phases of settling. The time to settle starts again with each. */
-  default int phase() {
-    return 0;
+  /** Returns how much time to settle they have been granted in addition to the script's. */
+  default Duration extraTime() {
+    return Duration.ZERO;
   }
 
   /** Records the current result even if it is not final. Called when the time to settle is over. */

@@ -251,13 +251,14 @@ public final class Run {
     workload.finish();
     progress.accept("clients stopped; settling");
     Duration before = world.now();
-    boolean isInTime;
+    Duration end = before.plus(script.settle());
+    Duration left = script.settle();
+    boolean settled;
     do {
-      int phase = workload.phase();
-      isInTime =
-          world.runUntil(() -> workload.settled() || workload.phase() != phase, script.settle());
-    } while (isInTime && !workload.settled());
-    if (isInTime) {
+      settled = world.runUntil(workload::settled, left);
+      left = end.plus(workload.extraTime()).minus(world.now());
+    } while (!settled && left.isPositive());
+    if (settled) {
       progress.accept("settled after " + seconds(world.now().minus(before)));
     } else {
       progress.accept(
@@ -266,7 +267,7 @@ public final class Run {
       workload.giveUp();
       world.runUntil(workload::settled, script.settle());
     }
-    return isInTime;
+    return settled;
   }
 
   private static String seconds(Duration duration) {

@@ -44,7 +44,8 @@ final class ApplicationClients implements Clients, Transport {
     this.world = context.world();
     this.timeout = context.workload().duration(TIMEOUT, Duration.ofSeconds(5));
     int clients = RequestSchedule.clients(context.workload());
-    this.driver = new Driver(workload, this, context.history(), clients, context.seed());
+    Duration interval = RequestSchedule.interval(context.workload());
+    this.driver = new Driver(workload, this, context.history(), clients, interval, context.seed());
     this.work = new BackgroundWork(context);
     this.turns = new RequestSchedule(world, context.workload(), this::turn);
     driver.onCall(this::report);
@@ -121,8 +122,8 @@ final class ApplicationClients implements Clients, Transport {
   }
 
   @Override
-  public int phase() {
-    return driver.phase();
+  public Duration extraTime() {
+    return driver.extraTime();
   }
 
   @Override

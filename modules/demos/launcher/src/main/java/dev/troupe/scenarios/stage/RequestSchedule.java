@@ -67,7 +67,8 @@ public final class RequestSchedule {
         .toList();
   }
 
-  private static Duration interval(Workload workload) {
+  /** Returns the time between two turns. */
+  public static Duration interval(Workload workload) {
     return Duration.ofNanos((long) (1e9 / workload.perSecond("rate", 40)));
   }
 
