@@ -39,10 +39,22 @@ final class Desk implements Workload<Desk.Node> {
           var _ = enqueue();
           yield completedStage(true);
         }
-        case "one-of-four-is-stuck" ->
-            ++calls % 4 == 0 ? failedStage(new TimeoutException("no reply")) : completedStage(true);
+        case "limits-the-queue" -> {
+          if (waiting > 10) {
+            throw new IllegalStateException("more tickets than the script's rate can cause");
+          }
+          var _ = enqueue();
+          yield completedStage(true);
+        }
+        case "one-of-thirty-is-stuck" -> timeoutIf(++calls % 30 == 8);
+        case "one-reply-is-lost" -> timeoutIf(++calls == 8);
+        case "one-of-four-is-stuck" -> timeoutIf(++calls % 4 == 0);
         default -> throw new IllegalArgumentException(mode);
       };
+    }
+
+    private static CompletionStage<Boolean> timeoutIf(boolean condition) {
+      return condition ? failedStage(new TimeoutException("no reply")) : completedStage(true);
     }
 
     private CompletionStage<Boolean> enqueue() {

@@ -181,11 +181,20 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"answers-when-served", "answers-at-once"})
+  @ValueSource(strings = {"answers-when-served", "answers-at-once", "limits-the-queue"})
   void applicationThatSustainsOnlyTheRateOfItsScriptHolds(String mode) {
     String script = "workload.rate = 0.5/s, settings.desk.mode = " + mode;
 
     assertThat(run(Desk.class, script)).contains(HOLDS);
+  }
+
+  @Test
+  void rareTimeoutsThatGoOnPreventAPassAtALowRate() {
+    String script = "workload.rate = 1/s, settings.desk.mode = ";
+
+    assertThat(run(Desk.class, script + "one-of-thirty-is-stuck"))
+        .containsPattern("\\? application-recovers .*calls still time out");
+    assertThat(run(Desk.class, script + "one-reply-is-lost")).contains("3 unknown", HOLDS);
   }
 
   @Test

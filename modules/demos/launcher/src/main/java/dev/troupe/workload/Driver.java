@@ -7,6 +7,7 @@ import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.world.FailureText;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -34,7 +35,7 @@ public final class Driver {
 
   private static final Duration POLL = Duration.ofMillis(20);
   private static final Duration AUDIT_AGAIN_AFTER = Duration.ofSeconds(1);
-  private static final Duration TURN_INTERVAL = Duration.ofMillis(100);
+  private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
   private static final int MAX_DEFECTS = 10;
   private static final String STILL_WAITING =
       "the audit is still waiting for %s. If that needs longer, raise the script's settle";
@@ -43,7 +44,10 @@ public final class Driver {
   private final Transport transport;
   private final HistoryRecorder history;
   private final long seed;
-  private final Pace pace;
+
+  /** Between two confirming turns. The application may sustain only the workload's own rate. */
+  private final Duration interval;
+
   private final List<Session> clients;
   private final List<Session> busy = new ArrayList<>();
   private final List<Call<?, ?>> calls = new ArrayList<>();
@@ -62,6 +66,10 @@ public final class Driver {
 
   private boolean isSettled;
   private int lastTurn;
+  private Instant settlingBegan = Instant.EPOCH;
+
+  /** The time to settle counts from here. */
+  private Instant settlingRestarted = Instant.EPOCH;
 
   /**
    * @param clients how many turns can be in progress at once
@@ -78,7 +86,7 @@ public final class Driver {
     this.transport = transport;
     this.history = history;
     this.seed = seed;
-    this.pace = new Pace(transport::now, ownInterval);
+    this.interval = Collections.max(List.of(ownInterval, MIN_INTERVAL));
     this.clients =
         IntStream.range(0, clients)
             .mapToObj(i -> new Session(transport, history, this::ended))
@@ -133,7 +141,9 @@ public final class Driver {
 
   private void furtherTurnBegan(Recovery operations) {
     operations.turnBegan();
-    pace.turnBegan(operations.isProgressing());
+    if (operations.isProgressing()) {
+      settlingRestarted = transport.now();
+    }
   }
 
   private void turnEnded(Session session, @Nullable Throwable failure) {
@@ -171,7 +181,8 @@ public final class Driver {
     audit = Optional.empty();
     recovery = Optional.empty();
     isUnconfirmed = false;
-    pace.settlingBegan();
+    settlingBegan = transport.now();
+    settlingRestarted = settlingBegan;
     awaitClients(expected);
   }
 
@@ -218,9 +229,9 @@ public final class Driver {
     }
     isUnconfirmed = recovery.isEmpty() && isPass(results);
     if (isUnconfirmed) {
-      pace.firstAuditPassed();
+      settlingRestarted = transport.now();
       transport.awaitBackgroundWork(
-          () -> confirm(new Recovery(calls, transport.nodes(), entities()), expected));
+          () -> confirm(new Recovery(calls, transport.nodes(), entities(), interval), expected));
     } else if (mayChange && !isFinallyBroken) {
       transport.after(AUDIT_AGAIN_AFTER, () -> awaitClients(expected));
     } else {
@@ -253,15 +264,13 @@ public final class Driver {
     }
     recovery = Optional.of(operations);
     if (operations.needsTurn()) {
-      if (busy.isEmpty() || pace.allowsOverlap()) {
-        turn();
-      }
+      turn();
     } else if (busy.isEmpty()) {
-      pace.turnsEnded();
+      settlingRestarted = transport.now();
       transport.awaitBackgroundWork(() -> awaitClients(expected));
       return;
     }
-    transport.after(TURN_INTERVAL, () -> confirm(operations, expected));
+    transport.after(interval, () -> confirm(operations, expected));
   }
 
   private CheckResult undecidedIfEventual(CheckResult result) {
@@ -284,7 +293,7 @@ public final class Driver {
 
   /** Returns by how much the confirmation has extended the time to settle so far. */
   public Duration extraTime() {
-    return pace.extraTime();
+    return Duration.between(settlingBegan, settlingRestarted);
   }
 
   /** Returns whether the further turns have begun, and have not confirmed the pass. */

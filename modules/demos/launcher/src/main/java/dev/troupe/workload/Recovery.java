@@ -7,6 +7,7 @@ import dev.troupe.checkers.CheckResult;
 import dev.troupe.workload.Subject.OnAnyNode;
 import dev.troupe.workload.Subject.OnEntity;
 import dev.troupe.workload.Subject.OnNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,8 +33,11 @@ final class Recovery {
   /** Even if only a quarter of the turns call an operation, these choose nearly every entity. */
   private static final int TURNS_PER_ENTITY = 25;
 
-  /** These take at least 50 s, and so fit twice into the default time to settle. */
-  static final int LONGEST_SERIES = 500;
+  /** Limits each wait for further calls, so that it fits twice into the default time to settle. */
+  private static final Duration LONGEST_SERIES = Duration.ofSeconds(50);
+
+  /** A series has these even at the lowest rates. */
+  private static final int MIN_TURNS = 10;
 
   /** By subject, its calls that have failed since the last one that did not. */
   private final SequencedMap<Subject, List<Call<?, ?>>> failures = new LinkedHashMap<>();
@@ -41,19 +45,23 @@ final class Recovery {
   /** By subject that has not recovered, its calls since the nodes have. */
   private final SequencedMap<Subject, Integer> attempts = new LinkedHashMap<>();
 
+  private final int turnsForOperations;
   private final int turnsForEntities;
   private final Set<String> answeringEntities = new TreeSet<>();
-  private final Streak streak = new Streak();
+  private final Streak streak;
   private int turns;
 
   /**
    * @param earlier all calls so far; none may be in flight
    * @param nodes those that turns can still call
    * @param entities their ids, as JSON
+   * @param interval the time between two further turns
    */
-  Recovery(List<Call<?, ?>> earlier, List<String> nodes, Set<String> entities) {
-
-    turnsForEntities = Math.min(TURNS_PER_ENTITY * entities.size(), LONGEST_SERIES);
+  Recovery(List<Call<?, ?>> earlier, List<String> nodes, Set<String> entities, Duration interval) {
+    int limit = (int) Math.max(MIN_TURNS, LONGEST_SERIES.dividedBy(interval));
+    streak = new Streak(limit);
+    turnsForOperations = Math.min(MAX_TURNS, limit);
+    turnsForEntities = Math.min(TURNS_PER_ENTITY * entities.size(), limit);
     earlier.forEach(it -> attempts.put(OnAnyNode.of(it), 0));
     for (Call<?, ?> call : earlier) {
       if (call.outcome() != Call.Outcome.REJECTED && nodes.contains(call.node())) {
@@ -106,7 +114,7 @@ final class Recovery {
   boolean needsTurn() {
     return !failing().isEmpty()
         || streak.needsTurn()
-        || (!attempts.isEmpty() && turns < MAX_TURNS)
+        || (!attempts.isEmpty() && turns < turnsForOperations)
         || (turns < turnsForEntities && uncalledEntities().findAny().isPresent());
   }
 

@@ -29,7 +29,12 @@ final class Streak {
 
   private final List<Call<?, ?>> calls = new ArrayList<>();
   private final Set<String> operations = new TreeSet<>();
+  private final int maxLength;
   private int turns;
+
+  Streak(int maxLength) {
+    this.maxLength = maxLength;
+  }
 
   void turnBegan() {
     turns++;
@@ -63,7 +68,8 @@ final class Streak {
   /** Each timeout lengthens the series, so that a stuck entity is not missed in the end by luck. */
   boolean needsTurn() {
     int needed = ENOUGH * (1 + timeouts.size());
-    return length() < Recovery.LONGEST_SERIES && (length() < needed || hasFewerCallsThan(needed));
+    int limit = timeouts.isEmpty() ? maxLength : Math.max(maxLength, 2 * ENOUGH);
+    return length() < limit && (length() < needed || hasFewerCallsThan(needed));
   }
 
   private boolean hasFewerCallsThan(int needed) {
@@ -74,9 +80,9 @@ final class Streak {
     return operations.stream().anyMatch(it -> counts.getOrDefault(it, 0L) < needed);
   }
 
-  /** Returns whether it is incomplete only for lack of turns. */
+  /** Returns whether it lacks turns, and has had no more timeouts than a hiccup explains. */
   boolean isGrowing() {
-    return needsTurn() && timeouts.isEmpty();
+    return needsTurn() && timeouts.size() < Outcomes.MIN_CALLS;
   }
 
   /** Describes the timeouts that have kept the series from completing, if any have. */
@@ -85,7 +91,7 @@ final class Streak {
       return Optional.empty();
     }
     return Optional.of(
-        "calls still time out after the nodes have recovered, or fail after a second or more. Look for a stuck entity. If a fake loses replies, let the client use callUntilSucceeded. If a call is meant to wait or to be refused, let its operation return that as its result. Such calls: %d; turns since then: %d; the last, %s"
+        "calls still time out after the nodes have recovered, or fail after a second or more. Look for a stuck entity. If a fake loses replies, let the client use callUntilSucceeded. If a call is meant to wait or to be refused, let its operation return that as its result. If they have stopped, raise the script's settle. Such calls: %d; turns since then: %d; the last, %s"
             .formatted(timeouts.size(), length(), timeouts.getLast().call));
   }
 
