@@ -176,25 +176,25 @@ class SimulatedApplicationTest extends BothWorlds {
 
   @Test
   void successOfAnEqualRequestInAnotherTurnIsNoRetry() {
-    assertThat(run(Desk.class, "settings.desk.mode = one-of-four-is-stuck"))
+    assertThat(run(TicketQueue.class, "settings.tickets.mode = one-of-four-is-stuck"))
         .containsPattern("\\? application-recovers .*calls still time out");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"answers-when-served", "answers-at-once", "limits-the-queue"})
   void applicationThatSustainsOnlyTheRateOfItsScriptHolds(String mode) {
-    String script = "workload.rate = 0.5/s, settings.desk.mode = " + mode;
+    String script = "workload.rate = 0.5/s, settings.tickets.mode = " + mode;
 
-    assertThat(run(Desk.class, script)).contains(HOLDS);
+    assertThat(run(TicketQueue.class, script)).contains(HOLDS);
   }
 
   @Test
   void rareTimeoutsThatGoOnPreventAPassAtALowRate() {
-    String script = "workload.rate = 1/s, settings.desk.mode = ";
+    String script = "workload.rate = 1/s, settings.tickets.mode = ";
 
-    assertThat(run(Desk.class, script + "one-of-thirty-is-stuck"))
+    assertThat(run(TicketQueue.class, script + "one-of-thirty-is-stuck"))
         .containsPattern("\\? application-recovers .*calls still time out");
-    assertThat(run(Desk.class, script + "one-reply-is-lost")).contains("3 unknown", HOLDS);
+    assertThat(run(TicketQueue.class, script + "one-reply-is-lost")).contains("3 unknown", HOLDS);
   }
 
   @Test

@@ -14,9 +14,9 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
  * Each node serves its tickets one after the other, and is too slow for ten turns a second. All
- * requests are equal. The setting {@code desk.mode} says when it answers.
+ * requests are equal. The setting {@code tickets.mode} says when it answers.
  */
-final class Desk implements Workload<Desk.Node> {
+final class TicketQueue implements Workload<TicketQueue.Node> {
   private static final Duration PER_TICKET = Duration.ofMillis(1500);
 
   /** It is only used in the simulation, which has one thread. */
@@ -29,7 +29,7 @@ final class Desk implements Workload<Desk.Node> {
 
     Node(ActorSystem<?> system) {
       this.system = system;
-      this.mode = system.settings().config().getString("desk.mode");
+      this.mode = system.settings().config().getString("tickets.mode");
     }
 
     CompletionStage<Boolean> request() {
