@@ -69,7 +69,8 @@ final class CheckedWorkload implements AuditedClients, Transport {
       left = end.plus(driver.extraTime()).minus(sim.time());
     }
     driver.giveUp();
-    // A later stage may supply what a check has lacked, but its restart would hide a stuck entity.
+    // An inconclusive check may be decided in a later stage. A failed recovery must be reported
+    // now, because a later restart would repair a stuck entity.
     boolean isFinal = isLast || driver.isNotRecovered();
     for (CheckResult result : driver.verdicts(expected)) {
       boolean isBroken = result.verdict() == Verdict.BROKEN;

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * effect.
  *
  * <p>Each operation must succeed on some node. Each node that has not only rejected it must also
- * answer it, and so must each listed entity that it has named. A {@link Streak} covers the other
- * entities.
+ * answer it, and so must each entity of the audit's fixed list that it has named. A {@link Streak}
+ * covers the other entities.
  */
 final class Recovery {
   /** What this many turns do not call may only have prepared the test. */

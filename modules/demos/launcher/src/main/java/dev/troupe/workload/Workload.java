@@ -37,7 +37,8 @@ import org.apiguardian.api.API;
  * <p><b>Confirming a pass.</b> If all expectations hold, the run waits for the jobs, sagas,
  * outboxes and views that are running or due within ten seconds. The clients then take further
  * turns at the script's rate, but at most ten a second. The audit is repeated when these conditions
- * are met. None of their numbers exceeds the turns of 50 s, or ten turns if that is more.
+ * are met. So that a slow workload ends too, its clients stop after 50 s, or after ten turns if
+ * those take longer, unless a call fails. A lower rate therefore checks less.
  *
  * <ul>
  *   <li>Each operation that the clients have called has succeeded again, and each node that had not

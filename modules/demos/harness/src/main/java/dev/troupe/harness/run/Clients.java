@@ -31,7 +31,7 @@ public interface Clients {
     return true;
   }
 
-  /** Returns how much time to settle they have been granted in addition to the script's. */
+  /** Returns how long the run must wait beyond the script's time to settle, to confirm a pass. */
   default Duration extraTime() {
     return Duration.ZERO;
   }
