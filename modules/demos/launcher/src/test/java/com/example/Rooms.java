@@ -59,7 +59,7 @@ class Rooms implements Workload<Rooms.Node> {
 
   @Override
   public String configResource() {
-    return "plain-cluster.conf";
+    return "troupe-cluster.conf";
   }
 
   @Override

@@ -117,6 +117,23 @@ class SimulatedApplicationTest extends BothWorlds {
         .doesNotContain("Not called again");
   }
 
+  @Test
+  void lowRateStillReachesEachListedEntity() {
+    String script =
+        "workload.rate = 2/s, duration = 200s, settle = 30s, settings.wallets.mistake = ";
+
+    assertThat(run(Wallets.class, script + "none"))
+        .contains(HOLDS)
+        .doesNotContain("Not called again");
+  }
+
+  @Test
+  void lowRateStillTriesAHundredTurnsForAnOperation() {
+    assertThat(run(Mirror.WithSetup.class, "workload.rate = 0.5/s, duration = 100s, settle = 60s"))
+        .containsPattern("unanswered in the last 10\\d turns")
+        .contains("Not called again after the faults: setup", HOLDS);
+  }
+
   /** A stuck entity behind a listed one looks the same, such as a product that a wallet buys. */
   @ParameterizedTest
   @ValueSource(strings = {"large-waits", "flaky"})

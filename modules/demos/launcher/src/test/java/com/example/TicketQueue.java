@@ -77,7 +77,7 @@ final class TicketQueue implements Workload<TicketQueue.Node> {
 
   @Override
   public String configResource() {
-    return "plain-cluster.conf";
+    return "troupe-cluster.conf";
   }
 
   @Override

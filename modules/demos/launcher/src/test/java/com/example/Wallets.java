@@ -87,7 +87,7 @@ class Wallets implements Workload<Wallets.Node> {
 
   @Override
   public String configResource() {
-    return "plain-cluster.conf";
+    return "troupe-cluster.conf";
   }
 
   @Override

@@ -66,7 +66,7 @@ public final class RunChecker {
       checks.add(
           CheckResult.unknown(
               SETTLED,
-              "the result was not final %d s after the clients stopped; the checks use the state at that time"
+              "the result was not final when the time to settle (%d s) was over; the checks use the state at that time"
                   .formatted(script.settle().toSeconds())));
     }
     result.checked().stream()

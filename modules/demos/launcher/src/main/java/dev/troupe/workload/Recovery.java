@@ -33,7 +33,9 @@ final class Recovery {
   /** Even if only a quarter of the turns call an operation, these choose nearly every entity. */
   private static final int TURNS_PER_ENTITY = 25;
 
-  /** Limits each wait for further calls, so that it fits twice into the default time to settle. */
+  private static final int MAX_TURNS_FOR_ENTITIES = 500;
+
+  /** Limits the series without a timeout, which every pass has to wait for. */
   private static final Duration LONGEST_SERIES = Duration.ofSeconds(50);
 
   /** A series has these even at the lowest rates. */
@@ -45,7 +47,6 @@ final class Recovery {
   /** By subject that has not recovered, its calls since the nodes have. */
   private final SequencedMap<Subject, Integer> attempts = new LinkedHashMap<>();
 
-  private final int turnsForOperations;
   private final int turnsForEntities;
   private final Set<String> answeringEntities = new TreeSet<>();
   private final Streak streak;
@@ -58,10 +59,8 @@ final class Recovery {
    * @param interval the time between two further turns
    */
   Recovery(List<Call<?, ?>> earlier, List<String> nodes, Set<String> entities, Duration interval) {
-    int limit = (int) Math.max(MIN_TURNS, LONGEST_SERIES.dividedBy(interval));
-    streak = new Streak(limit);
-    turnsForOperations = Math.min(MAX_TURNS, limit);
-    turnsForEntities = Math.min(TURNS_PER_ENTITY * entities.size(), limit);
+    streak = new Streak((int) Math.max(MIN_TURNS, LONGEST_SERIES.dividedBy(interval)));
+    turnsForEntities = Math.min(TURNS_PER_ENTITY * entities.size(), MAX_TURNS_FOR_ENTITIES);
     earlier.forEach(it -> attempts.put(OnAnyNode.of(it), 0));
     for (Call<?, ?> call : earlier) {
       if (call.outcome() != Call.Outcome.REJECTED && nodes.contains(call.node())) {
@@ -108,13 +107,20 @@ final class Recovery {
   /** A failing operation may end each turn before it reaches the others, so those do not count. */
   void turnBegan() {
     streak.turnBegan();
-    turns += attempts.values().stream().allMatch(it -> it == 0) ? 1 : 0;
+    turns += hasNoFailedAttempt() ? 1 : 0;
+  }
+
+  private boolean hasNoFailedAttempt() {
+    return attempts.values().stream().allMatch(it -> it == 0);
   }
 
   boolean needsTurn() {
-    return !failing().isEmpty()
-        || streak.needsTurn()
-        || (!attempts.isEmpty() && turns < turnsForOperations)
+    return !failing().isEmpty() || streak.needsTurn() || awaitsCall();
+  }
+
+  /** Returns whether a further turn may yet choose what has not been called again. */
+  private boolean awaitsCall() {
+    return (!attempts.isEmpty() && turns < MAX_TURNS)
         || (turns < turnsForEntities && uncalledEntities().findAny().isPresent());
   }
 
@@ -122,7 +128,7 @@ final class Recovery {
    * Returns whether further turns are progress, which can be true only a limited number of times.
    */
   boolean isProgressing() {
-    return streak.isGrowing();
+    return streak.isGrowing() || (hasNoFailedAttempt() && awaitsCall());
   }
 
   private List<Subject> failing() {

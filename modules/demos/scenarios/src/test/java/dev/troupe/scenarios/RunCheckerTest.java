@@ -63,7 +63,8 @@ class RunCheckerTest {
     assertThat(lost.verdict()).isEqualTo(RunVerdict.BROKEN);
     assertThat(lost.checks().getFirst().name()).isEqualTo(RunChecker.SETTLED);
     assertThat(lost.checks().getFirst().verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(lost.checks().getFirst().detail()).contains("not final 10 s after");
+    assertThat(lost.checks().getFirst().detail())
+        .contains("not final when the time to settle (10 s) was over");
   }
 
   @Test

@@ -252,18 +252,19 @@ public final class Run {
     progress.accept("clients stopped; settling");
     Duration before = world.now();
     Duration end = before.plus(script.settle());
-    Duration left = script.settle();
-    boolean settled;
-    do {
-      settled = world.runUntil(workload::settled, left);
-      left = end.plus(workload.extraTime()).minus(world.now());
-    } while (!settled && left.isPositive());
+    boolean settled = world.runUntil(workload::settled, script.settle());
+    Duration extra = Duration.ZERO;
+    while (!settled && workload.extraTime().compareTo(extra) > 0) {
+      extra = workload.extraTime();
+      progress.accept("still settling after " + seconds(world.now().minus(before)));
+      settled = world.runUntil(workload::settled, end.plus(extra).minus(world.now()));
+    }
     if (settled) {
       progress.accept("settled after " + seconds(world.now().minus(before)));
     } else {
       progress.accept(
           "not settled after %s; recording the end result as it is"
-              .formatted(seconds(script.settle())));
+              .formatted(seconds(world.now().minus(before))));
       workload.giveUp();
       world.runUntil(workload::settled, script.settle());
     }

@@ -1,5 +1,6 @@
 package dev.troupe.harness.run;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -9,6 +10,7 @@ final class FakeClients implements Clients {
   final List<String> told = new ArrayList<>();
   boolean settled = true;
   boolean settledByGivingUp = true;
+  Duration extraTime = Duration.ZERO;
   Runnable onBegin = () -> {};
   BooleanSupplier readyAt = () -> true;
 
@@ -31,6 +33,11 @@ final class FakeClients implements Clients {
   @Override
   public boolean settled() {
     return settled;
+  }
+
+  @Override
+  public Duration extraTime() {
+    return extraTime;
   }
 
   @Override

@@ -388,6 +388,17 @@ class RunTest {
   }
 
   @Test
+  void extendedTimeToSettleIsReported() {
+    clients.settled = false;
+    clients.extraTime = Duration.ofSeconds(25);
+    play(at(1, new Fault.OnNodes(LEADER, ProcessFault.PAUSE), 1));
+    assertThat(progress)
+        .containsSubsequence(
+            "still settling after 10.0 s",
+            "not settled after 35.0 s; recording the end result as it is");
+  }
+
+  @Test
   void clientsRunForTheScriptsDuration() {
     duration = Duration.ofSeconds(30);
     var run = play(at(3, new Fault.OnNodes(LEADER, ProcessFault.PAUSE), 5)).recording();
