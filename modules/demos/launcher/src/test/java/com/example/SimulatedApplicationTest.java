@@ -236,6 +236,27 @@ class SimulatedApplicationTest extends BothWorlds {
         .doesNotContain("✗");
   }
 
+  /** With this seed, no turn before the first audit pays into the wallet. */
+  @Test
+  void entityThatOnlyFurtherTurnsChooseMustAnswerToo() {
+    assertThat(run(Wallets.class, "settings.wallets.mistake = errors, duration = 3s"))
+        .containsPattern("\\? application-recovers .*'pay' with wallet = \"w7\"")
+        .doesNotContain(HOLDS);
+  }
+
+  @Test
+  void numberOfATurnIsNotAwaitedAsAnEntity() {
+    assertThat(run(Wallets.Numbered.class, Wallets.SCRIPT + "none"))
+        .contains(HOLDS)
+        .doesNotContain("Not called again");
+  }
+
+  @Test
+  void declinedRequestWhoseNumberIsThatOfAnEntityHolds() {
+    assertThat(run(Wallets.ManyNumbered.class, "settings.wallets.mistake = none, duration = 3s"))
+        .contains(HOLDS);
+  }
+
   @Test
   void entitiesThatAreNotCalledAgainAreCountedAndHold() {
     assertThat(run(Wallets.Retired.class, Wallets.SCRIPT + "none"))

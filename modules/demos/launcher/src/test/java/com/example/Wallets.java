@@ -77,6 +77,40 @@ class Wallets implements Workload<Wallets.Node> {
     }
   }
 
+  /** The wallets have numbers, and so have the payments. Every third payment is declined. */
+  static class Numbered extends Wallets {
+    record Numbers(int wallet, int payment) {}
+
+    int listed() {
+      return 20;
+    }
+
+    @Override
+    public void define(Plan<Node> plan) {
+      var pay =
+          plan.operation(
+              "pay",
+              Numbers.class,
+              (_, it) ->
+                  it.payment % 3 == 0
+                      ? failedStage(new StatusReply.ErrorMessage("insufficient funds"))
+                      : completedStage(true));
+      var read = plan.operation("read", Integer.class, (_, _) -> completedStage(true));
+      plan.clients(
+          client -> client.call(pay, new Numbers(client.random().nextInt(20), client.turn())));
+      plan.audit(read, _ -> IntStream.range(0, listed()).boxed().toList());
+      plan.expect("has-nodes", run -> run.check(!run.nodes().isEmpty(), "no node"));
+    }
+  }
+
+  /** The numbers of the further turns are those of listed wallets too. */
+  static final class ManyNumbered extends Numbered {
+    @Override
+    int listed() {
+      return 300;
+    }
+  }
+
   List<String> audited(List<Payment> confirmed) {
     return WALLETS;
   }

@@ -2,6 +2,7 @@ package dev.troupe.workload;
 
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.workload.Subject.OnAnyNode;
@@ -47,6 +48,7 @@ final class Recovery {
   /** By subject that has not recovered, its calls since the nodes have. */
   private final SequencedMap<Subject, Integer> attempts = new LinkedHashMap<>();
 
+  private final Set<String> entities;
   private final int turnsForEntities;
   private final Set<String> answeringEntities = new TreeSet<>();
   private final Streak streak;
@@ -59,6 +61,7 @@ final class Recovery {
    * @param interval the time between two further turns
    */
   Recovery(List<Call<?, ?>> earlier, List<String> nodes, Set<String> entities, Duration interval) {
+    this.entities = entities;
     streak = new Streak((int) Math.max(MIN_TURNS, LONGEST_SERIES.dividedBy(interval)));
     turnsForEntities = Math.min(TURNS_PER_ENTITY * entities.size(), MAX_TURNS_FOR_ENTITIES);
     earlier.forEach(it -> attempts.put(OnAnyNode.of(it), 0));
@@ -67,28 +70,46 @@ final class Recovery {
         attempts.put(OnNode.of(call), 0);
       }
     }
-    earlier.stream()
-        .flatMap(OnEntity::candidates)
-        .filter(it -> entities.contains(it.entity()))
+    var named = earlier.stream().flatMap(OnEntity::candidates).toList();
+    var byField = named.stream().collect(groupingBy(OnEntity::field, LinkedHashMap::new, toList()));
+    byField.values().removeIf(this::areRequestIds);
+    named.stream()
+        .filter(it -> byField.containsKey(it.field()) && entities.contains(it.entity()))
         .forEach(it -> attempts.put(it, 0));
-    earlier.forEach(call -> pending(call).forEach(it -> count(it, call)));
+    for (Call<?, ?> call : earlier) {
+      Subject.of(call).stream().filter(attempts::containsKey).forEach(it -> count(it, call));
+    }
   }
 
-  private List<Subject> pending(Call<?, ?> call) {
-    return Subject.of(call).stream().filter(attempts::containsKey).toList();
+  /** The first numbers of the turns may equal those of the entities, but they never recur. */
+  private boolean areRequestIds(List<OnEntity> values) {
+    return values.stream().distinct().count() == values.size()
+        && !values.stream().allMatch(it -> entities.contains(it.entity()));
+  }
+
+  private boolean isNew(Subject subject) {
+    return !failures.containsKey(subject)
+        && (!(subject instanceof OnEntity it) || entities.contains(it.entity()));
   }
 
   void ended(Call<?, ?> call, int turn) {
     streak.ended(call, turn);
     // While the whole operation is down, its failures say nothing about one entity.
     boolean isDown = attempts.containsKey(OnAnyNode.of(call));
-    for (Subject subject : pending(call)) {
+    for (Subject subject : Subject.of(call)) {
+      boolean isNew = isNew(subject);
+      if (!isNew && !attempts.containsKey(subject)) {
+        continue;
+      }
       count(subject, call);
       if (subject.isProvedBy(call)) {
         attempts.remove(subject);
         if (subject instanceof OnEntity it) {
           answeringEntities.add(it.entity());
         }
+      } else if (isNew) {
+        // It may never recur, so it is awaited like one of an earlier call.
+        attempts.put(subject, 0);
       } else if (!(isDown && subject instanceof OnEntity)) {
         attempts.merge(subject, 1, Integer::sum);
       }

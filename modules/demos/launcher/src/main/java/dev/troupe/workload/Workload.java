@@ -37,23 +37,24 @@ import org.apiguardian.api.API;
  * <p><b>Confirming a pass.</b> If all expectations hold, the run waits for the jobs, sagas,
  * outboxes and views that are running or due within ten seconds. The clients then take further
  * turns at the script's rate, but at most ten a second. The audit is repeated when these conditions
- * are met. So that a slow workload ends too, its clients stop after 50 s, or after ten turns if
- * those take longer, unless a call fails. A lower rate therefore checks less.
+ * are met.
  *
  * <ul>
  *   <li>Each operation that the clients have called has succeeded again, and each node that had not
  *       only rejected it has answered it. The report names an operation that 100 turns do not call.
  *   <li>Each entity that an operation has named has answered it. The entities are the arguments
  *       that an audit reads even without any call, such as a fixed list of accounts. The report
- *       counts those that were not called within 25 turns for each entity.
+ *       counts those that were not called within 25 turns for each entity, or 500 in all.
  *   <li>There was no timeout in 100 turns in a row, with 100 calls of each operation. Each timeout
  *       adds 100 to both numbers, and the series then has at least 200 turns at any rate. An error
  *       after a second or more counts as a timeout. A request that succeeds when its turn repeats
- *       it does not count.
+ *       it does not count. If there is no timeout, the series ends after 50 s, or after ten turns
+ *       if those take longer. So it checks less at a low rate.
  * </ul>
  *
- * <p>The script's {@code settle} time starts again with each turn of that series, until five calls
- * have timed out, and again for the second audit.
+ * <p>The script's {@code settle} time starts again with each turn that makes progress, and again
+ * for the second audit. A turn of the series makes progress until five calls have timed out. A turn
+ * that waits for an operation or an entity does so while none of those is failing.
  *
  * <p><b>Built-in checks.</b> Beside the workload's own expectations, {@code application-recovers}
  * breaks if a read of the audit, a retried call or one of those operations still fails when the
