@@ -20,13 +20,14 @@ class WorldLoopTest {
 
   @Test
   void tasksRunInTheOrderOfPostingAndOfDueTime() {
-    loop.after(Duration.ofMillis(30), () -> ran.add(4));
+    // Each delay counts from its own call, and a busy machine may stall between the two.
+    loop.after(Duration.ofSeconds(2), () -> ran.add(4));
     loop.after(Duration.ofMillis(20), () -> ran.add(3));
     loop.post(() -> ran.add(1));
     loop.post(() -> ran.add(2));
     assertThat(loop.runUntil(() -> ran.size() == 4, LIMIT)).isTrue();
     assertThat(ran).containsExactly(1, 2, 3, 4);
-    assertThat(loop.now()).isGreaterThanOrEqualTo(Duration.ofMillis(30));
+    assertThat(loop.now()).isGreaterThanOrEqualTo(Duration.ofSeconds(2));
   }
 
   @Test
