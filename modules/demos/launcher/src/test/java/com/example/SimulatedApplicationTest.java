@@ -245,15 +245,28 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @Test
-  void numberOfATurnIsNotAwaitedAsAnEntity() {
-    assertThat(run(Wallets.Numbered.class, Wallets.SCRIPT + "none"))
+  void entityWhoseOnlyCallFailsAfterTheFaultsPreventsAPass() {
+    assertThat(run(Wallets.Rare.class, Wallets.SCRIPT + "errors"))
+        .containsPattern("\\? application-recovers .*'pay' with wallet = \"w7\"")
+        .doesNotContain(HOLDS, "Not called again");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        Wallets.SCRIPT + "declines",
+        "settings.wallets.mistake = none, duration = 10s, workload.rate = 1/s"
+      })
+  void numberOfATurnIsNotAwaitedAsAnEntity(String script) {
+    assertThat(run(Wallets.Numbered.class, script))
         .contains(HOLDS)
         .doesNotContain("Not called again");
   }
 
   @Test
   void declinedRequestWhoseNumberIsThatOfAnEntityHolds() {
-    assertThat(run(Wallets.ManyNumbered.class, "settings.wallets.mistake = none, duration = 3s"))
+    assertThat(
+            run(Wallets.ManyNumbered.class, "settings.wallets.mistake = declines, duration = 3s"))
         .contains(HOLDS);
   }
 

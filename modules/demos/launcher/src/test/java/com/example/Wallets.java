@@ -61,6 +61,25 @@ class Wallets implements Workload<Wallets.Node> {
     }
   }
 
+  /** Only one turn, a further one, uses the seventh wallet. */
+  static final class Rare extends Wallets {
+    private boolean hasChosenIt;
+
+    @Override
+    String wallet(Client client) {
+      return client.oneOf(WALLETS.subList(8, 20));
+    }
+
+    @Override
+    String payee(Client client) {
+      if (client.turn() > TURNS + 20 && !hasChosenIt) {
+        hasChosenIt = true;
+        return "w7";
+      }
+      return wallet(client);
+    }
+  }
+
   /** The audit reads the wallets that the clients have paid into, so it has no fixed list. */
   static final class Computed extends Wallets {
     @Override
@@ -77,7 +96,7 @@ class Wallets implements Workload<Wallets.Node> {
     }
   }
 
-  /** The wallets have numbers, and so have the payments. Every third payment is declined. */
+  /** The wallets have numbers, and so have the payments. Every third one may be declined. */
   static class Numbered extends Wallets {
     record Numbers(int wallet, int payment) {}
 
@@ -91,8 +110,8 @@ class Wallets implements Workload<Wallets.Node> {
           plan.operation(
               "pay",
               Numbers.class,
-              (_, it) ->
-                  it.payment % 3 == 0
+              (node, it) ->
+                  node.mistake.equals("declines") && it.payment % 3 == 0
                       ? failedStage(new StatusReply.ErrorMessage("insufficient funds"))
                       : completedStage(true));
       var read = plan.operation("read", Integer.class, (_, _) -> completedStage(true));
@@ -119,6 +138,10 @@ class Wallets implements Workload<Wallets.Node> {
     return WALLETS.get(client.random().nextInt(WALLETS.size()));
   }
 
+  String payee(Client client) {
+    return wallet(client);
+  }
+
   @Override
   public String configResource() {
     return "troupe-cluster.conf";
@@ -136,7 +159,7 @@ class Wallets implements Workload<Wallets.Node> {
     plan.clients(
         client ->
             client.random().nextInt(4) == 0
-                ? client.call(pay, new Payment(wallet(client), client.turn(), client.oneOf(CENTS)))
+                ? client.call(pay, new Payment(payee(client), client.turn(), client.oneOf(CENTS)))
                 : client.call(read, wallet(client)));
     plan.audit(read, run -> audited(run.succeeded(pay).stream().map(it -> it.argument()).toList()));
     plan.expect("has-nodes", run -> run.check(!run.nodes().isEmpty(), "no node"));

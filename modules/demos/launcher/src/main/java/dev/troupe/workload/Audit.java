@@ -73,7 +73,7 @@ final class Audit {
     private int position;
 
     Reader(String node, HistoryRecorder history) {
-      session = new Session(transport, history, (read, _) -> ended(read));
+      session = new Session(transport, history, this::ended);
       session.use(List.of(node));
     }
 

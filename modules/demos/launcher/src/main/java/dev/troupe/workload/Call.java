@@ -28,6 +28,10 @@ public final class Call<I, O> {
 
   final Operation<I, O> operation;
   final Reply reply;
+
+  /** The number of the client's turn, or 0 for a read of the audit. */
+  final int turn;
+
   private final JsonNode argument;
   private final String node;
   private final Instant start;
@@ -36,12 +40,14 @@ public final class Call<I, O> {
   Call(
       Operation<I, O> operation,
       JsonNode argument,
+      int turn,
       String node,
       Reply reply,
       Instant start,
       Instant end) {
     this.operation = operation;
     this.argument = argument;
+    this.turn = turn;
     this.node = node;
     this.reply = reply;
     this.start = start;

@@ -153,9 +153,9 @@ public final class Driver {
     }
   }
 
-  private void ended(Call<?, ?> call, int turn) {
+  private void ended(Call<?, ?> call) {
     calls.add(call);
-    recovery.ifPresent(it -> it.ended(call, turn));
+    recovery.ifPresent(it -> it.ended(call));
     findDefect(call);
     listener.accept(call);
   }

@@ -2,7 +2,6 @@ package dev.troupe.workload;
 
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toList;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.workload.Subject.OnAnyNode;
@@ -70,46 +69,35 @@ final class Recovery {
         attempts.put(OnNode.of(call), 0);
       }
     }
-    var named = earlier.stream().flatMap(OnEntity::candidates).toList();
-    var byField = named.stream().collect(groupingBy(OnEntity::field, LinkedHashMap::new, toList()));
-    byField.values().removeIf(this::areRequestIds);
-    named.stream()
-        .filter(it -> byField.containsKey(it.field()) && entities.contains(it.entity()))
+    earlier.stream()
+        .flatMap(OnEntity::candidates)
+        .filter(this::isNew)
         .forEach(it -> attempts.put(it, 0));
-    for (Call<?, ?> call : earlier) {
-      Subject.of(call).stream().filter(attempts::containsKey).forEach(it -> count(it, call));
-    }
+    earlier.forEach(call -> pending(call).forEach(it -> count(it, call)));
   }
 
-  /** The first numbers of the turns may equal those of the entities, but they never recur. */
-  private boolean areRequestIds(List<OnEntity> values) {
-    return values.stream().distinct().count() == values.size()
-        && !values.stream().allMatch(it -> entities.contains(it.entity()));
-  }
-
+  /** Returns whether it must answer, and none of its calls has been counted yet. */
   private boolean isNew(Subject subject) {
     return !failures.containsKey(subject)
         && (!(subject instanceof OnEntity it) || entities.contains(it.entity()));
   }
 
-  void ended(Call<?, ?> call, int turn) {
-    streak.ended(call, turn);
+  private List<Subject> pending(Call<?, ?> call) {
+    return Subject.of(call).stream().filter(attempts::containsKey).toList();
+  }
+
+  void ended(Call<?, ?> call) {
+    streak.ended(call);
     // While the whole operation is down, its failures say nothing about one entity.
     boolean isDown = attempts.containsKey(OnAnyNode.of(call));
-    for (Subject subject : Subject.of(call)) {
-      boolean isNew = isNew(subject);
-      if (!isNew && !attempts.containsKey(subject)) {
-        continue;
-      }
+    Subject.of(call).stream().filter(this::isNew).forEach(it -> attempts.put(it, 0));
+    for (Subject subject : pending(call)) {
       count(subject, call);
       if (subject.isProvedBy(call)) {
         attempts.remove(subject);
         if (subject instanceof OnEntity it) {
           answeringEntities.add(it.entity());
         }
-      } else if (isNew) {
-        // It may never recur, so it is awaited like one of an earlier call.
-        attempts.put(subject, 0);
       } else if (!(isDown && subject instanceof OnEntity)) {
         attempts.merge(subject, 1, Integer::sum);
       }

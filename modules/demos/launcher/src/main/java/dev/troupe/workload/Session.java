@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the calls of one client or of the audit, and records them in the history. */
@@ -29,7 +28,7 @@ final class Session {
 
   private final Transport transport;
   private final HistoryRecorder history;
-  private final ObjIntConsumer<Call<?, ?>> onEnd;
+  private final Consumer<Call<?, ?>> onEnd;
 
   /** Its processes of the history without a pending call. An unknown outcome retires one. */
   private final Deque<Integer> idle = new ArrayDeque<>();
@@ -38,10 +37,7 @@ final class Session {
   private Optional<String> retried = Optional.empty();
   private int turn;
 
-  /**
-   * @param onEnd gets each call with the number of its turn
-   */
-  Session(Transport transport, HistoryRecorder history, ObjIntConsumer<Call<?, ?>> onEnd) {
+  Session(Transport transport, HistoryRecorder history, Consumer<Call<?, ?>> onEnd) {
     this.transport = transport;
     this.history = history;
     this.onEnd = onEnd;
@@ -68,7 +64,7 @@ final class Session {
         transport.now(),
         call -> {
           record(process, call.reply);
-          onEnd.accept(call, turn);
+          onEnd.accept(call);
           if (call.outcome() == Call.Outcome.SUCCEEDED) {
             result.complete(call.result());
           } else {
@@ -120,7 +116,7 @@ final class Session {
           if (reply.kind() == Reply.Kind.NOT_SENT && candidates.size() > 1) {
             send(operation, argument, candidates.subList(1, candidates.size()), start, then);
           } else {
-            then.accept(new Call<>(operation, argument, node, reply, start, transport.now()));
+            then.accept(new Call<>(operation, argument, turn, node, reply, start, transport.now()));
           }
         });
   }

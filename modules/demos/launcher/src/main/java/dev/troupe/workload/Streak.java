@@ -21,8 +21,8 @@ final class Streak {
   /** A refusal comes at once. A later error may come from an actor whose own ask has timed out. */
   private static final Duration LATE_ERROR = Duration.ofSeconds(1);
 
-  /** A call that has timed out, with its turn, and the numbers of turns and calls up to its end. */
-  private record Timeout(Call<?, ?> call, int turn, int turns, int calls) {}
+  /** A call that has timed out, with the numbers of turns and calls up to its end. */
+  private record Timeout(Call<?, ?> call, int turns, int calls) {}
 
   /** Those that their turn has not repeated successfully. */
   private final List<Timeout> timeouts = new ArrayList<>();
@@ -40,13 +40,13 @@ final class Streak {
     turns++;
   }
 
-  void ended(Call<?, ?> call, int turn) {
+  void ended(Call<?, ?> call) {
     calls.add(call);
     operations.add(call.operation.name());
     if (hasTimedOut(call)) {
-      timeouts.add(new Timeout(call, turn, turns, calls.size()));
+      timeouts.add(new Timeout(call, turns, calls.size()));
     } else if (call.outcome() == Call.Outcome.SUCCEEDED) {
-      timeouts.removeIf(it -> it.turn == turn && isSameRequest(it.call, call));
+      timeouts.removeIf(it -> it.call.turn == call.turn && isSameRequest(it.call, call));
     }
   }
 

@@ -74,8 +74,11 @@ sealed interface Subject {
       return in(new Field(operation, ""), argument).distinct();
     }
 
+    /** Leaves out the turn's number, which serves as a request id and so never recurs. */
     static Stream<OnEntity> candidates(Call<?, ?> call) {
-      return candidates(call.operation.name(), call.argumentAsJson());
+      var turn = List.of("" + call.turn, "\"" + call.turn + "\"");
+      return candidates(call.operation.name(), call.argumentAsJson())
+          .filter(it -> !turn.contains(it.entity));
     }
 
     private static Stream<OnEntity> in(Field field, JsonNode json) {

@@ -16,6 +16,7 @@ class RunTest {
       new Call<>(
           new Operation<>("reverse", Ids.class, Ids.class),
           Payloads.parse("{\"ids\":[1,2]}"),
+          1,
           "node-1",
           new Reply(Reply.Kind.SUCCEEDED, "{\"ids\":[2,1]}"),
           Instant.EPOCH,
