@@ -245,8 +245,16 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @Test
-  void entityWhoseOnlyCallFailsAfterTheFaultsPreventsAPass() {
-    assertThat(run(Wallets.Rare.class, Wallets.SCRIPT + "errors"))
+  void entityWhoseNumberIsThatOfItsTurnMustAnswerToo() {
+    assertThat(run(Wallets.InTurn.class, "settings.wallets.mistake = errors, duration = 3s"))
+        .containsPattern("application-recovers .*'pay' with its argument = 7")
+        .doesNotContain(HOLDS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Wallets.Rare.class, Wallets.RareAndFirst.class})
+  void entityWhoseOnlyCallFailsAfterTheFaultsPreventsAPass(Class<? extends Wallets> workload) {
+    assertThat(run(workload, Wallets.SCRIPT + "errors"))
         .containsPattern("\\? application-recovers .*'pay' with wallet = \"w7\"")
         .doesNotContain(HOLDS, "Not called again");
   }

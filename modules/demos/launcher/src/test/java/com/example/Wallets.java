@@ -62,7 +62,7 @@ class Wallets implements Workload<Wallets.Node> {
   }
 
   /** Only one turn, a further one, uses the seventh wallet. */
-  static final class Rare extends Wallets {
+  static class Rare extends Wallets {
     private boolean hasChosenIt;
 
     @Override
@@ -72,11 +72,36 @@ class Wallets implements Workload<Wallets.Node> {
 
     @Override
     String payee(Client client) {
-      if (client.turn() > TURNS + 20 && !hasChosenIt) {
+      if (client.turn() > after() && !hasChosenIt) {
         hasChosenIt = true;
         return "w7";
       }
       return wallet(client);
+    }
+
+    int after() {
+      return TURNS + 20;
+    }
+  }
+
+  /** The seventh wallet gets the first payment after the audit. */
+  static final class RareAndFirst extends Rare {
+    @Override
+    int after() {
+      return TURNS;
+    }
+  }
+
+  /** The clients take the wallets in turn, so at first a wallet's number is that of the turn. */
+  static final class InTurn extends Wallets {
+    @Override
+    public void define(Plan<Node> plan) {
+      var pay =
+          plan.operation("pay", Integer.class, (node, it) -> node.pay(new Payment("w" + it, 0, 1)));
+      var read = plan.operation("read", Integer.class, (_, _) -> completedStage(true));
+      plan.clients(client -> client.call(pay, client.turn() % 300));
+      plan.audit(read, _ -> IntStream.range(0, 300).boxed().toList());
+      plan.expect("has-nodes", run -> run.check(!run.nodes().isEmpty(), "no node"));
     }
   }
 

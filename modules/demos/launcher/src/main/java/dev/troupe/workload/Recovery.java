@@ -69,17 +69,18 @@ final class Recovery {
         attempts.put(OnNode.of(call), 0);
       }
     }
-    earlier.stream()
-        .flatMap(OnEntity::candidates)
-        .filter(this::isNew)
-        .forEach(it -> attempts.put(it, 0));
+    earlier.stream().flatMap(this::entitiesOf).forEach(it -> attempts.put(it, 0));
     earlier.forEach(call -> pending(call).forEach(it -> count(it, call)));
   }
 
-  /** Returns whether it must answer, and none of its calls has been counted yet. */
-  private boolean isNew(Subject subject) {
-    return !failures.containsKey(subject)
-        && (!(subject instanceof OnEntity it) || entities.contains(it.entity()));
+  /**
+   * Returns the listed entities that a call names. The number of its turn is taken for a request
+   * id, which never recurs, unless a failure could concern nothing else.
+   */
+  private Stream<OnEntity> entitiesOf(Call<?, ?> call) {
+    var listed = OnEntity.candidates(call).filter(it -> entities.contains(it.entity())).toList();
+    var others = listed.stream().filter(it -> !it.hasNumber(call.turn)).toList();
+    return (others.isEmpty() && call.outcome() == Call.Outcome.UNKNOWN ? listed : others).stream();
   }
 
   private List<Subject> pending(Call<?, ?> call) {
@@ -88,9 +89,11 @@ final class Recovery {
 
   void ended(Call<?, ?> call) {
     streak.ended(call);
-    // While the whole operation is down, its failures say nothing about one entity.
-    boolean isDown = attempts.containsKey(OnAnyNode.of(call));
-    Subject.of(call).stream().filter(this::isNew).forEach(it -> attempts.put(it, 0));
+    // While the whole operation is down, its further failures say nothing about one entity.
+    boolean isDown = attempts(OnAnyNode.of(call)) > 0;
+    Stream.<Subject>concat(Stream.of(OnAnyNode.of(call), OnNode.of(call)), entitiesOf(call))
+        .filter(it -> !failures.containsKey(it))
+        .forEach(it -> attempts.put(it, 0));
     for (Subject subject : pending(call)) {
       count(subject, call);
       if (subject.isProvedBy(call)) {

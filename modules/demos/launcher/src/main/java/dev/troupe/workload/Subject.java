@@ -74,11 +74,12 @@ sealed interface Subject {
       return in(new Field(operation, ""), argument).distinct();
     }
 
-    /** Leaves out the turn's number, which serves as a request id and so never recurs. */
     static Stream<OnEntity> candidates(Call<?, ?> call) {
-      var turn = List.of("" + call.turn, "\"" + call.turn + "\"");
-      return candidates(call.operation.name(), call.argumentAsJson())
-          .filter(it -> !turn.contains(it.entity));
+      return candidates(call.operation.name(), call.argumentAsJson());
+    }
+
+    boolean hasNumber(int number) {
+      return entity.equals("" + number) || entity.equals("\"" + number + "\"");
     }
 
     private static Stream<OnEntity> in(Field field, JsonNode json) {
