@@ -252,7 +252,8 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {Wallets.Rare.class, Wallets.RareAndFirst.class})
+  @ValueSource(
+      classes = {Wallets.Rare.class, Wallets.RareAndFirst.class, Wallets.RareAfterRejection.class})
   void entityWhoseOnlyCallFailsAfterTheFaultsPreventsAPass(Class<? extends Wallets> workload) {
     assertThat(run(workload, Wallets.SCRIPT + "errors"))
         .containsPattern("\\? application-recovers .*'pay' with wallet = \"w7\"")

@@ -33,7 +33,7 @@ class Wallets implements Workload<Wallets.Node> {
     CompletionStage<Boolean> pay(Payment payment) {
       boolean isSeventh = payment.wallet.equals("w7");
       boolean isLate = payment.turn > TURNS;
-      if (mistake.equals("closed") && isSeventh) {
+      if (payment.wallet.equals("closed") || (mistake.equals("closed") && isSeventh)) {
         return failedStage(new RejectedException("this wallet is closed"));
       }
       if ((mistake.equals("errors") && isSeventh)
@@ -86,6 +86,25 @@ class Wallets implements Workload<Wallets.Node> {
 
   /** The seventh wallet gets the first payment after the audit. */
   static final class RareAndFirst extends Rare {
+    @Override
+    int after() {
+      return TURNS;
+    }
+  }
+
+  /** After the audit, a closed wallet gets the first payment, and the seventh the next. */
+  static final class RareAfterRejection extends Rare {
+    private boolean hasChosenClosed;
+
+    @Override
+    String payee(Client client) {
+      if (client.turn() > TURNS && !hasChosenClosed) {
+        hasChosenClosed = true;
+        return "closed";
+      }
+      return super.payee(client);
+    }
+
     @Override
     int after() {
       return TURNS;

@@ -89,8 +89,6 @@ final class Recovery {
 
   void ended(Call<?, ?> call) {
     streak.ended(call);
-    // While the whole operation is down, its further failures say nothing about one entity.
-    boolean isDown = attempts(OnAnyNode.of(call)) > 0;
     Stream.<Subject>concat(Stream.of(OnAnyNode.of(call), OnNode.of(call)), entitiesOf(call))
         .filter(it -> !failures.containsKey(it))
         .forEach(it -> attempts.put(it, 0));
@@ -101,7 +99,7 @@ final class Recovery {
         if (subject instanceof OnEntity it) {
           answeringEntities.add(it.entity());
         }
-      } else if (!(isDown && subject instanceof OnEntity)) {
+      } else {
         attempts.merge(subject, 1, Integer::sum);
       }
     }
@@ -198,7 +196,7 @@ final class Recovery {
 
   private String advice(Subject subject) {
     return isDeclined(subject)
-        ? ". If it should be refused, return the refusal as its result"
+        ? ". If it should be refused, return the refusal as its result. If it needs longer to recover, raise the script's settle"
         : ". Let more turns call it, or give the run more time to settle";
   }
 
