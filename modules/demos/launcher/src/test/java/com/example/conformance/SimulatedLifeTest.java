@@ -29,9 +29,10 @@ class SimulatedLifeTest {
   /** A seed takes minutes, so further ones run only on request. */
   static LongStream seeds() {
     Long only = Long.getLong("troupe.seed");
+    long first = Long.getLong("troupe.first-seed", 1);
     return only != null
         ? LongStream.of(only)
-        : LongStream.rangeClosed(1, Long.getLong("troupe.seeds", 1));
+        : LongStream.range(first, first + Long.getLong("troupe.seeds", 1));
   }
 
   private static void run(long seed, Path folder, Life.Event... events) {
