@@ -63,7 +63,8 @@ abstract class BothWorlds {
     "no-case, No match found"
   })
   void exceptionOfTheUsersCodeDuringARecoveryBreaksTheRun(String mistake, String cause) {
-    String script = "faults = [ { at = 3s, kill = node-3, for = 1s } ], duration = 25s\n";
+    String script =
+        "faults = [ { when = stored, nth = 30, kill = there, for = 1s } ], duration = 25s\n";
 
     assertThat(run(Diary.class, script + "settings.diary.mistake = " + mistake))
         .containsPattern("✗ no-exceptions .*" + cause);
@@ -73,7 +74,7 @@ abstract class BothWorlds {
   void exceptionOfAJournalsEventAdapterBreaksTheRun() {
     String script =
         """
-        faults = [ { at = 3s, kill = node-3, for = 1s } ]
+        faults = [ { when = stored, nth = 30, kill = there, for = 1s } ]
         duration = 25s
         settings.diary.mistake = adapter
         settings.troupe.cluster-journal {
@@ -140,7 +141,7 @@ abstract class BothWorlds {
       String mistake, String verdict) {
     String script =
         """
-        faults = [ { at = 6s, pause = [node-2, node-3], for = 14s } ]
+        faults = [ { when = stored, nth = 60, pause = [node-2, node-3], for = 14s } ]
         settings.diary.mistake = %s
         """
             .formatted(mistake);

@@ -6,10 +6,12 @@ import org.apache.pekko.persistence.AbstractPersistentActor;
 final class ClassicBook extends AbstractPersistentActor {
   private final String node;
   private final String mistake;
+  private final Runnable onStored;
 
-  ClassicBook(String node, String mistake) {
+  ClassicBook(String node, String mistake, Runnable onStored) {
     this.node = node;
     this.mistake = mistake;
+    this.onStored = onStored;
   }
 
   @Override
@@ -38,6 +40,6 @@ final class ClassicBook extends AbstractPersistentActor {
         mistake.equals("classic-event")
             ? new Diary.WithoutSerializer(turn)
             : new Diary.Stored(turn);
-    persist(entry, stored -> {});
+    persist(entry, _ -> onStored.run());
   }
 }

@@ -1,6 +1,7 @@
 package com.example;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.workload.Plan;
 import dev.troupe.workload.Workload;
 import java.sql.SQLException;
@@ -32,7 +33,8 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 
 /**
  * An actor on each node that fails where no stack trace has a line of it, and no client notices.
- * The setting {@code diary.mistake} says how.
+ * The setting {@code diary.mistake} says how. Since no reply says that it has begun to write, a
+ * fault should wait for the trace event {@code stored}.
  */
 final class Diary implements Workload<ActorRef<Integer>> {
   interface Entry {}
@@ -58,7 +60,9 @@ final class Diary implements Workload<ActorRef<Integer>> {
     }
   }
 
-  private static final class Book extends EventSourcedBehavior<Integer, Entry, Pages> {
+  private Runnable onStored = () -> {};
+
+  private final class Book extends EventSourcedBehavior<Integer, Entry, Pages> {
     private final String mistake;
     private boolean isRecovered;
 
@@ -81,7 +85,8 @@ final class Diary implements Workload<ActorRef<Integer>> {
     public CommandHandler<Integer, Entry, Pages> commandHandler() {
       return (pages, turn) ->
           Effect()
-              .persist(mistake.equals("event") ? new WithoutSerializer(turn) : new Stored(turn));
+              .persist(mistake.equals("event") ? new WithoutSerializer(turn) : new Stored(turn))
+              .thenRun(() -> onStored.run());
     }
 
     @Override
@@ -135,6 +140,7 @@ final class Diary implements Workload<ActorRef<Integer>> {
   public ActorRef<Integer> start(ActorContext<?> guardian) {
     var config = guardian.getSystem().settings().config();
     String mistake = config.getString("diary.mistake");
+    onStored = () -> Troupe.get(guardian.getSystem()).node().trace().emit("stored");
     if (mistake.equals("watch")) {
       ActorRef<Void> pen = guardian.spawn(Behaviors.empty(), "pen");
       Behavior<Integer> watcher =
@@ -148,7 +154,7 @@ final class Diary implements Workload<ActorRef<Integer>> {
     }
     String node = config.getString("troupe.node-name");
     if (mistake.startsWith("classic")) {
-      var classic = Props.create(ClassicBook.class, () -> new ClassicBook(node, mistake));
+      var classic = Props.create(ClassicBook.class, () -> new ClassicBook(node, mistake, onStored));
       return Adapter.toTyped(Adapter.actorOf(guardian, classic, "book"));
     }
     if (mistake.startsWith("backoff")) {
@@ -189,7 +195,7 @@ final class Diary implements Workload<ActorRef<Integer>> {
     return guardian.spawn(book, "book");
   }
 
-  private static ActorRef<Integer> sharded(ActorContext<?> guardian) {
+  private ActorRef<Integer> sharded(ActorContext<?> guardian) {
     var key = EntityTypeKey.create(Integer.class, "book");
     var sharding = ClusterSharding.get(guardian.getSystem());
     sharding.init(Entity.of(key, it -> new Book(it.getEntityId(), "")));
