@@ -110,7 +110,7 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"none", "closed", "large-is-declined", "slow-failover"})
+  @ValueSource(strings = {"none", "closed", "slow-failover"})
   void entitiesThatAllAnswerAgainHold(String mistake) {
     assertThat(run(Wallets.class, Wallets.SCRIPT + mistake))
         .contains("that answered again: 20", HOLDS)
@@ -130,7 +130,7 @@ class SimulatedApplicationTest extends BothWorlds {
   @Test
   void lowRateStillTriesAHundredTurnsForAnOperation() {
     assertThat(run(Mirror.WithSetup.class, "workload.rate = 0.5/s, duration = 100s, settle = 60s"))
-        .containsPattern("unanswered in the last 10\\d turns")
+        .containsPattern("an error in the last 10\\d turns")
         .contains("Not called again after the faults: setup", HOLDS);
   }
 
@@ -139,7 +139,7 @@ class SimulatedApplicationTest extends BothWorlds {
   @ValueSource(strings = {"large-waits", "flaky"})
   void callsThatKeepTimingOutPreventAPassEvenIfEachListedEntityAnswers(String mistake) {
     assertThat(run(Wallets.class, Wallets.SCRIPT + mistake))
-        .containsPattern("\\? application-recovers .*calls still time out")
+        .containsPattern("\\? application-recovers .*calls still fail")
         .doesNotContain("✗", HOLDS);
   }
 
@@ -149,29 +149,47 @@ class SimulatedApplicationTest extends BothWorlds {
     String script = "settings.wallets.mistake = never-answers, duration = 3s";
 
     assertThat(run(Wallets.Computed.class, script))
-        .containsPattern("\\? application-recovers .*calls still time out.*w7");
+        .containsPattern("\\? application-recovers .*calls still fail.*w7");
   }
 
   @ParameterizedTest
   @ValueSource(classes = {Wallets.Computed.class, Wallets.Sampled.class})
   void stuckEntityOutsideTheFixedListPreventsAPass(Class<? extends Wallets> workload) {
     assertThat(run(workload, Wallets.SCRIPT + "stuck"))
-        .containsPattern("\\? application-recovers .*calls still time out.*w7.*no reply")
+        .containsPattern("\\? application-recovers .*calls still fail.*w7.*no reply")
         .doesNotContain(HOLDS);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"none", "closed", "large-is-declined"})
-  void passWithoutAFixedListSaysHowManyTurnsHadNoTimeout(String mistake) {
+  @ValueSource(
+      classes = {Wallets.Computed.class, Wallets.Sampled.class, Wallets.ReturningRefusals.class})
+  void entityOutsideTheFixedListThatKeepsAnsweringWithAnErrorPreventsAPass(
+      Class<? extends Wallets> workload) {
+    assertThat(run(workload, Wallets.SCRIPT + "locked"))
+        .containsPattern("\\? application-recovers .*w7.*a transfer is in progress")
+        .doesNotContain(HOLDS);
+  }
+
+  @Test
+  void refusalsHoldOnceTheOperationReturnsThemAsItsResult() {
+    assertThat(run(Wallets.Declining.class, Wallets.SCRIPT + "none"))
+        .containsPattern("\\? application-recovers .*refusal as its result.*insufficient funds")
+        .doesNotContain("✗", HOLDS);
+    assertThat(run(Wallets.ReturningRefusals.class, Wallets.SCRIPT + "none")).contains(HOLDS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"none", "closed"})
+  void passWithoutAFixedListSaysHowManyTurnsHadNoFailure(String mistake) {
     assertThat(run(Wallets.Computed.class, Wallets.SCRIPT + mistake))
-        .containsPattern("No request stayed unanswered in the last [34]\\d\\d turns")
+        .containsPattern("No call timed out or ended in an error in the last [34]\\d\\d turns")
         .contains(HOLDS);
   }
 
   @Test
   void hundredTurnsConfirmAPassIfEachCallsEveryOperation() {
     assertThat(run(Tally.class, "duration = 40s, expect = [nothing-lost]"))
-        .containsPattern("unanswered in the last 10\\d turns")
+        .containsPattern("an error in the last 10\\d turns")
         .contains(HOLDS);
   }
 
@@ -183,7 +201,7 @@ class SimulatedApplicationTest extends BothWorlds {
   @Test
   void timeoutThatAnotherActorTurnsIntoAnErrorPreventsAPass() {
     assertThat(run(Rooms.class, "settings.rooms.event = silent-room"))
-        .containsPattern("\\? application-recovers .*calls still time out.*r3");
+        .containsPattern("\\? application-recovers .*calls still fail.*r3");
   }
 
   @Test
@@ -194,7 +212,7 @@ class SimulatedApplicationTest extends BothWorlds {
   @Test
   void successOfAnEqualRequestInAnotherTurnIsNoRetry() {
     assertThat(run(TicketQueue.class, "settings.tickets.mode = one-of-four-is-stuck"))
-        .containsPattern("\\? application-recovers .*calls still time out");
+        .containsPattern("\\? application-recovers .*calls still fail");
   }
 
   @ParameterizedTest
@@ -210,7 +228,7 @@ class SimulatedApplicationTest extends BothWorlds {
     String script = "workload.rate = 1/s, settings.tickets.mode = ";
 
     assertThat(run(TicketQueue.class, script + "one-of-thirty-is-stuck"))
-        .containsPattern("\\? application-recovers .*calls still time out");
+        .containsPattern("\\? application-recovers .*calls still fail");
     assertThat(run(TicketQueue.class, script + "one-reply-is-lost")).contains("3 unknown", HOLDS);
   }
 

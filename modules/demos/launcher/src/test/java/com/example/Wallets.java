@@ -29,15 +29,17 @@ class Wallets implements Workload<Wallets.Node> {
 
   record Payment(String wallet, int turn, int cents) {}
 
-  record Node(String mistake) {
+  record Node(String mistake, int limit) {
     CompletionStage<Boolean> pay(Payment payment) {
       boolean isSeventh = payment.wallet.equals("w7");
       boolean isLate = payment.turn > TURNS;
       if (payment.wallet.equals("closed") || (mistake.equals("closed") && isSeventh)) {
         return failedStage(new RejectedException("this wallet is closed"));
       }
-      if ((mistake.equals("errors") && isSeventh)
-          || (mistake.equals("large-is-declined") && payment.cents == CENTS.getLast())) {
+      if (mistake.equals("locked") && isSeventh && isLate) {
+        return failedStage(new StatusReply.ErrorMessage("a transfer is in progress"));
+      }
+      if ((mistake.equals("errors") && isSeventh) || payment.cents > limit) {
         return failedStage(new StatusReply.ErrorMessage("insufficient funds"));
       }
       boolean timesOut =
@@ -125,10 +127,37 @@ class Wallets implements Workload<Wallets.Node> {
   }
 
   /** The audit reads the wallets that the clients have paid into, so it has no fixed list. */
-  static final class Computed extends Wallets {
+  static class Computed extends Wallets {
     @Override
     List<String> audited(List<Payment> confirmed) {
       return confirmed.stream().map(Payment::wallet).toList();
+    }
+  }
+
+  /** The wallets decline large payments with an error. */
+  static class Declining extends Computed {
+    @Override
+    int limit() {
+      return 100;
+    }
+  }
+
+  /** The operation returns that refusal as its result, in the way that the manual shows. */
+  static final class ReturningRefusals extends Declining {
+    @Override
+    CompletionStage<Boolean> pay(Node node, Payment payment) {
+      return isAccepted(node.pay(payment));
+    }
+
+    static CompletionStage<Boolean> isAccepted(CompletionStage<?> reply) {
+      return reply
+          .thenApply(_ -> true)
+          .exceptionallyCompose(
+              failure ->
+                  failure.getCause() instanceof StatusReply.ErrorMessage error
+                          && error.getMessage().equals("insufficient funds")
+                      ? completedStage(false)
+                      : failedStage(failure));
     }
   }
 
@@ -140,7 +169,7 @@ class Wallets implements Workload<Wallets.Node> {
     }
   }
 
-  /** The wallets have numbers, and so have the payments. Every third one may be declined. */
+  /** The wallets have numbers, and so have the payments. At first, every third may be declined. */
   static class Numbered extends Wallets {
     record Numbers(int wallet, int payment) {}
 
@@ -155,7 +184,7 @@ class Wallets implements Workload<Wallets.Node> {
               "pay",
               Numbers.class,
               (node, it) ->
-                  node.mistake.equals("declines") && it.payment % 3 == 0
+                  node.mistake.equals("declines") && it.payment % 3 == 0 && it.payment < 100
                       ? failedStage(new StatusReply.ErrorMessage("insufficient funds"))
                       : completedStage(true));
       var read = plan.operation("read", Integer.class, (_, _) -> completedStage(true));
@@ -178,6 +207,14 @@ class Wallets implements Workload<Wallets.Node> {
     return WALLETS;
   }
 
+  int limit() {
+    return Integer.MAX_VALUE;
+  }
+
+  CompletionStage<Boolean> pay(Node node, Payment payment) {
+    return node.pay(payment);
+  }
+
   String wallet(Client client) {
     return WALLETS.get(client.random().nextInt(WALLETS.size()));
   }
@@ -193,12 +230,12 @@ class Wallets implements Workload<Wallets.Node> {
 
   @Override
   public Node start(ActorContext<?> guardian) {
-    return new Node(guardian.getSystem().settings().config().getString("wallets.mistake"));
+    return new Node(guardian.getSystem().settings().config().getString("wallets.mistake"), limit());
   }
 
   @Override
   public void define(Plan<Node> plan) {
-    var pay = plan.operation("pay", Payment.class, Node::pay);
+    var pay = plan.operation("pay", Payment.class, this::pay);
     var read = plan.operation("read", String.class, (_, _) -> completedStage(true));
     plan.clients(
         client ->

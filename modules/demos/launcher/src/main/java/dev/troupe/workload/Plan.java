@@ -128,7 +128,10 @@ public final class Plan<A> {
     expectations.put(expectation.name(), expectation);
   }
 
-  /** Lets this exception stop an actor or end a call, without failing the run. */
+  /**
+   * Lets this exception stop an actor or end a call, without breaking {@code no-exceptions}. A pass
+   * still requires that calls stop failing after the faults.
+   */
   public void allowFailure(Class<? extends Throwable> type) {
     allowedFailures.add(type);
   }

@@ -35,7 +35,7 @@ final class Recovery {
 
   private static final int MAX_TURNS_FOR_ENTITIES = 500;
 
-  /** Limits the series without a timeout, which every pass has to wait for. */
+  /** Limits the series without a failure, which every pass has to wait for. */
   private static final Duration LONGEST_SERIES = Duration.ofSeconds(50);
 
   /** A series has these even at the lowest rates. */

@@ -3,7 +3,6 @@ package dev.troupe.workload;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,21 +10,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The series of turns without a timeout that a pass needs. The id of a stuck entity may look like
- * any other value in an argument, and then it shows only as calls that time out now and then.
+ * The series of turns without a timeout or an error that a pass needs. The id of a stuck entity may
+ * look like any other value in an argument, and then it shows only as calls that fail now and then.
  */
 final class Streak {
   /** This many turns, or calls, choose a given one of twenty entities in 99 % of the runs. */
   private static final int ENOUGH = 100;
 
-  /** A refusal comes at once. A later error may come from an actor whose own ask has timed out. */
-  private static final Duration LATE_ERROR = Duration.ofSeconds(1);
-
-  /** A call that has timed out, with the numbers of turns and calls up to its end. */
-  private record Timeout(Call<?, ?> call, int turns, int calls) {}
+  /** A call whose outcome is unknown, with the numbers of turns and calls up to its end. */
+  private record Failure(Call<?, ?> call, int turns, int calls) {}
 
   /** Those that their turn has not repeated successfully. */
-  private final List<Timeout> timeouts = new ArrayList<>();
+  private final List<Failure> failures = new ArrayList<>();
 
   private final List<Call<?, ?>> calls = new ArrayList<>();
   private final Set<String> operations = new TreeSet<>();
@@ -43,17 +39,11 @@ final class Streak {
   void ended(Call<?, ?> call) {
     calls.add(call);
     operations.add(call.operation.name());
-    if (hasTimedOut(call)) {
-      timeouts.add(new Timeout(call, turns, calls.size()));
+    if (call.outcome() == Call.Outcome.UNKNOWN) {
+      failures.add(new Failure(call, turns, calls.size()));
     } else if (call.outcome() == Call.Outcome.SUCCEEDED) {
-      timeouts.removeIf(it -> it.call.turn == call.turn && isSameRequest(it.call, call));
+      failures.removeIf(it -> it.call.turn == call.turn && isSameRequest(it.call, call));
     }
-  }
-
-  private static boolean hasTimedOut(Call<?, ?> call) {
-    boolean isLate = Duration.between(call.start(), call.end()).compareTo(LATE_ERROR) >= 0;
-    return call.reply.kind() == Reply.Kind.UNKNOWN
-        || (call.reply.kind() == Reply.Kind.ERROR && isLate);
   }
 
   private static boolean isSameRequest(Call<?, ?> one, Call<?, ?> other) {
@@ -62,43 +52,44 @@ final class Streak {
   }
 
   private int length() {
-    return turns - (timeouts.isEmpty() ? 0 : timeouts.getLast().turns);
+    return turns - (failures.isEmpty() ? 0 : failures.getLast().turns);
   }
 
-  /** Each timeout lengthens the series, so that a stuck entity is not missed in the end by luck. */
+  /** Each failure lengthens the series, so that a stuck entity is not missed in the end by luck. */
   boolean needsTurn() {
-    int needed = ENOUGH * (1 + timeouts.size());
-    int limit = timeouts.isEmpty() ? maxLength : Math.max(maxLength, 2 * ENOUGH);
+    int needed = ENOUGH * (1 + failures.size());
+    int limit = failures.isEmpty() ? maxLength : Math.max(maxLength, 2 * ENOUGH);
     return length() < limit && (length() < needed || hasFewerCallsThan(needed));
   }
 
   private boolean hasFewerCallsThan(int needed) {
     var counts =
         calls.stream()
-            .skip(timeouts.isEmpty() ? 0 : timeouts.getLast().calls)
+            .skip(failures.isEmpty() ? 0 : failures.getLast().calls)
             .collect(groupingBy(it -> it.operation.name(), counting()));
     return operations.stream().anyMatch(it -> counts.getOrDefault(it, 0L) < needed);
   }
 
-  /** Returns whether it lacks turns, and has had no more timeouts than a hiccup explains. */
+  /** Returns whether it lacks turns, and has had no more failures than a hiccup explains. */
   boolean isGrowing() {
-    return needsTurn() && timeouts.size() < Outcomes.MIN_CALLS;
+    return needsTurn() && failures.size() < Outcomes.MIN_CALLS;
   }
 
-  /** Describes the timeouts that have kept the series from completing, if any have. */
+  /** Describes the failures that have kept the series from completing, if any have. */
   Optional<String> shortfall() {
-    if (!needsTurn() || timeouts.isEmpty()) {
+    if (!needsTurn() || failures.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
-        "calls still time out after the nodes have recovered, or fail after a second or more. Look for a stuck entity. If a fake loses replies, let the client use callUntilSucceeded. If a call is meant to wait or to be refused, let its operation return that as its result. If they have stopped, raise the script's settle. Such calls: %d; turns since then: %d; the last, %s"
-            .formatted(timeouts.size(), length(), timeouts.getLast().call));
+        "calls still fail after the nodes have recovered. If the application declines them on purpose, let the operation return that refusal as its result. Do the same if a call is meant to wait. If a fake loses replies, let the client use callUntilSucceeded. Otherwise, look for a stuck entity. If the failures have stopped, raise the script's settle. Such calls: %d; turns since then: %d; the last, %s"
+            .formatted(failures.size(), length(), failures.getLast().call));
   }
 
   /** Returns a line for the report, if the series is complete. */
   Optional<String> summary() {
     return needsTurn()
         ? Optional.empty()
-        : Optional.of("No request stayed unanswered in the last %d turns".formatted(length()));
+        : Optional.of(
+            "No call timed out or ended in an error in the last %d turns".formatted(length()));
   }
 }

@@ -45,22 +45,23 @@ import org.apiguardian.api.API;
  *   <li>Each entity that an operation has named has answered it. The entities are the arguments
  *       that an audit reads even without any call, such as a fixed list of accounts. The report
  *       counts those that were not called within 25 turns for each entity, or 500 in all.
- *   <li>There was no timeout in 100 turns in a row, with 100 calls of each operation. Each timeout
- *       adds 100 to both numbers, and the series then has at least 200 turns at any rate. An error
- *       after a second or more counts as a timeout. A request that succeeds when its turn repeats
- *       it does not count. If there is no timeout, the series ends after 50 s, or after ten turns
- *       if those take longer. So it checks less at a low rate.
+ *   <li>No call has failed in 100 turns in a row, with 100 calls of each operation. Here a call
+ *       fails if its outcome is unknown, so a timeout and an error both count, but a rejection does
+ *       not. Each failure adds 100 to both numbers, and the series then has at least 200 turns at
+ *       any rate. A request that succeeds when its turn repeats it does not count. If no call
+ *       fails, the series ends after 50 s, or after ten turns if those take longer. So it checks
+ *       less at a low rate.
  * </ul>
  *
  * <p>The script's {@code settle} time starts again with each turn that makes progress, and again
- * for the second audit. A turn of the series makes progress until five calls have timed out. A turn
+ * for the second audit. A turn of the series makes progress until five calls have failed. A turn
  * that waits for an operation or an entity does so while none of those is failing.
  *
  * <p><b>Built-in checks.</b> Beside the workload's own expectations, {@code application-recovers}
  * breaks if a read of the audit, a retried call or one of those operations still fails when the
  * script's {@code settle} time is over. It is inconclusive if the operation is rejected or answers
- * with an error, if some calls keep timing out, or if that work is unfinished. {@code
- * no-exceptions} breaks in these cases, unless {@link Plan#allowFailure} exempts the exception:
+ * with an error, if some calls keep failing, or if that work is unfinished. {@code no-exceptions}
+ * breaks in these cases, unless {@link Plan#allowFailure} exempts the exception:
  *
  * <ul>
  *   <li>The application's code throws in an operation or in its stage. A timeout and a {@code
