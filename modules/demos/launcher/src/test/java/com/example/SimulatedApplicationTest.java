@@ -170,10 +170,33 @@ class SimulatedApplicationTest extends BothWorlds {
         .doesNotContain(HOLDS);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      classes = {SeldomWallet.TwiceBeforeTheAudit.class, SeldomWallet.TwiceAfterTheAudit.class})
+  void seldomEntityThatHasFailedRepeatedlyMustAnswerAgain(Class<? extends Wallets> workload) {
+    assertThat(run(workload, Wallets.SCRIPT + "errors"))
+        .containsPattern("\\? application-recovers .*'pay' with wallet = \"w7\".*last 3 calls")
+        .doesNotContain(HOLDS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {SeldomWallet.TwiceAfterTheAudit.class, SeldomWallet.ShortLived.class})
+  void seldomEntityThatRecoversOrIsShortLivedHolds(Class<? extends Wallets> workload) {
+    assertThat(run(workload, Wallets.SCRIPT + "slow-failover"))
+        .contains("2 unknown", HOLDS)
+        .doesNotContain("not called again");
+  }
+
+  @Test
+  void seldomEntityThatFailedOnlyBeforeTheAuditIsNamedIfNoTurnChoosesIt() {
+    assertThat(run(SeldomWallet.OnlyBeforeTheAudit.class, Wallets.SCRIPT + "errors"))
+        .contains("Failed repeatedly, and not called again: 'pay' with wallet = \"w7\"", HOLDS);
+  }
+
   @Test
   void refusalsHoldOnceTheOperationReturnsThemAsItsResult() {
     assertThat(run(Wallets.Declining.class, Wallets.SCRIPT + "none"))
-        .containsPattern("\\? application-recovers .*refusal as its result.*insufficient funds")
+        .containsPattern("\\? application-recovers .*insufficient funds.*refusal as its result")
         .doesNotContain("✗", HOLDS);
     assertThat(run(Wallets.ReturningRefusals.class, Wallets.SCRIPT + "none")).contains(HOLDS);
   }
@@ -182,7 +205,7 @@ class SimulatedApplicationTest extends BothWorlds {
   @ValueSource(strings = {"none", "closed"})
   void passWithoutAFixedListSaysHowManyTurnsHadNoFailure(String mistake) {
     assertThat(run(Wallets.Computed.class, Wallets.SCRIPT + mistake))
-        .containsPattern("No call timed out or ended in an error in the last [34]\\d\\d turns")
+        .containsPattern("No request timed out or ended in an error in the last [34]\\d\\d turns")
         .contains(HOLDS);
   }
 

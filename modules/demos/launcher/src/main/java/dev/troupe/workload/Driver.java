@@ -163,7 +163,7 @@ public final class Driver {
   private void findDefect(Call<?, ?> call) {
     if (call.reply.kind() == Reply.Kind.DEFECT) {
       addDefect(
-          "the operation '%s' failed: %s. If that is intended, use plan.allowFailure"
+          "the operation '%s' failed: %s. If that is a refusal, return it as the result. If faults may cause it, use plan.allowFailure"
               .formatted(call.operation, call.reply.value()));
     }
   }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *
  * <p>Each operation must succeed on some node. Each node that has not only rejected it must also
  * answer it, and so must each entity of the audit's fixed list that it has named. A {@link Streak}
- * covers the other entities.
+ * and the {@link Suspects} cover the other entities.
  */
 final class Recovery {
   /** What this many turns do not call may only have prepared the test. */
@@ -51,6 +51,7 @@ final class Recovery {
   private final int turnsForEntities;
   private final Set<String> answeringEntities = new TreeSet<>();
   private final Streak streak;
+  private final Suspects suspects;
   private int turns;
 
   /**
@@ -62,6 +63,7 @@ final class Recovery {
   Recovery(List<Call<?, ?>> earlier, List<String> nodes, Set<String> entities, Duration interval) {
     this.entities = entities;
     streak = new Streak((int) Math.max(MIN_TURNS, LONGEST_SERIES.dividedBy(interval)));
+    suspects = new Suspects(earlier);
     turnsForEntities = Math.min(TURNS_PER_ENTITY * entities.size(), MAX_TURNS_FOR_ENTITIES);
     earlier.forEach(it -> attempts.put(OnAnyNode.of(it), 0));
     for (Call<?, ?> call : earlier) {
@@ -89,6 +91,7 @@ final class Recovery {
 
   void ended(Call<?, ?> call) {
     streak.ended(call);
+    suspects.ended(call);
     Stream.<Subject>concat(Stream.of(OnAnyNode.of(call), OnNode.of(call)), entitiesOf(call))
         .filter(it -> !failures.containsKey(it))
         .forEach(it -> attempts.put(it, 0));
@@ -125,13 +128,17 @@ final class Recovery {
   }
 
   boolean needsTurn() {
-    return !failing().isEmpty() || streak.needsTurn() || awaitsCall();
+    return !failing().isEmpty()
+        || streak.needsTurn()
+        || suspects.shortfall().isPresent()
+        || awaitsCall();
   }
 
   /** Returns whether a further turn may yet choose what has not been called again. */
   private boolean awaitsCall() {
     return (!attempts.isEmpty() && turns < MAX_TURNS)
-        || (turns < turnsForEntities && uncalledEntities().findAny().isPresent());
+        || (turns < turnsForEntities && uncalledEntities().findAny().isPresent())
+        || (turns < MAX_TURNS_FOR_ENTITIES && suspects.exist());
   }
 
   /**
@@ -170,7 +177,12 @@ final class Recovery {
                 failing.stream()
                     .findFirst()
                     .map(it -> CheckResult.unknown(Driver.RECOVERS, describe(it) + advice(it))))
-        .or(() -> streak.shortfall().map(it -> CheckResult.unknown(Driver.RECOVERS, it)))
+        .or(
+            () ->
+                streak
+                    .shortfall()
+                    .or(suspects::shortfall)
+                    .map(it -> CheckResult.unknown(Driver.RECOVERS, it)))
         .or(
             () ->
                 uncalled()
@@ -212,7 +224,9 @@ final class Recovery {
         Optional.of(answeringEntities.size())
             .filter(it -> it > 0)
             .map("Entities of the audit's fixed list that answered again: %d"::formatted);
-    return Stream.of(entities, streak.summary(), uncalled()).flatMap(Optional::stream).toList();
+    return Stream.of(entities, streak.summary(), uncalled(), suspects.summary())
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /** Names the operations and entities of which nothing is known. */

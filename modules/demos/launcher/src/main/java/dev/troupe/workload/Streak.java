@@ -81,8 +81,8 @@ final class Streak {
       return Optional.empty();
     }
     return Optional.of(
-        "calls still fail after the nodes have recovered. If the application declines them on purpose, let the operation return that refusal as its result. Do the same if a call is meant to wait. If a fake loses replies, let the client use callUntilSucceeded. Otherwise, look for a stuck entity. If the failures have stopped, raise the script's settle. Such calls: %d; turns since then: %d; the last, %s"
-            .formatted(failures.size(), length(), failures.getLast().call));
+        "calls still fail after the nodes have recovered; the last, %s. Such calls: %d; turns since then: %d. If the application declines them on purpose, let the operation return that refusal as its result. If a call is meant to wait, let it return a result such as 'pending'. If a fake loses replies, let the client use callUntilSucceeded. Otherwise, look for a stuck entity. If the failures have stopped, raise the script's settle"
+            .formatted(failures.getLast().call, failures.size(), length()));
   }
 
   /** Returns a line for the report, if the series is complete. */
@@ -90,6 +90,7 @@ final class Streak {
     return needsTurn()
         ? Optional.empty()
         : Optional.of(
-            "No call timed out or ended in an error in the last %d turns".formatted(length()));
+            "No request timed out or ended in an error in the last %d turns, unless a retry succeeded"
+                .formatted(length()));
   }
 }

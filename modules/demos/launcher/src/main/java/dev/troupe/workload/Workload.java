@@ -47,10 +47,12 @@ import org.apiguardian.api.API;
  *       counts those that were not called within 25 turns for each entity, or 500 in all.
  *   <li>No call has failed in 100 turns in a row, with 100 calls of each operation. Here a call
  *       fails if its outcome is unknown, so a timeout and an error both count, but a rejection does
- *       not. Each failure adds 100 to both numbers, and the series then has at least 200 turns at
- *       any rate. A request that succeeds when its turn repeats it does not count. If no call
- *       fails, the series ends after 50 s, or after ten turns if those take longer. So it checks
- *       less at a low rate.
+ *       not. Nor does a request that succeeds when its turn repeats it. Each failure adds 100 to
+ *       both numbers. In any case, the series ends after 50 s, so it checks less at a low rate. But
+ *       it has at least ten turns, or 200 after a failure.
+ *   <li>A value in an argument, such as an account's id, has been answered again if its last calls
+ *       of that operation failed in turns at least 20 apart. If it has not failed in a further
+ *       turn, and 500 turns do not choose it, the report names it instead.
  * </ul>
  *
  * <p>The script's {@code settle} time starts again with each turn that makes progress, and again

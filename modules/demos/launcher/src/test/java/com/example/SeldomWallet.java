@@ -1,0 +1,59 @@
+package com.example;
+
+import dev.troupe.workload.Client;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The seventh wallet stands for one of very many entities. The audit does not list it, and it only
+ * gets the next payment after each of some given turns.
+ */
+abstract class SeldomWallet extends Wallets.Computed {
+  private final Deque<Integer> turns;
+
+  SeldomWallet(Integer... turns) {
+    this.turns = new ArrayDeque<>(List.of(turns));
+  }
+
+  @Override
+  String wallet(Client client) {
+    return "w" + client.random().nextInt(8, 20);
+  }
+
+  @Override
+  String payee(Client client) {
+    if (turns.isEmpty() || client.turn() < turns.getFirst()) {
+      return wallet(client);
+    }
+    turns.removeFirst();
+    return "w7";
+  }
+
+  /** Its last payment comes after a series without failures would have ended. */
+  static final class TwiceBeforeTheAudit extends SeldomWallet {
+    TwiceBeforeTheAudit() {
+      super(100, 350, 860);
+    }
+  }
+
+  /** Its last payment comes after the longest series would have ended. */
+  static final class TwiceAfterTheAudit extends SeldomWallet {
+    TwiceAfterTheAudit() {
+      super(450, 500, 1100);
+    }
+  }
+
+  static final class OnlyBeforeTheAudit extends SeldomWallet {
+    OnlyBeforeTheAudit() {
+      super(100, 350);
+    }
+  }
+
+  /** It is used for a moment, like an id that the clients make up. */
+  static final class ShortLived extends SeldomWallet {
+    ShortLived() {
+      super(470, 470);
+    }
+  }
+}
