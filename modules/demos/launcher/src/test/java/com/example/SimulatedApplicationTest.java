@@ -182,15 +182,21 @@ class SimulatedApplicationTest extends BothWorlds {
   @ParameterizedTest
   @ValueSource(classes = {SeldomWallet.TwiceAfterTheAudit.class, SeldomWallet.ShortLived.class})
   void seldomEntityThatRecoversOrIsShortLivedHolds(Class<? extends Wallets> workload) {
-    assertThat(run(workload, Wallets.SCRIPT + "slow-failover"))
-        .contains("2 unknown", HOLDS)
-        .doesNotContain("not called again");
+    assertThat(run(workload, Wallets.SCRIPT + "slow-failover")).contains("2 unknown", HOLDS);
   }
 
   @Test
-  void seldomEntityThatFailedOnlyBeforeTheAuditIsNamedIfNoTurnChoosesIt() {
+  void seldomEntityThatFailedBeforeTheAuditPreventsAPassEvenIfNoTurnChoosesIt() {
     assertThat(run(SeldomWallet.OnlyBeforeTheAudit.class, Wallets.SCRIPT + "errors"))
-        .contains("Failed repeatedly, and not called again: 'pay' with wallet = \"w7\"", HOLDS);
+        .containsPattern("\\? application-recovers .*'pay' with wallet = \"w7\".*last 2 calls")
+        .doesNotContain(HOLDS);
+  }
+
+  @Test
+  void seldomEntityThatFailedOnlyTogetherWithOthersIsNotAwaited() {
+    assertThat(run(SeldomWallet.OnlyBeforeTheAudit.class, Wallets.SCRIPT + "outage"))
+        .containsPattern("an error in the last [34]\\d\\d turns")
+        .contains(HOLDS);
   }
 
   @Test

@@ -47,6 +47,7 @@ class Wallets implements Workload<Wallets.Node> {
             case "stuck" -> isSeventh && isLate;
             case "never-answers" -> isSeventh;
             case "slow-failover" -> isSeventh && isLate && payment.turn < 2 * TURNS;
+            case "outage" -> payment.turn >= 50 && payment.turn < TURNS;
             case "large-waits" -> payment.cents == CENTS.getLast();
             case "flaky" -> payment.turn % 5 == 0;
             default -> false;

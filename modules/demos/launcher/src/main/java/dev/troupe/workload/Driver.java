@@ -66,6 +66,10 @@ public final class Driver {
 
   private boolean isSettled;
   private int lastTurn;
+
+  /** The number of calls in the earlier stages of a {@code ClusterCheck}. */
+  private int settledCalls;
+
   private Instant settlingBegan = Instant.EPOCH;
 
   /** The time to settle counts from here. */
@@ -230,13 +234,18 @@ public final class Driver {
     isUnconfirmed = recovery.isEmpty() && isPass(results);
     if (isUnconfirmed) {
       settlingRestarted = transport.now();
-      transport.awaitBackgroundWork(
-          () -> confirm(new Recovery(calls, transport.nodes(), entities(), interval), expected));
+      transport.awaitBackgroundWork(() -> confirm(newRecovery(), expected));
     } else if (mayChange && !isFinallyBroken) {
       transport.after(AUDIT_AGAIN_AFTER, () -> awaitClients(expected));
     } else {
       isSettled = true;
+      settledCalls = calls.size();
     }
+  }
+
+  private Recovery newRecovery() {
+    var suspects = new Suspects(calls.subList(settledCalls, calls.size()));
+    return new Recovery(calls, suspects, transport.nodes(), entities(), interval);
   }
 
   /**

@@ -60,10 +60,15 @@ final class Recovery {
    * @param entities their ids, as JSON
    * @param interval the time between two further turns
    */
-  Recovery(List<Call<?, ?>> earlier, List<String> nodes, Set<String> entities, Duration interval) {
+  Recovery(
+      List<Call<?, ?>> earlier,
+      Suspects suspects,
+      List<String> nodes,
+      Set<String> entities,
+      Duration interval) {
     this.entities = entities;
     streak = new Streak((int) Math.max(MIN_TURNS, LONGEST_SERIES.dividedBy(interval)));
-    suspects = new Suspects(earlier);
+    this.suspects = suspects;
     turnsForEntities = Math.min(TURNS_PER_ENTITY * entities.size(), MAX_TURNS_FOR_ENTITIES);
     earlier.forEach(it -> attempts.put(OnAnyNode.of(it), 0));
     for (Call<?, ?> call : earlier) {
@@ -137,8 +142,7 @@ final class Recovery {
   /** Returns whether a further turn may yet choose what has not been called again. */
   private boolean awaitsCall() {
     return (!attempts.isEmpty() && turns < MAX_TURNS)
-        || (turns < turnsForEntities && uncalledEntities().findAny().isPresent())
-        || (turns < MAX_TURNS_FOR_ENTITIES && suspects.exist());
+        || (turns < turnsForEntities && uncalledEntities().findAny().isPresent());
   }
 
   /**
@@ -224,9 +228,7 @@ final class Recovery {
         Optional.of(answeringEntities.size())
             .filter(it -> it > 0)
             .map("Entities of the audit's fixed list that answered again: %d"::formatted);
-    return Stream.of(entities, streak.summary(), uncalled(), suspects.summary())
-        .flatMap(Optional::stream)
-        .toList();
+    return Stream.of(entities, streak.summary(), uncalled()).flatMap(Optional::stream).toList();
   }
 
   /** Names the operations and entities of which nothing is known. */

@@ -2,79 +2,75 @@ package dev.troupe.workload;
 
 import dev.troupe.workload.Subject.OnEntity;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /**
- * The values in arguments that behave like the ids of stuck entities: their calls have failed in
- * turns that lie far apart, and none has been answered since. Among many entities, a {@link Streak}
- * may not choose such a one.
+ * Finds the values in arguments that behave like the ids of stuck entities. A fault makes many
+ * calls fail together, so it does not explain a lone failure. A value that has had lone failures in
+ * two turns must be answered again. Among many entities, a {@link Streak} may not choose it.
  */
 final class Suspects {
-  /** An id that the clients make up is used for fewer turns, and then never again. */
-  private static final int MIN_TURNS_APART = 20;
+  /** A failure is lone if no other turn has one within this many calls before or after it. */
+  private static final int DISTANCE = 20;
+
+  /** The last calls that have ended, up to {@link #DISTANCE} of them. */
+  private final List<Call<?, ?>> latest = new ArrayList<>();
+
+  /** The turns whose failures are not lone. */
+  private final Set<Integer> explained = new HashSet<>();
 
   /** By value, its calls that have failed since the last one that was answered. */
   private final SequencedMap<OnEntity, List<Call<?, ?>>> failures = new LinkedHashMap<>();
 
-  private final int lastEarlierTurn;
-
-  /**
-   * @param earlier the calls before the further turns
-   */
   Suspects(List<Call<?, ?>> earlier) {
     earlier.forEach(this::ended);
-    lastEarlierTurn = earlier.stream().mapToInt(it -> it.turn).max().orElse(0);
   }
 
   void ended(Call<?, ?> call) {
+    for (Call<?, ?> other : latest) {
+      if (other.turn != call.turn && !isAnswered(other) && !isAnswered(call)) {
+        explained.addAll(List.of(other.turn, call.turn));
+      }
+    }
+    latest.add(call);
+    if (latest.size() > DISTANCE) {
+      latest.removeFirst();
+    }
     for (OnEntity value : OnEntity.candidates(call).toList()) {
-      if (call.outcome() == Call.Outcome.UNKNOWN) {
-        failures.computeIfAbsent(value, _ -> new ArrayList<>()).add(call);
-      } else if (call.reply.kind() != Reply.Kind.NOT_SENT) {
+      if (isAnswered(call)) {
         failures.remove(value);
+      } else if (call.outcome() == Call.Outcome.UNKNOWN) {
+        failures.computeIfAbsent(value, _ -> new ArrayList<>()).add(call);
       }
     }
   }
 
-  private Stream<OnEntity> all() {
-    return failures.keySet().stream()
-        .filter(it -> last(it).turn - failures(it).getFirst().turn >= MIN_TURNS_APART);
+  private static boolean isAnswered(Call<?, ?> call) {
+    return call.outcome() != Call.Outcome.UNKNOWN && call.reply.kind() != Reply.Kind.NOT_SENT;
   }
 
-  private List<Call<?, ?>> failures(OnEntity value) {
-    return failures.getOrDefault(value, List.of());
+  private boolean hasTwoLoneFailures(List<Call<?, ?>> calls) {
+    return calls.stream()
+            .map(it -> it.turn)
+            .filter(it -> !explained.contains(it))
+            .distinct()
+            .count()
+        >= 2;
   }
 
-  private Call<?, ?> last(OnEntity value) {
-    return failures(value).getLast();
-  }
-
-  boolean exist() {
-    return all().findAny().isPresent();
-  }
-
-  /** Describes one that has failed in a further turn, which no fault explains. */
+  /** Describes a value that has yet to be answered again, if there is one. */
   Optional<String> shortfall() {
-    return all()
-        .filter(it -> last(it).turn > lastEarlierTurn)
+    return failures.entrySet().stream()
+        .filter(it -> hasTwoLoneFailures(it.getValue()))
         .findFirst()
         .map(
             it ->
-                "%s has not been answered since its last %d calls failed; the last, %s. Look for a stuck entity. If it should be refused, return the refusal as its result. If the clients seldom choose it, raise the script's settle"
-                    .formatted(it, failures(it).size(), last(it)));
-  }
-
-  /** Returns a line for the report, if faults may explain the failures of all that remain. */
-  Optional<String> summary() {
-    List<OnEntity> all = all().toList();
-    if (all.isEmpty() || shortfall().isPresent()) {
-      return Optional.empty();
-    }
-    String others = all.size() == 1 ? "" : ", and %d more".formatted(all.size() - 1);
-    return Optional.of("Failed repeatedly, and not called again: " + all.getFirst() + others);
+                "%s failed in its last %d calls, while other calls were answered; the last, %s. Look for a stuck entity. If it should be refused, return the refusal as its result. If the clients seldom choose it, raise the script's settle"
+                    .formatted(it.getKey(), it.getValue().size(), it.getValue().getLast()));
   }
 }

@@ -50,9 +50,9 @@ import org.apiguardian.api.API;
  *       not. Nor does a request that succeeds when its turn repeats it. Each failure adds 100 to
  *       both numbers. In any case, the series ends after 50 s, so it checks less at a low rate. But
  *       it has at least ten turns, or 200 after a failure.
- *   <li>A value in an argument, such as an account's id, has been answered again if its last calls
- *       of that operation failed in turns at least 20 apart. If it has not failed in a further
- *       turn, and 500 turns do not choose it, the report names it instead.
+ *   <li>No value in an argument, such as an account's id, has had lone failures in two turns since
+ *       that operation last answered it. A failure is lone if no other turn has one within 20 calls
+ *       before or after it, which is unlikely during a fault.
  * </ul>
  *
  * <p>The script's {@code settle} time starts again with each turn that makes progress, and again
