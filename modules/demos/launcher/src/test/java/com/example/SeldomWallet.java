@@ -50,10 +50,10 @@ abstract class SeldomWallet extends Wallets.Computed {
     }
   }
 
-  /** It is used for a moment, like an id that the clients make up. */
-  static final class ShortLived extends SeldomWallet {
-    ShortLived() {
-      super(470, 470);
+  /** It gets several payments in a row, like the account of a customer's visit. */
+  static final class OneVisit extends SeldomWallet {
+    OneVisit() {
+      super(200, 200, 200);
     }
   }
 }

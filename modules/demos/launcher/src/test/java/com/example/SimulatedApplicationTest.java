@@ -179,23 +179,35 @@ class SimulatedApplicationTest extends BothWorlds {
         .doesNotContain(HOLDS);
   }
 
-  @ParameterizedTest
-  @ValueSource(classes = {SeldomWallet.TwiceAfterTheAudit.class, SeldomWallet.ShortLived.class})
-  void seldomEntityThatRecoversOrIsShortLivedHolds(Class<? extends Wallets> workload) {
-    assertThat(run(workload, Wallets.SCRIPT + "slow-failover")).contains("2 unknown", HOLDS);
+  @Test
+  void seldomEntityThatAnswersAgainLateHolds() {
+    assertThat(run(SeldomWallet.TwiceAfterTheAudit.class, Wallets.SCRIPT + "slow-failover"))
+        .contains("2 unknown", HOLDS);
   }
 
-  @Test
-  void seldomEntityThatFailedBeforeTheAuditPreventsAPassEvenIfNoTurnChoosesIt() {
-    assertThat(run(SeldomWallet.OnlyBeforeTheAudit.class, Wallets.SCRIPT + "errors"))
-        .containsPattern("\\? application-recovers .*'pay' with wallet = \"w7\".*last 2 calls")
+  @ParameterizedTest
+  @ValueSource(classes = {SeldomWallet.OnlyBeforeTheAudit.class, SeldomWallet.OneVisit.class})
+  void seldomEntityThatFailedAfterTheFaultsPreventsAPassEvenIfNoTurnChoosesItAgain(
+      Class<? extends Wallets> workload) {
+    String script = "errors, faults = [ { at = 1s, pause = node-3, for = 1s } ]";
+
+    assertThat(run(workload, Wallets.SCRIPT + script))
+        .containsPattern("\\? application-recovers .*'pay' with wallet = \"w7\" failed in its last")
         .doesNotContain(HOLDS);
   }
 
-  @Test
-  void seldomEntityThatFailedOnlyTogetherWithOthersIsNotAwaited() {
-    assertThat(run(SeldomWallet.OnlyBeforeTheAudit.class, Wallets.SCRIPT + "outage"))
-        .containsPattern("an error in the last [34]\\d\\d turns")
+  /**
+   * The wallet is the only one that fails during a long fault, or all fail long after a short one.
+   */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "errors, faults = [ { at = 3s, kill = node-3, for = 33s } ]",
+        "outage, faults = [ { at = 3s, pause = node-3, for = 1s } ]"
+      })
+  void seldomEntityThatFailedOnlyBeforeTheApplicationRecoveredIsNotAwaited(String script) {
+    assertThat(run(SeldomWallet.OnlyBeforeTheAudit.class, Wallets.SCRIPT + script))
+        .containsPattern("an error in the last [345]\\d\\d turns")
         .contains(HOLDS);
   }
 

@@ -62,6 +62,7 @@ final class CheckedWorkload implements AuditedClients, Transport {
   @Override
   public void audit(Duration timeout, boolean isLast) {
     isSending = false;
+    driver.faultChanged(); // A stage does not say when its faults have ended.
     driver.settle(expected);
     Duration end = sim.time().plus(timeout);
     Duration left = timeout;

@@ -66,10 +66,7 @@ public final class Driver {
 
   private boolean isSettled;
   private int lastTurn;
-
-  /** The number of calls in the earlier stages of a {@code ClusterCheck}. */
-  private int settledCalls;
-
+  private Instant lastFault = Instant.EPOCH;
   private Instant settlingBegan = Instant.EPOCH;
 
   /** The time to settle counts from here. */
@@ -104,6 +101,11 @@ public final class Driver {
 
   public void observe(TraceEvent event) {
     events.add(event);
+  }
+
+  /** Notes that a fault has just begun or ended, so that it explains the failures that follow. */
+  public void faultChanged() {
+    lastFault = transport.now();
   }
 
   /** Records an exception of the user's code, which fails the run. */
@@ -239,12 +241,11 @@ public final class Driver {
       transport.after(AUDIT_AGAIN_AFTER, () -> awaitClients(expected));
     } else {
       isSettled = true;
-      settledCalls = calls.size();
     }
   }
 
   private Recovery newRecovery() {
-    var suspects = new Suspects(calls.subList(settledCalls, calls.size()));
+    var suspects = new Suspects(calls, lastFault);
     return new Recovery(calls, suspects, transport.nodes(), entities(), interval);
   }
 

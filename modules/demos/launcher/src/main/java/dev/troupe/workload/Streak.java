@@ -81,7 +81,7 @@ final class Streak {
       return Optional.empty();
     }
     return Optional.of(
-        "calls still fail after the nodes have recovered; the last, %s. Such calls: %d; turns since then: %d. If the application declines them on purpose, let the operation return that refusal as its result. If a call is meant to wait, let it return a result such as 'pending'. If a fake loses replies, let the client use callUntilSucceeded. Otherwise, look for a stuck entity. If the failures have stopped, raise the script's settle"
+        "calls still fail after the nodes have recovered; the last, %s. Such calls: %d; turns since then: %d. Look for a stuck entity. If the application declines them on purpose, let the operation return that refusal as its result. If a call is meant to wait, let it return a result such as 'pending'. If a fake loses replies, let the client use callUntilSucceeded. If the failures have stopped, raise the script's settle"
             .formatted(failures.getLast().call, failures.size(), length()));
   }
 

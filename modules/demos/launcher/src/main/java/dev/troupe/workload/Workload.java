@@ -50,9 +50,10 @@ import org.apiguardian.api.API;
  *       not. Nor does a request that succeeds when its turn repeats it. Each failure adds 100 to
  *       both numbers. In any case, the series ends after 50 s, so it checks less at a low rate. But
  *       it has at least ten turns, or 200 after a failure.
- *   <li>No value in an argument, such as an account's id, has had lone failures in two turns since
- *       that operation last answered it. A failure is lone if no other turn has one within 20 calls
- *       before or after it, which is unlikely during a fault.
+ *   <li>If calls with some value in their argument, such as an account's id, have failed in two
+ *       turns after the application had recovered, the operation has answered a later call with
+ *       that value. The application has recovered when the last fault has ended and no call has
+ *       failed for 5 s. A {@code ClusterCheck} counts from the end of the stage.
  * </ul>
  *
  * <p>The script's {@code settle} time starts again with each turn that makes progress, and again

@@ -3,6 +3,7 @@ package dev.troupe.scenarios.application;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.run.Clients;
+import dev.troupe.harness.world.FaultEvent;
 import dev.troupe.harness.world.World;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.RequestSchedule;
@@ -72,6 +73,9 @@ final class ApplicationClients implements Clients, Transport {
 
   private void observe(TraceEvent event) {
     exits.observe(event).ifPresent(driver::addDefect);
+    if (FaultEvent.isFault(event) || FaultEvent.isReturn(event)) {
+      driver.faultChanged();
+    }
     if (event.what().equals(ActorFailures.EVENT)) {
       driver.addDefect("on %s, %s".formatted(event.node(), event.text("error")));
     } else if (!expected.isEmpty()) {
@@ -107,6 +111,7 @@ final class ApplicationClients implements Clients, Transport {
   @Override
   public void begin() {
     exits.begin();
+    driver.faultChanged(); // The first calls may fail, as those after a restart do.
     turns.begin();
   }
 
