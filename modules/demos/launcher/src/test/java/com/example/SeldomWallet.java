@@ -50,6 +50,12 @@ abstract class SeldomWallet extends Wallets.Computed {
     }
   }
 
+  static final class Regular extends SeldomWallet {
+    Regular() {
+      super(150, 300, 450, 600, 750);
+    }
+  }
+
   /** It gets several payments in a row, like the account of a customer's visit. */
   static final class OneVisit extends SeldomWallet {
     OneVisit() {

@@ -180,6 +180,15 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @Test
+  void failuresOfOneEntityEveryFewSecondsAreNotTakenForAFailover() {
+    String script = "workload.rate = 40/s, duration = 20s, settings.wallets.mistake = errors";
+
+    assertThat(run(SeldomWallet.Regular.class, script))
+        .containsPattern("\\? application-recovers .*'pay' with wallet = \"w7\" failed in its last")
+        .doesNotContain(HOLDS);
+  }
+
+  @Test
   void seldomEntityThatAnswersAgainLateHolds() {
     assertThat(run(SeldomWallet.TwiceAfterTheAudit.class, Wallets.SCRIPT + "slow-failover"))
         .contains("2 unknown", HOLDS);

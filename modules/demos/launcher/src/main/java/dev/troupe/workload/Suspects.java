@@ -4,71 +4,72 @@ import dev.troupe.workload.Subject.OnEntity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 
 /**
  * Finds the values in arguments that behave like the ids of stuck entities: they have failed in two
- * turns after the application had recovered, and have not been answered since. Among many entities,
+ * turns after their operation had recovered, and have not been answered since. Among many entities,
  * a {@link Streak} may not choose them.
  */
 final class Suspects {
-  /** A failover outlasts its fault. It is over when no call has failed for this long. */
-  private static final Duration CALM = Duration.ofSeconds(5);
+  /**
+   * A failover outlasts its fault. It is over when an operation answers this many calls in a row.
+   */
+  private static final int ENOUGH = 20;
+
+  /** By operation, its answers in a row since the last fault. A count stops at {@link #ENOUGH}. */
+  private final Map<String, Integer> answers = new TreeMap<>();
 
   /** By value, its calls that have failed since the last one that was answered. */
   private final SequencedMap<OnEntity, List<Call<?, ?>>> failures = new LinkedHashMap<>();
 
   private final Instant lastFault;
 
-  /** The end of the last failure that the faults explain. */
-  private Instant recovered;
-
   /**
-   * @param earlier all calls so far, in the order in which they ended
+   * @param earlier all calls so far
    * @param lastFault when a fault last began or ended
    */
   Suspects(List<Call<?, ?>> earlier, Instant lastFault) {
     this.lastFault = lastFault;
-    this.recovered = lastFault;
-    earlier.forEach(this::ended);
+    // In the order of their ends, the answers would come before the timeouts that began among them.
+    earlier.stream()
+        .filter(it -> !it.start().isBefore(lastFault))
+        .sorted(Comparator.comparing(Call::start))
+        .forEachOrdered(this::ended);
   }
 
   void ended(Call<?, ?> call) {
-    if (call.outcome() != Call.Outcome.UNKNOWN && call.reply.kind() != Reply.Kind.NOT_SENT) {
+    String operation = call.operation.name();
+    int inARow = answers.getOrDefault(operation, 0);
+    boolean isAnswered =
+        call.outcome() != Call.Outcome.UNKNOWN && call.reply.kind() != Reply.Kind.NOT_SENT;
+    if (inARow < ENOUGH) {
+      answers.put(operation, isAnswered ? inARow + 1 : 0);
+    } else if (isAnswered) {
       OnEntity.candidates(call).forEach(failures::remove);
-    } else if (isExplained(call)) {
-      recovered = Collections.max(List.of(recovered, call.end()));
     } else if (call.outcome() == Call.Outcome.UNKNOWN) {
       OnEntity.candidates(call)
           .forEach(it -> failures.computeIfAbsent(it, _ -> new ArrayList<>()).add(call));
     }
   }
 
-  private boolean isExplained(Call<?, ?> failed) {
-    return failed.start().isBefore(recovered.plus(CALM));
-  }
-
-  /** A slow call that ends later may explain a failure that is in the list already. */
-  private boolean areOfTwoTurns(List<Call<?, ?>> failed) {
-    return failed.stream().filter(it -> !isExplained(it)).map(it -> it.turn).distinct().count()
-        >= 2;
-  }
-
   /** Describes a value that has yet to be answered again, if there is one. */
   Optional<String> shortfall() {
     return failures.entrySet().stream()
-        .filter(it -> areOfTwoTurns(it.getValue()))
+        .filter(it -> it.getValue().stream().map(call -> call.turn).distinct().count() >= 2)
         .findFirst()
         .map(it -> describe(it.getKey(), it.getValue()));
   }
 
   private String describe(OnEntity value, List<Call<?, ?>> failed) {
     long seconds = Duration.between(lastFault, failed.getLast().start()).toSeconds();
-    return "%s failed in its last %d calls, after the application had recovered; the last, after %d s without faults, %s. Look for a stuck entity. If it should be refused, return the refusal as its result. If the clients seldom choose it, raise the script's settle"
+    return "%s failed in its last %d calls, after the operation had recovered; the last, after %d s without faults, %s. Look for a stuck entity. If it should be refused, return the refusal as its result. If the clients seldom choose it, raise the script's settle"
         .formatted(value, failed.size(), seconds, failed.getLast());
   }
 }

@@ -48,12 +48,12 @@ import org.apiguardian.api.API;
  *   <li>No call has failed in 100 turns in a row, with 100 calls of each operation. Here a call
  *       fails if its outcome is unknown, so a timeout and an error both count, but a rejection does
  *       not. Nor does a request that succeeds when its turn repeats it. Each failure adds 100 to
- *       both numbers. In any case, the series ends after 50 s, so it checks less at a low rate. But
- *       it has at least ten turns, or 200 after a failure.
+ *       both numbers. The series ends after 50 s, or later if it needs longer to reach ten turns
+ *       (200 after a failure). So it checks less at a low rate.
  *   <li>If calls with some value in their argument, such as an account's id, have failed in two
- *       turns after the application had recovered, the operation has answered a later call with
- *       that value. The application has recovered when the last fault has ended and no call has
- *       failed for 5 s. A {@code ClusterCheck} counts from the end of the stage.
+ *       turns after their operation had recovered, it has answered a later call with that value. An
+ *       operation has recovered once it has answered 20 calls in a row after the last fault. A
+ *       {@code ClusterCheck} counts from the end of the stage.
  * </ul>
  *
  * <p>The script's {@code settle} time starts again with each turn that makes progress, and again
