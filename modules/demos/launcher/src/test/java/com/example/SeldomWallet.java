@@ -50,6 +50,18 @@ abstract class SeldomWallet extends Wallets.Computed {
     }
   }
 
+  /** The audit lists it after all. Its payments come before twenty others have been answered. */
+  static final class ListedAndEarly extends SeldomWallet {
+    ListedAndEarly() {
+      super(30, 60);
+    }
+
+    @Override
+    List<String> audited(List<Payment> confirmed) {
+      return List.of("w7");
+    }
+  }
+
   static final class Regular extends SeldomWallet {
     Regular() {
       super(150, 300, 450, 600, 750);

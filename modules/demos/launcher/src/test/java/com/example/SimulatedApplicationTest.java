@@ -195,7 +195,12 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {SeldomWallet.OnlyBeforeTheAudit.class, SeldomWallet.OneVisit.class})
+  @ValueSource(
+      classes = {
+        SeldomWallet.OnlyBeforeTheAudit.class,
+        SeldomWallet.OneVisit.class,
+        SeldomWallet.ListedAndEarly.class
+      })
   void seldomEntityThatFailedAfterTheFaultsPreventsAPassEvenIfNoTurnChoosesItAgain(
       Class<? extends Wallets> workload) {
     String script = "errors, faults = [ { at = 1s, pause = node-3, for = 1s } ]";

@@ -245,8 +245,9 @@ public final class Driver {
   }
 
   private Recovery newRecovery() {
-    var suspects = new Suspects(calls, lastFault);
-    return new Recovery(calls, suspects, transport.nodes(), entities(), interval);
+    Set<String> entities = entities();
+    var suspects = new Suspects(calls, entities, lastFault);
+    return new Recovery(calls, suspects, transport.nodes(), entities, interval);
   }
 
   /**

@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * Finds the values in arguments that behave like the ids of stuck entities: they have failed in two
- * turns after their operation had recovered, and have not been answered since. Among many entities,
- * a {@link Streak} may not choose them.
+ * turns after the faults, and have not been answered since. Among many entities, a {@link Streak}
+ * may not choose them. An unlisted value may never be used again, so its failures do not count
+ * during a failover.
  */
 final class Suspects {
   /**
@@ -29,13 +31,16 @@ final class Suspects {
   /** By value, its calls that have failed since the last one that was answered. */
   private final SequencedMap<OnEntity, List<Call<?, ?>>> failures = new LinkedHashMap<>();
 
+  private final Set<String> entities;
   private final Instant lastFault;
 
   /**
    * @param earlier all calls so far
+   * @param entities the ids of the audit's fixed list, as JSON
    * @param lastFault when a fault last began or ended
    */
-  Suspects(List<Call<?, ?>> earlier, Instant lastFault) {
+  Suspects(List<Call<?, ?>> earlier, Set<String> entities, Instant lastFault) {
+    this.entities = entities;
     this.lastFault = lastFault;
     // In the order of their ends, the answers would come before the timeouts that began among them.
     earlier.stream()
@@ -49,12 +54,15 @@ final class Suspects {
     int inARow = answers.getOrDefault(operation, 0);
     boolean isAnswered =
         call.outcome() != Call.Outcome.UNKNOWN && call.reply.kind() != Reply.Kind.NOT_SENT;
-    if (inARow < ENOUGH) {
+    boolean hasRecovered = inARow >= ENOUGH;
+    if (!hasRecovered) {
       answers.put(operation, isAnswered ? inARow + 1 : 0);
-    } else if (isAnswered) {
+    }
+    if (isAnswered) {
       OnEntity.candidates(call).forEach(failures::remove);
     } else if (call.outcome() == Call.Outcome.UNKNOWN) {
       OnEntity.candidates(call)
+          .filter(it -> hasRecovered || entities.contains(it.entity()))
           .forEach(it -> failures.computeIfAbsent(it, _ -> new ArrayList<>()).add(call));
     }
   }
@@ -69,7 +77,7 @@ final class Suspects {
 
   private String describe(OnEntity value, List<Call<?, ?>> failed) {
     long seconds = Duration.between(lastFault, failed.getLast().start()).toSeconds();
-    return "%s failed in its last %d calls, after the operation had recovered; the last, after %d s without faults, %s. Look for a stuck entity. If it should be refused, return the refusal as its result. If the clients seldom choose it, raise the script's settle"
+    return "%s failed in its last %d calls; the last, after %d s without faults, %s. Look for a stuck entity. If it should be refused, return the refusal as its result. If the clients seldom choose it, raise the script's settle"
         .formatted(value, failed.size(), seconds, failed.getLast());
   }
 }

@@ -50,10 +50,10 @@ import org.apiguardian.api.API;
  *       not. Nor does a request that succeeds when its turn repeats it. Each failure adds 100 to
  *       both numbers. The series ends after 50 s, or later if it needs longer to reach ten turns
  *       (200 after a failure). So it checks less at a low rate.
- *   <li>If calls with some value in their argument, such as an account's id, have failed in two
- *       turns after their operation had recovered, it has answered a later call with that value. An
- *       operation has recovered once it has answered 20 calls in a row after the last fault. A
- *       {@code ClusterCheck} counts from the end of the stage.
+ *   <li>If calls that name an entity have failed in two turns after the last fault, their operation
+ *       has answered a later call that names it. The same holds for any other value in an argument,
+ *       but its failures count only once the operation has answered 20 calls in a row. A {@code
+ *       ClusterCheck} counts from the end of the stage.
  * </ul>
  *
  * <p>The script's {@code settle} time starts again with each turn that makes progress, and again
