@@ -44,6 +44,7 @@ abstract class SeldomWallet extends Wallets.Computed {
     }
   }
 
+  /** No further turn chooses it, so only its earlier failures can show that it is stuck. */
   static final class OnlyBeforeTheAudit extends SeldomWallet {
     OnlyBeforeTheAudit() {
       super(100, 350);
@@ -62,6 +63,7 @@ abstract class SeldomWallet extends Wallets.Computed {
     }
   }
 
+  /** At 40 turns a second, it gets a payment about every four seconds until the audit. */
   static final class Regular extends SeldomWallet {
     Regular() {
       super(150, 300, 450, 600, 750);

@@ -66,7 +66,10 @@ public final class Driver {
 
   private boolean isSettled;
   private int lastTurn;
+
+  /** When a fault last began or ended. */
   private Instant lastFault = Instant.EPOCH;
+
   private Instant settlingBegan = Instant.EPOCH;
 
   /** The time to settle counts from here. */

@@ -42,7 +42,7 @@ final class Suspects {
   Suspects(List<Call<?, ?>> earlier, Set<String> entities, Instant lastFault) {
     this.entities = entities;
     this.lastFault = lastFault;
-    // In the order of their ends, the answers would come before the timeouts that began among them.
+    // A timeout ends late. Unsorted, the calls of a failover could look like answers in a row.
     earlier.stream()
         .filter(it -> !it.start().isBefore(lastFault))
         .sorted(Comparator.comparing(Call::start))
