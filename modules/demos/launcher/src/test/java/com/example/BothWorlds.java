@@ -186,6 +186,16 @@ abstract class BothWorlds {
         .containsPattern("✗ charged-once .*charged twice");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "locked, '\\? application-recovers .*sent again.*place.*a payment is in progress'",
+    "none, '(?s)were sent again and answered: [1-9].*" + HOLDS + "'"
+  })
+  void entityThatACrashInterruptedMustAnswerAlthoughNoOtherTurnUsesIt(
+      String mistake, String verdict) {
+    assertThat(run(Orders.class, Orders.SCRIPT + mistake)).containsPattern(verdict);
+  }
+
   @Test
   void exceptionThatASupervisorHandlesIsNoFailure() {
     assertThat(run(Tally.class, "settings.tally.mistake = supervised, expect = [nothing-lost]"))

@@ -16,8 +16,8 @@ final class Runs {
 
   static Path file(Path folder, Class<?> workload, String rest) {
     String rate = rest.contains("workload.rate") ? "" : ", rate = 10/s";
-    String text =
-        "nodes = 3\nworkload { kind = %s%s }\n".formatted(workload.getCanonicalName(), rate);
+    String nodes = rest.contains("nodes = ") ? "" : "nodes = 3\n";
+    String text = nodes + "workload { kind = %s%s }\n".formatted(workload.getCanonicalName(), rate);
     try {
       return Files.writeString(folder.resolve("test.conf"), text + rest);
     } catch (IOException e) {

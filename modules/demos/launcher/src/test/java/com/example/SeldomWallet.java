@@ -1,9 +1,14 @@
 package com.example;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import dev.troupe.workload.Client;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
 
 /**
  * The seventh wallet stands for one of very many entities. The audit does not list it, and it only
@@ -30,6 +35,29 @@ abstract class SeldomWallet extends Wallets.Computed {
     return "w7";
   }
 
+  /** Its only payment comes long before the audit. */
+  static final class Once extends SeldomWallet {
+    Once() {
+      super(100);
+    }
+  }
+
+  /** Its first payment locks it, and only a retry of that payment unlocks it. */
+  static final class UnlockedByARetry extends SeldomWallet {
+    UnlockedByARetry() {
+      super(100, 350);
+    }
+
+    private final Set<Payment> seen = new HashSet<>();
+    private boolean isUnlocked;
+
+    @Override
+    CompletionStage<Boolean> pay(Node node, Payment payment) {
+      isUnlocked |= !seen.add(payment) && payment.turn() < 350;
+      return isUnlocked ? completedStage(true) : super.pay(node, payment);
+    }
+  }
+
   /** Its last payment comes after a series without failures would have ended. */
   static final class TwiceBeforeTheAudit extends SeldomWallet {
     TwiceBeforeTheAudit() {
@@ -51,7 +79,7 @@ abstract class SeldomWallet extends Wallets.Computed {
     }
   }
 
-  /** The audit lists it after all. Its payments come before twenty others have been answered. */
+  /** The audit lists it after all. Its payments come right after the first seconds. */
   static final class ListedAndEarly extends SeldomWallet {
     ListedAndEarly() {
       super(30, 60);
@@ -63,7 +91,7 @@ abstract class SeldomWallet extends Wallets.Computed {
     }
   }
 
-  /** At 40 turns a second, it gets a payment about every four seconds until the audit. */
+  /** It gets a payment every 150 turns, so a series without failures can end between two. */
   static final class Regular extends SeldomWallet {
     Regular() {
       super(150, 300, 450, 600, 750);

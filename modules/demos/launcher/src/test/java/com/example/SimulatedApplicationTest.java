@@ -102,31 +102,6 @@ class SimulatedApplicationTest extends BothWorlds {
         .contains(HOLDS);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"stuck", "never-answers"})
-  void entityThatKeepsFailingAmongHealthyOnesBreaksTheRun(String mistake) {
-    assertThat(run(Wallets.class, Wallets.SCRIPT + mistake))
-        .containsPattern("✗ application-recovers .*'pay' with wallet = \"w7\".*no reply");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"none", "closed", "slow-failover"})
-  void entitiesThatAllAnswerAgainHold(String mistake) {
-    assertThat(run(Wallets.class, Wallets.SCRIPT + mistake))
-        .contains("that answered again: 20", HOLDS)
-        .doesNotContain("Not called again");
-  }
-
-  @Test
-  void lowRateStillReachesEachListedEntity() {
-    String script =
-        "workload.rate = 2/s, duration = 200s, settle = 30s, settings.wallets.mistake = ";
-
-    assertThat(run(Wallets.class, script + "none"))
-        .contains(HOLDS)
-        .doesNotContain("Not called again");
-  }
-
   @Test
   void lowRateStillTriesAHundredTurnsForAnOperation() {
     assertThat(run(Mirror.WithSetup.class, "workload.rate = 0.5/s, duration = 100s, settle = 60s"))
@@ -134,123 +109,11 @@ class SimulatedApplicationTest extends BothWorlds {
         .contains("Not called again after the faults: setup", HOLDS);
   }
 
-  /** A stuck entity behind a listed one looks the same, such as a product that a wallet buys. */
-  @ParameterizedTest
-  @ValueSource(strings = {"large-waits", "flaky"})
-  void callsThatKeepTimingOutPreventAPassEvenIfEachListedEntityAnswers(String mistake) {
-    assertThat(run(Wallets.class, Wallets.SCRIPT + mistake))
-        .containsPattern("\\? application-recovers .*calls still fail")
-        .doesNotContain("✗", HOLDS);
-  }
-
-  /** With this seed, over 400 turns in a row do not pay into the stuck wallet. */
-  @Test
-  void luckyTurnsDoNotOutweighEarlierTimeouts() {
-    String script = "settings.wallets.mistake = never-answers, duration = 3s";
-
-    assertThat(run(Wallets.Computed.class, script))
-        .containsPattern("\\? application-recovers .*calls still fail.*w7");
-  }
-
-  @ParameterizedTest
-  @ValueSource(classes = {Wallets.Computed.class, Wallets.Sampled.class})
-  void stuckEntityOutsideTheFixedListPreventsAPass(Class<? extends Wallets> workload) {
-    assertThat(run(workload, Wallets.SCRIPT + "stuck"))
-        .containsPattern("\\? application-recovers .*calls still fail.*w7.*no reply")
-        .doesNotContain(HOLDS);
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      classes = {Wallets.Computed.class, Wallets.Sampled.class, Wallets.ReturningRefusals.class})
-  void entityOutsideTheFixedListThatKeepsAnsweringWithAnErrorPreventsAPass(
-      Class<? extends Wallets> workload) {
-    assertThat(run(workload, Wallets.SCRIPT + "locked"))
-        .containsPattern("\\? application-recovers .*w7.*a transfer is in progress")
-        .doesNotContain(HOLDS);
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      classes = {SeldomWallet.TwiceBeforeTheAudit.class, SeldomWallet.TwiceAfterTheAudit.class})
-  void seldomEntityThatHasFailedRepeatedlyMustAnswerAgain(Class<? extends Wallets> workload) {
-    assertThat(run(workload, Wallets.SCRIPT + "errors"))
-        .containsPattern("\\? application-recovers .*'pay' with wallet = \"w7\".*last 3 calls")
-        .doesNotContain(HOLDS);
-  }
-
-  @Test
-  void failuresOfOneEntityEveryFewSecondsAreNotTakenForAFailover() {
-    String script = "workload.rate = 40/s, duration = 20s, settings.wallets.mistake = errors";
-
-    assertThat(run(SeldomWallet.Regular.class, script))
-        .containsPattern("\\? application-recovers .*'pay' with wallet = \"w7\" failed in its last")
-        .doesNotContain(HOLDS);
-  }
-
-  @Test
-  void seldomEntityThatAnswersAgainLateHolds() {
-    assertThat(run(SeldomWallet.TwiceAfterTheAudit.class, Wallets.SCRIPT + "slow-failover"))
-        .contains("2 unknown", HOLDS);
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      classes = {
-        SeldomWallet.OnlyBeforeTheAudit.class,
-        SeldomWallet.OneVisit.class,
-        SeldomWallet.ListedAndEarly.class
-      })
-  void seldomEntityThatFailedAfterTheFaultsPreventsAPassEvenIfNoTurnChoosesItAgain(
-      Class<? extends Wallets> workload) {
-    String script = "errors, faults = [ { at = 1s, pause = node-3, for = 1s } ]";
-
-    assertThat(run(workload, Wallets.SCRIPT + script))
-        .containsPattern("\\? application-recovers .*'pay' with wallet = \"w7\" failed in its last")
-        .doesNotContain(HOLDS);
-  }
-
-  /**
-   * The wallet is the only one that fails during a long fault, or all fail long after a short one.
-   */
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "errors, faults = [ { at = 3s, kill = node-3, for = 33s } ]",
-        "outage, faults = [ { at = 3s, pause = node-3, for = 1s } ]"
-      })
-  void seldomEntityThatFailedOnlyBeforeTheApplicationRecoveredIsNotAwaited(String script) {
-    assertThat(run(SeldomWallet.OnlyBeforeTheAudit.class, Wallets.SCRIPT + script))
-        .containsPattern("an error in the last [345]\\d\\d turns")
-        .contains(HOLDS);
-  }
-
-  @Test
-  void refusalsHoldOnceTheOperationReturnsThemAsItsResult() {
-    assertThat(run(Wallets.Declining.class, Wallets.SCRIPT + "none"))
-        .containsPattern("\\? application-recovers .*insufficient funds.*refusal as its result")
-        .doesNotContain("✗", HOLDS);
-    assertThat(run(Wallets.ReturningRefusals.class, Wallets.SCRIPT + "none")).contains(HOLDS);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"none", "closed"})
-  void passWithoutAFixedListSaysHowManyTurnsHadNoFailure(String mistake) {
-    assertThat(run(Wallets.Computed.class, Wallets.SCRIPT + mistake))
-        .containsPattern("No request timed out or ended in an error in the last [34]\\d\\d turns")
-        .contains(HOLDS);
-  }
-
   @Test
   void hundredTurnsConfirmAPassIfEachCallsEveryOperation() {
     assertThat(run(Tally.class, "duration = 40s, expect = [nothing-lost]"))
         .containsPattern("an error in the last 10\\d turns")
         .contains(HOLDS);
-  }
-
-  @Test
-  void entityOutsideTheFixedListThatAnswersAgainLateHolds() {
-    assertThat(run(Wallets.Computed.class, Wallets.SCRIPT + "slow-failover")).contains(HOLDS);
   }
 
   @Test
@@ -303,63 +166,6 @@ class SimulatedApplicationTest extends BothWorlds {
   }
 
   @Test
-  void entityThatAnswersOnlyWithErrorsIsInconclusiveWithAdvice() {
-    assertThat(run(Wallets.class, Wallets.SCRIPT + "errors"))
-        .containsPattern("\\? application-recovers .*w7.*return the refusal as its result")
-        .doesNotContain("✗");
-  }
-
-  /** With this seed, no turn before the first audit pays into the wallet. */
-  @Test
-  void entityThatOnlyFurtherTurnsChooseMustAnswerToo() {
-    assertThat(run(Wallets.class, "settings.wallets.mistake = errors, duration = 3s"))
-        .containsPattern("\\? application-recovers .*'pay' with wallet = \"w7\"")
-        .doesNotContain(HOLDS);
-  }
-
-  @Test
-  void entityWhoseNumberIsThatOfItsTurnMustAnswerToo() {
-    assertThat(run(Wallets.InTurn.class, "settings.wallets.mistake = errors, duration = 3s"))
-        .containsPattern("application-recovers .*'pay' with its argument = 7")
-        .doesNotContain(HOLDS);
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      classes = {Wallets.Rare.class, Wallets.RareAndFirst.class, Wallets.RareAfterRejection.class})
-  void entityWhoseOnlyCallFailsAfterTheFaultsPreventsAPass(Class<? extends Wallets> workload) {
-    assertThat(run(workload, Wallets.SCRIPT + "errors"))
-        .containsPattern("\\? application-recovers .*'pay' with wallet = \"w7\"")
-        .doesNotContain(HOLDS, "Not called again");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        Wallets.SCRIPT + "declines",
-        "settings.wallets.mistake = none, duration = 10s, workload.rate = 1/s"
-      })
-  void numberOfATurnIsNotAwaitedAsAnEntity(String script) {
-    assertThat(run(Wallets.Numbered.class, script))
-        .contains(HOLDS)
-        .doesNotContain("Not called again");
-  }
-
-  @Test
-  void declinedRequestWhoseNumberIsThatOfAnEntityHolds() {
-    assertThat(
-            run(Wallets.ManyNumbered.class, "settings.wallets.mistake = declines, duration = 3s"))
-        .contains(HOLDS);
-  }
-
-  @Test
-  void entitiesThatAreNotCalledAgainAreCountedAndHold() {
-    assertThat(run(Wallets.Retired.class, Wallets.SCRIPT + "none"))
-        .containsPattern("Not called again after the faults: .*read with 1 value of its argument")
-        .contains(HOLDS);
-  }
-
-  @Test
   void operationThatEndsInRejectionsIsInconclusiveWithAdvice() {
     assertThat(run(Tally.class, "settings.tally.mistake = sold-out, expect = [nothing-lost]"))
         .containsPattern("\\? application-recovers .*sold out.*return the refusal as its result")
@@ -387,6 +193,16 @@ class SimulatedApplicationTest extends BothWorlds {
     assertThatThrownBy(() -> check.run(1))
         .hasMessageContainingAll("'application-recovers' is inconclusive", "add(");
     assertThat(laterStage).isFalse();
+  }
+
+  @Test
+  void clusterCheckRepeatsAnUnansweredRequestOnlyAfterItsLastStage() {
+    var laterStage = new AtomicBoolean();
+    var check = checkWithoutFaults("one-request-wedged").stage("LATER", _ -> laterStage.set(true));
+
+    assertThatThrownBy(() -> check.run(1))
+        .hasMessageContainingAll("'application-recovers' is inconclusive", "sent again", "add(7)");
+    assertThat(laterStage).isTrue();
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -28,8 +29,13 @@ public final class Tally implements Workload<Tally.Node> {
 
   record Add(int amount, ActorRef<Integer> replyTo) {}
 
-  record Node(ActorSystem<?> system, ActorRef<Add> actor, String mistake) {
+  /**
+   * @param latestTurn serves as a clock, so that an outage is over for a repeated request too
+   */
+  record Node(
+      ActorSystem<?> system, ActorRef<Add> actor, String mistake, AtomicInteger latestTurn) {
     CompletionStage<Integer> add(int turn) {
+      int now = latestTurn.accumulateAndGet(turn, Math::max);
       if (turn == FATAL_TURN && mistake.equals("operation")) {
         throw new IllegalStateException("in the operation");
       }
@@ -48,7 +54,7 @@ public final class Tally implements Workload<Tally.Node> {
       if (turn > SPLIT_TURN && mistake.equals("one-refuses") && isNamed("node-2")) {
         return CompletableFuture.failedFuture(new RejectedException("not the leader"));
       }
-      if (turn > FATAL_TURN && turn < RECOVERED_TURN && mistake.equals("long-outage")) {
+      if (now > FATAL_TURN && now < RECOVERED_TURN && mistake.equals("long-outage")) {
         return CompletableFuture.failedFuture(new TimeoutException("failing over"));
       }
       if (turn % SPLIT_TURN == 0 && mistake.equals("flaky")) {
@@ -66,7 +72,10 @@ public final class Tally implements Workload<Tally.Node> {
       if (mistake.equals("stage")) {
         return ask(turn).thenApply(count -> Integer.parseInt("in the stage"));
       }
-      if (turn == FATAL_TURN && mistake.equals("wrapper")) {
+      if (turn == FATAL_TURN && mistake.equals("one-request-wedged")) {
+        return CompletableFuture.failedFuture(new TimeoutException("wedged"));
+      }
+      if (now == FATAL_TURN && mistake.equals("wrapper")) {
         return CompletableFuture.failedFuture(new IllegalStateException(new TimeoutException()));
       }
       if (mistake.equals("serializer")) {
@@ -135,7 +144,7 @@ public final class Tally implements Workload<Tally.Node> {
       counting = Behaviors.supervise(counting).onFailure(SupervisorStrategy.resume());
     }
     var actor = guardian.spawn(UserCode.in(system).supervised(counting), "tally");
-    return new Node(system, actor, mistake);
+    return new Node(system, actor, mistake, new AtomicInteger());
   }
 
   private static Behavior<Void> fail(String message) {
@@ -145,7 +154,9 @@ public final class Tally implements Workload<Tally.Node> {
   private static Behavior<Add> counting(ActorSystem<?> system, String mistake, int count) {
     return Behaviors.receiveMessage(
         add -> {
-          if (add.amount == FATAL_TURN && mistake.matches("actor|supervised")) {
+          if (add.amount == FATAL_TURN
+              && count < FATAL_TURN
+              && mistake.matches("actor|supervised")) {
             throw new IllegalStateException("in the actor");
           }
           if (add.amount == FATAL_TURN && mistake.equals("library")) {

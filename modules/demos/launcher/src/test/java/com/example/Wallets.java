@@ -10,6 +10,7 @@ import dev.troupe.workload.Workload;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.pattern.StatusReply;
@@ -29,10 +30,16 @@ class Wallets implements Workload<Wallets.Node> {
 
   record Payment(String wallet, int turn, int cents) {}
 
-  record Node(String mistake, int limit) {
+  record Node(String mistake, int limit, AtomicInteger latestTurn) {
+    /** The latest turn serves as a clock, so that an outage is over for a repeated request too. */
+    int now(int turn) {
+      return latestTurn.accumulateAndGet(turn, Math::max);
+    }
+
     CompletionStage<Boolean> pay(Payment payment) {
+      int now = now(payment.turn);
       boolean isSeventh = payment.wallet.equals("w7");
-      boolean isLate = payment.turn > TURNS;
+      boolean isLate = now > TURNS;
       if (payment.wallet.equals("closed") || (mistake.equals("closed") && isSeventh)) {
         return failedStage(new RejectedException("this wallet is closed"));
       }
@@ -46,8 +53,8 @@ class Wallets implements Workload<Wallets.Node> {
           switch (mistake) {
             case "stuck" -> isSeventh && isLate;
             case "never-answers" -> isSeventh;
-            case "slow-failover" -> isSeventh && isLate && payment.turn < 2 * TURNS;
-            case "outage" -> payment.turn >= 50 && payment.turn < TURNS;
+            case "slow-failover" -> isSeventh && isLate && now < 2 * TURNS;
+            case "outage" -> now >= 50 && now < TURNS;
             case "large-waits" -> payment.cents == CENTS.getLast();
             case "flaky" -> payment.turn % 5 == 0;
             default -> false;
@@ -185,7 +192,9 @@ class Wallets implements Workload<Wallets.Node> {
               "pay",
               Numbers.class,
               (node, it) ->
-                  node.mistake.equals("declines") && it.payment % 3 == 0 && it.payment < 100
+                  node.now(it.payment) < 100
+                          && node.mistake.equals("declines")
+                          && it.payment % 3 == 0
                       ? failedStage(new StatusReply.ErrorMessage("insufficient funds"))
                       : completedStage(true));
       var read = plan.operation("read", Integer.class, (_, _) -> completedStage(true));
@@ -231,7 +240,8 @@ class Wallets implements Workload<Wallets.Node> {
 
   @Override
   public Node start(ActorContext<?> guardian) {
-    return new Node(guardian.getSystem().settings().config().getString("wallets.mistake"), limit());
+    String mistake = guardian.getSystem().settings().config().getString("wallets.mistake");
+    return new Node(mistake, limit(), new AtomicInteger());
   }
 
   @Override

@@ -106,8 +106,12 @@ public final class Call<I, O> {
           case REJECTED -> "was rejected: " + reply.value();
           case UNKNOWN -> "has an unknown outcome: " + reply.value();
         };
-    return "%s(%s) on %s %s"
-        .formatted(operation, argument.isNull() ? "" : cut(argument.toString()), node, how);
+    return "%s on %s %s".formatted(request(), node, how);
+  }
+
+  /** Returns a description such as {@code balance("ada")}. */
+  String request() {
+    return "%s(%s)".formatted(operation, argument.isNull() ? "" : cut(argument.toString()));
   }
 
   JsonNode argumentAsJson() {

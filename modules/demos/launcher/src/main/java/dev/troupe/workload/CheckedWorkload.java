@@ -62,8 +62,11 @@ final class CheckedWorkload implements AuditedClients, Transport {
   @Override
   public void audit(Duration timeout, boolean isLast) {
     isSending = false;
-    driver.faultChanged(); // A stage does not say when its faults have ended.
-    driver.settle(expected);
+    if (isLast) {
+      driver.finish(expected);
+    } else {
+      driver.settle(expected);
+    }
     Duration end = sim.time().plus(timeout);
     Duration left = timeout;
     while (left.isPositive() && !sim.runUntil(left, this::isSettled)) {

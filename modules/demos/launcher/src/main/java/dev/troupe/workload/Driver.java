@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An audit that finds nothing may have come too early, and it only reads. So a pass has to be
  * confirmed: background work must finish, each operation must succeed again, and a second audit
- * must pass. The first audit precedes those calls, because they might overwrite what is wrong.
+ * must pass. The first audit precedes those calls, because they might overwrite what is wrong. When
+ * a run ends, the {@link Repeats} follow.
  */
 @API(status = API.Status.INTERNAL)
 public final class Driver {
@@ -45,6 +46,8 @@ public final class Driver {
   private final HistoryRecorder history;
   private final long seed;
 
+  private final Duration ownInterval;
+
   /** Between two confirming turns. The application may sustain only the workload's own rate. */
   private final Duration interval;
 
@@ -60,16 +63,14 @@ public final class Driver {
   private Optional<List<CheckResult>> verdicts = Optional.empty();
 
   private Optional<Recovery> recovery = Optional.empty();
+  private Optional<Repeats> repeats = Optional.empty();
 
   /** Whether {@link #verdicts} are a pass that the second audit has not replaced yet. */
   private boolean isUnconfirmed;
 
   private boolean isSettled;
+  private boolean isLastAudit;
   private int lastTurn;
-
-  /** When a fault last began or ended. */
-  private Instant lastFault = Instant.EPOCH;
-
   private Instant settlingBegan = Instant.EPOCH;
 
   /** The time to settle counts from here. */
@@ -90,6 +91,7 @@ public final class Driver {
     this.transport = transport;
     this.history = history;
     this.seed = seed;
+    this.ownInterval = ownInterval;
     this.interval = Collections.max(List.of(ownInterval, MIN_INTERVAL));
     this.clients =
         IntStream.range(0, clients)
@@ -104,11 +106,6 @@ public final class Driver {
 
   public void observe(TraceEvent event) {
     events.add(event);
-  }
-
-  /** Notes that a fault has just begun or ended, so that it explains the failures that follow. */
-  public void faultChanged() {
-    lastFault = transport.now();
   }
 
   /** Records an exception of the user's code, which fails the run. */
@@ -195,6 +192,12 @@ public final class Driver {
     awaitClients(expected);
   }
 
+  /** Settles for the last time, so that requests may be repeated. No turn or audit may follow. */
+  public void finish(List<String> expected) {
+    isLastAudit = true;
+    settle(expected);
+  }
+
   private void awaitClients(List<String> expected) {
     if (isSettled) {
       return;
@@ -242,15 +245,22 @@ public final class Driver {
       transport.awaitBackgroundWork(() -> confirm(newRecovery(), expected));
     } else if (mayChange && !isFinallyBroken) {
       transport.after(AUDIT_AGAIN_AFTER, () -> awaitClients(expected));
+    } else if (isLastAudit && isPass(results)) {
+      repeats = Optional.of(new Repeats(calls, transport, ownInterval));
+      repeatsProgressed();
+      repeats.orElseThrow().start(this::repeatsProgressed);
     } else {
       isSettled = true;
     }
   }
 
+  private void repeatsProgressed() {
+    settlingRestarted = transport.now();
+    isSettled |= repeats.orElseThrow().isComplete();
+  }
+
   private Recovery newRecovery() {
-    Set<String> entities = entities();
-    var suspects = new Suspects(calls, entities, lastFault);
-    return new Recovery(calls, suspects, transport.nodes(), entities, interval);
+    return new Recovery(calls, transport.nodes(), entities(), interval);
   }
 
   /**
@@ -319,6 +329,7 @@ public final class Driver {
   public void giveUp() {
     isSettled = true;
     audit.ifPresent(Audit::cancel);
+    repeats.ifPresent(Repeats::cancel);
   }
 
   /** Says what the audit is waiting for. */
@@ -357,6 +368,10 @@ public final class Driver {
       all.add(CheckResult.broken(FailureText.CHECK, defects.getFirst(), List.copyOf(defects)));
     } else if (verdicts.isEmpty() || isUnconfirmed) {
       all.add(incomplete());
+    } else {
+      repeats
+          .flatMap(Repeats::shortfall)
+          .ifPresent(it -> all.add(CheckResult.unknown(RECOVERS, it)));
     }
     verdicts.ifPresentOrElse(
         results -> results.forEach(it -> all.add(requireSuccess(it))),
@@ -388,6 +403,7 @@ public final class Driver {
   public List<String> summary() {
     var lines = new ArrayList<>(outcomes().lines());
     recovery.map(Recovery::summary).ifPresent(lines::addAll);
+    repeats.flatMap(Repeats::summary).ifPresent(lines::add);
     return List.copyOf(lines);
   }
 

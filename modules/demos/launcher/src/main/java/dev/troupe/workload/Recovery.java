@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *
  * <p>Each operation must succeed on some node. Each node that has not only rejected it must also
  * answer it, and so must each entity of the audit's fixed list that it has named. A {@link Streak}
- * and the {@link Suspects} cover the other entities.
+ * and the {@link Repeats} cover the other entities.
  */
 final class Recovery {
   /** What this many turns do not call may only have prepared the test. */
@@ -51,7 +51,6 @@ final class Recovery {
   private final int turnsForEntities;
   private final Set<String> answeringEntities = new TreeSet<>();
   private final Streak streak;
-  private final Suspects suspects;
   private int turns;
 
   /**
@@ -60,15 +59,9 @@ final class Recovery {
    * @param entities their ids, as JSON
    * @param interval the time between two further turns
    */
-  Recovery(
-      List<Call<?, ?>> earlier,
-      Suspects suspects,
-      List<String> nodes,
-      Set<String> entities,
-      Duration interval) {
+  Recovery(List<Call<?, ?>> earlier, List<String> nodes, Set<String> entities, Duration interval) {
     this.entities = entities;
     streak = new Streak((int) Math.max(MIN_TURNS, LONGEST_SERIES.dividedBy(interval)));
-    this.suspects = suspects;
     turnsForEntities = Math.min(TURNS_PER_ENTITY * entities.size(), MAX_TURNS_FOR_ENTITIES);
     earlier.forEach(it -> attempts.put(OnAnyNode.of(it), 0));
     for (Call<?, ?> call : earlier) {
@@ -96,7 +89,6 @@ final class Recovery {
 
   void ended(Call<?, ?> call) {
     streak.ended(call);
-    suspects.ended(call);
     Stream.<Subject>concat(Stream.of(OnAnyNode.of(call), OnNode.of(call)), entitiesOf(call))
         .filter(it -> !failures.containsKey(it))
         .forEach(it -> attempts.put(it, 0));
@@ -133,10 +125,7 @@ final class Recovery {
   }
 
   boolean needsTurn() {
-    return !failing().isEmpty()
-        || streak.needsTurn()
-        || suspects.shortfall().isPresent()
-        || awaitsCall();
+    return !failing().isEmpty() || streak.needsTurn() || awaitsCall();
   }
 
   /** Returns whether a further turn may yet choose what has not been called again. */
@@ -181,12 +170,7 @@ final class Recovery {
                 failing.stream()
                     .findFirst()
                     .map(it -> CheckResult.unknown(Driver.RECOVERS, describe(it) + advice(it))))
-        .or(
-            () ->
-                streak
-                    .shortfall()
-                    .or(suspects::shortfall)
-                    .map(it -> CheckResult.unknown(Driver.RECOVERS, it)))
+        .or(() -> streak.shortfall().map(it -> CheckResult.unknown(Driver.RECOVERS, it)))
         .or(
             () ->
                 uncalled()

@@ -50,21 +50,24 @@ import org.apiguardian.api.API;
  *       not. Nor does a request that succeeds when its turn repeats it. Each failure adds 100 to
  *       both numbers. The series ends after 50 s, or later if it needs longer to reach ten turns
  *       (200 after a failure). So it checks less at a low rate.
- *   <li>If calls that name an entity have failed in two turns after the last fault, their operation
- *       has answered a later call that names it. The same holds for any other value in an argument,
- *       but its failures count only once the operation has answered 20 calls in a row. A {@code
- *       ClusterCheck} counts from the end of the stage.
  * </ul>
  *
- * <p>The script's {@code settle} time starts again with each turn that makes progress, and again
- * for the second audit. A turn of the series makes progress until five calls have failed. A turn
- * that waits for an operation or an entity does so while none of those is failing.
+ * <p>If the second audit passes too, each request whose outcome was unknown is sent again, unless
+ * an equal one has been answered since. They go one at a time, the latest first, and each is
+ * retried until it succeeds or is rejected. No expectation sees these calls or their effects. A
+ * {@code ClusterCheck} sends them only after its last stage.
+ *
+ * <p>The script's {@code settle} time starts again with each turn that makes progress, for the
+ * second audit, and for each request that is sent again. A turn of the series makes progress until
+ * five calls have failed. A turn that waits for an operation or an entity does so while none of
+ * those is failing.
  *
  * <p><b>Built-in checks.</b> Beside the workload's own expectations, {@code application-recovers}
  * breaks if a read of the audit, a retried call or one of those operations still fails when the
  * script's {@code settle} time is over. It is inconclusive if the operation is rejected or answers
- * with an error, if some calls keep failing, or if that work is unfinished. {@code no-exceptions}
- * breaks in these cases, unless {@link Plan#allowFailure} exempts the exception:
+ * with an error, if some calls keep failing, if a request that is sent again gets no answer, or if
+ * that work is unfinished. {@code no-exceptions} breaks in these cases, unless {@link
+ * Plan#allowFailure} exempts the exception:
  *
  * <ul>
  *   <li>The application's code throws in an operation or in its stage. A timeout and a {@code

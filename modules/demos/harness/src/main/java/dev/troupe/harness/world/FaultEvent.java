@@ -28,9 +28,6 @@ public final class FaultEvent {
           "fault",
           "link");
 
-  private static final Set<String> RETURNS =
-      Set.of("resumed", "restarted", "node-restarted", "node-started", "member-up");
-
   private final String name;
   private final Object[] details;
 
@@ -42,11 +39,6 @@ public final class FaultEvent {
   /** Returns whether the event reports a fault of a node or of a link. */
   public static boolean isFault(TraceEvent event) {
     return NAMES.contains(event.what());
-  }
-
-  /** Returns whether the event reports a step of a node's return after a pause or a stop. */
-  public static boolean isReturn(TraceEvent event) {
-    return RETURNS.contains(event.what());
   }
 
   /** Returns the event for a call of {@link World#apply}. */

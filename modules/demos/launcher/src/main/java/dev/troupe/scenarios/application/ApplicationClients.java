@@ -3,7 +3,6 @@ package dev.troupe.scenarios.application;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.run.Clients;
-import dev.troupe.harness.world.FaultEvent;
 import dev.troupe.harness.world.World;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.RequestSchedule;
@@ -73,9 +72,6 @@ final class ApplicationClients implements Clients, Transport {
 
   private void observe(TraceEvent event) {
     exits.observe(event).ifPresent(driver::addDefect);
-    if (FaultEvent.isFault(event) || FaultEvent.isReturn(event)) {
-      driver.faultChanged();
-    }
     if (event.what().equals(ActorFailures.EVENT)) {
       driver.addDefect("on %s, %s".formatted(event.node(), event.text("error")));
     } else if (!expected.isEmpty()) {
@@ -111,14 +107,13 @@ final class ApplicationClients implements Clients, Transport {
   @Override
   public void begin() {
     exits.begin();
-    driver.faultChanged(); // The first calls may fail, as those after a restart do.
     turns.begin();
   }
 
   @Override
   public void finish() {
     turns.end();
-    driver.settle(expected);
+    driver.finish(expected);
   }
 
   @Override
