@@ -2,9 +2,15 @@ package com.example;
 
 import static com.example.BothWorlds.HOLDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.scenarios.stage.SimulatedStage;
+import dev.troupe.simulation.ClusterCheck;
+import dev.troupe.simulation.ClusterStage;
+import dev.troupe.simulation.SimulatedNode;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -221,5 +227,30 @@ class StuckEntityTest {
     assertThat(run(Orders.class, Orders.SCRIPT + "throws"))
         .containsPattern("✗ no-exceptions .*this order exists")
         .contains("were sent again and answered: 0 of");
+  }
+
+  @Test
+  void clusterCheckFindsAStuckEntityThatALaterStageWouldRepair() {
+    assertThatThrownBy(() -> checkWithALaterRestart("locks.kept = on").run(1))
+        .hasMessageContainingAll("'application-recovers' is inconclusive", "sent again", "use(70)");
+  }
+
+  @Test
+  void laterAuditsOfAClusterCheckSeeNoRepeatedRequest() {
+    assertThatNoException().isThrownBy(() -> checkWithALaterRestart("locks.kept = off").run(1));
+  }
+
+  private static ClusterCheck checkWithALaterRestart(String settings) {
+    return ClusterCheck.of(MemoryLocks.class)
+        .config(settings)
+        .without(ClusterStage.values())
+        .stage("WORK", sim -> sim.runFor(Duration.ofSeconds(20)))
+        .stage("MORE_WORK", sim -> sim.runFor(Duration.ofSeconds(20)))
+        .stage(
+            "RESTART",
+            sim -> {
+              sim.nodes().forEach(SimulatedNode::kill);
+              sim.nodes().forEach(SimulatedNode::restart);
+            });
   }
 }

@@ -87,6 +87,11 @@ final class CheckedWorkload implements AuditedClients, Transport {
     isSending = !isLast;
   }
 
+  @Override
+  public boolean hasFailedInAudit() {
+    return driver.hasFurtherTurnFailed();
+  }
+
   private boolean isSettled() {
     sim.events().subList(eventsSeen, sim.events().size()).forEach(this::observe);
     eventsSeen = sim.events().size();

@@ -325,6 +325,11 @@ public final class Driver {
     return recovery.filter(Recovery::needsTurn).isPresent();
   }
 
+  /** Returns whether a request of the latest further turns has stayed without an answer. */
+  boolean hasFurtherTurnFailed() {
+    return recovery.filter(Recovery::hasFailure).isPresent();
+  }
+
   /** Stops waiting. */
   public void giveUp() {
     isSettled = true;

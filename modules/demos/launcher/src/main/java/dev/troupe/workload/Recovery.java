@@ -124,6 +124,10 @@ final class Recovery {
     return attempts.values().stream().allMatch(it -> it == 0);
   }
 
+  boolean hasFailure() {
+    return streak.hasFailure();
+  }
+
   boolean needsTurn() {
     return !failing().isEmpty() || streak.needsTurn() || awaitsCall();
   }

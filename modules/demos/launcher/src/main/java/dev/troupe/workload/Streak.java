@@ -51,6 +51,10 @@ final class Streak {
         && one.argumentAsJson().equals(other.argumentAsJson());
   }
 
+  boolean hasFailure() {
+    return !failures.isEmpty();
+  }
+
   private int length() {
     return turns - (failures.isEmpty() ? 0 : failures.getLast().turns);
   }

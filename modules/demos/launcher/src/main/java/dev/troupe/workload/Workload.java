@@ -54,8 +54,10 @@ import org.apiguardian.api.API;
  *
  * <p>If the second audit passes too, each request whose outcome was unknown is sent again, unless
  * an equal one has been answered since. They go one at a time, the latest first, and each is
- * retried until it succeeds or is rejected. No expectation sees these calls or their effects. A
- * {@code ClusterCheck} sends them only after its last stage.
+ * retried until it succeeds or is rejected. No expectation sees these calls or their effects, and
+ * an exception in their operation only counts as no answer. A {@code ClusterCheck} sends them after
+ * its last stage. If a further turn has failed after an earlier stage, it also replays the seed up
+ * to there, and sends them then.
  *
  * <p>The script's {@code settle} time starts again with each turn that makes progress, for the
  * second audit, and for each request that is sent again. A turn of the series makes progress until

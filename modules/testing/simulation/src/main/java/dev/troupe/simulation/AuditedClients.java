@@ -15,9 +15,14 @@ public interface AuditedClients {
   /**
    * Stops the clients for an audit, and fails if that breaks an expectation.
    *
-   * @param isLast whether an inconclusive expectation fails too
+   * @param isLast whether an inconclusive expectation fails too, and failed requests are sent again
    */
   void audit(Duration timeout, boolean isLast);
+
+  /**
+   * Returns whether a client's request has failed in the latest audit, when no fault was active.
+   */
+  boolean hasFailedInAudit();
 
   /** Says what the clients have done, for the report of a pass. */
   String summary();

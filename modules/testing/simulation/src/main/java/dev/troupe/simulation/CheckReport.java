@@ -56,6 +56,10 @@ record CheckReport(
             ? "lost or repeated data, unless your assertions notice it"
             : "requests and their data: there is no workload");
     all.add("failures that your code catches");
+    if (check.clients.isPresent()) {
+      all.add(
+          "a stuck entity that a later stage restarted, unless its requests failed in an audit");
+    }
     var parked = sim.events().stream().filter(it -> it.what().equals("saga-parked")).toList();
     if (!parked.isEmpty()) {
       all.add(

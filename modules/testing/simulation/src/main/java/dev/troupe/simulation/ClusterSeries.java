@@ -22,9 +22,14 @@ import java.util.random.RandomGenerator;
 /**
  * Runs the stages of a {@link ClusterCheck}. Each counts as one fault, which shrinking can leave
  * out, and has its own random stream.
+ *
+ * <p>Only a run's last audit may send failed requests again, and a restart may have repaired a
+ * stuck entity by then. So if a request has failed during an earlier audit, the seed is replayed
+ * with that audit as its last.
  */
 final class ClusterSeries {
   private static final Duration RESTART_DELAY = ofSeconds(2);
+  private static final int ALL_AUDITS = Integer.MAX_VALUE;
 
   private final ClusterCheck check;
   private final Simulation sim;
@@ -33,10 +38,18 @@ final class ClusterSeries {
   private final List<String> exits;
   private final Optional<AuditedClients> workload;
 
+  /** The number of the audit after which the stages are left out. */
+  private final int lastAudit;
+
+  private final List<Integer> auditsWithFailures = new ArrayList<>();
+  private int audits;
+  private String report = "";
+
   /** Whether the run is in the test's own code, whose failures get no advice. */
   private boolean isInTestCode;
 
-  private ClusterSeries(ClusterCheck check, Simulation sim, List<String> exits) {
+  private ClusterSeries(ClusterCheck check, Simulation sim, List<String> exits, int lastAudit) {
+    this.lastAudit = lastAudit;
     this.check = check;
     this.sim = sim;
     this.exits = exits;
@@ -53,6 +66,24 @@ final class ClusterSeries {
       throw new IllegalStateException(
           "without the stage UPDATE only the previous release would run: remove previousRelease(...)");
     }
+    ClusterSeries whole = play(check, seed, ALL_AUDITS);
+    for (int audit : whole.auditsWithFailures) {
+      whole.print(
+          "ClusterCheck replays seed %d up to audit %d of %d, in which a request failed, to send it again.%n"
+              .formatted(seed, audit, whole.audits + 1));
+      play(check, seed, audit);
+    }
+    whole.print(whole.report);
+  }
+
+  private void print(String text) {
+    var attempt = sim.context().attempt();
+    if (attempt.plan().isEmpty() && !attempt.isRecorded()) { // not while a failure is explained
+      System.out.print(text);
+    }
+  }
+
+  private static ClusterSeries play(ClusterCheck check, long seed, int lastAudit) {
     List<String> exits = new ArrayList<>();
     var builder =
         Simulation.seeded(seed)
@@ -66,9 +97,10 @@ final class ClusterSeries {
     check.customizations.accept(builder);
     try (var sim = builder.start()) {
       var invariants = new ClusterInvariants(sim);
-      var series = new ClusterSeries(check, sim, exits);
+      var series = new ClusterSeries(check, sim, exits, lastAudit);
       try {
         series.runStages();
+        return series;
       } catch (SimulationFailure failure) {
         if (series.isInTestCode && !failure.isOfLastStep()) {
           throw failure;
@@ -93,6 +125,12 @@ final class ClusterSeries {
     check.ownStages.forEach(
         (name, action) ->
             stage(name, "the test's stage begins", () -> runTestCode(() -> action.accept(sim))));
+    if (audits < lastAudit) {
+      finish();
+    }
+  }
+
+  private void finish() {
     health.requireWorkingSettings(); // of the new release
     List<String> unfinished =
         new QuietMinute(
@@ -103,10 +141,7 @@ final class ClusterSeries {
             .await();
     health.awaitRecovery();
     runTestCode(() -> workload.ifPresent(it -> it.audit(check.recoveryTimeout, true)));
-    var attempt = sim.context().attempt();
-    if (attempt.plan().isEmpty() && !attempt.isRecorded()) { // not while a failure is explained
-      System.out.print(new CheckReport(check, sim, requests(), unfinished).text());
-    }
+    report = new CheckReport(check, sim, requests(), unfinished).text();
   }
 
   private Optional<String> requests() {
@@ -114,11 +149,14 @@ final class ClusterSeries {
   }
 
   private void audit() {
-    runTestCode(
-        () -> {
-          workload.ifPresent(it -> it.audit(check.recoveryTimeout, false));
-          check.afterEachStage.accept(sim);
-        });
+    boolean isLast = ++audits == lastAudit;
+    runTestCode(() -> workload.ifPresent(it -> it.audit(check.recoveryTimeout, isLast)));
+    if (workload.filter(AuditedClients::hasFailedInAudit).isPresent()) {
+      auditsWithFailures.add(audits);
+    }
+    if (!isLast) {
+      runTestCode(() -> check.afterEachStage.accept(sim));
+    }
   }
 
   private void runTestCode(Runnable code) {
@@ -188,9 +226,9 @@ final class ClusterSeries {
     }
   }
 
-  /** Records the start of a stage. Returns false if shrinking has left it out. */
+  /** Records the start of a stage. Returns false if shrinking or a replay leaves it out. */
   private boolean begins(String name, String description) {
-    Optional<String> id = sim.faultLog().due(name);
+    Optional<String> id = audits < lastAudit ? sim.faultLog().due(name) : Optional.empty();
     if (id.isPresent()) {
       sim.faultLog().injected(id.get(), () -> description, false);
       sim.reached(name);
