@@ -3,15 +3,17 @@ package com.example;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.workload.Plan;
 import dev.troupe.workload.Workload;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
- * Each turn uses an entity of its own, and one of them times out. If {@code locks.kept} is on, it
- * goes on doing so until its node restarts. No node may get a request twice before an audit.
+ * Each turn uses an entity of its own, and one of them times out. It goes on doing so until its
+ * node restarts, or until it has been idle for {@code locks.turns} turns and is passivated.
  */
 final class MemoryLocks implements Workload<MemoryLocks.Node> {
   /** In a {@code ClusterCheck}, this is a further turn after a first stage of twenty seconds. */
@@ -19,24 +21,28 @@ final class MemoryLocks implements Workload<MemoryLocks.Node> {
 
   /** It is only used in the simulation, which has one thread. */
   static final class Node {
-    private final boolean keepsLock;
+    private final ActorSystem<?> system;
+    private final int idleTurns;
     private int latestTurn;
     private boolean isLocked;
     private int repeats;
 
-    Node(boolean keepsLock) {
-      this.keepsLock = keepsLock;
+    Node(ActorSystem<?> system) {
+      this.system = system;
+      this.idleTurns = system.settings().config().getInt("locks.turns");
     }
 
     CompletionStage<Boolean> use(int turn) {
-      boolean isRepeat = turn <= latestTurn;
-      repeats += isRepeat ? 1 : 0;
-      latestTurn = Math.max(latestTurn, turn);
-      if (turn == LOCKED_TURN && (!isRepeat || isLocked)) {
-        isLocked = keepsLock;
-        return failedStage(new TimeoutException("no reply"));
+      if (turn <= latestTurn) {
+        repeats++;
+        Troupe.get(system).node().trace().emit("repeated");
       }
-      return completedStage(true);
+      boolean locks = turn == LOCKED_TURN && turn > latestTurn;
+      latestTurn = Math.max(latestTurn, turn);
+      isLocked = locks || (isLocked && latestTurn < LOCKED_TURN + idleTurns);
+      return isLocked && turn == LOCKED_TURN
+          ? failedStage(new TimeoutException("no reply"))
+          : completedStage(true);
     }
   }
 
@@ -47,7 +53,7 @@ final class MemoryLocks implements Workload<MemoryLocks.Node> {
 
   @Override
   public Node start(ActorContext<?> guardian) {
-    return new Node(guardian.getSystem().settings().config().getBoolean("locks.kept"));
+    return new Node(guardian.getSystem());
   }
 
   @Override

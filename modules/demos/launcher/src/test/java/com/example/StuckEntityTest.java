@@ -2,15 +2,17 @@ package com.example;
 
 import static com.example.BothWorlds.HOLDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.simulation.ClusterCheck;
 import dev.troupe.simulation.ClusterStage;
 import dev.troupe.simulation.SimulatedNode;
+import dev.troupe.simulation.Simulation;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -229,15 +231,39 @@ class StuckEntityTest {
         .contains("were sent again and answered: 0 of");
   }
 
-  @Test
-  void clusterCheckFindsAStuckEntityThatALaterStageWouldRepair() {
-    assertThatThrownBy(() -> checkWithALaterRestart("locks.kept = on").run(1))
-        .hasMessageContainingAll("'application-recovers' is inconclusive", "sent again", "use(70)");
+  /** Either passivation repairs it during the same audit, or a later stage does. */
+  @ParameterizedTest
+  @ValueSource(ints = {100, 100_000})
+  void clusterCheckFindsAStuckEntityBeforeARestartRepairsIt(int idleTurns) {
+    assertThatThrownBy(() -> checkWithALaterRestart("locks.turns = " + idleTurns).run(1))
+        .hasMessageContainingAll("'application-recovers' is inconclusive", "sent again", "use(70)")
+        .hasMessageContaining("raise the check's recoveryTimeout");
   }
 
   @Test
-  void laterAuditsOfAClusterCheckSeeNoRepeatedRequest() {
-    assertThatNoException().isThrownBy(() -> checkWithALaterRestart("locks.kept = off").run(1));
+  void neitherAuditsNorInvariantsOfAClusterCheckSeeARepeatedRequest() {
+    var runs = new ArrayList<Simulation>();
+    var check =
+        checkWithALaterRestart("locks.turns = 0")
+            .onStart(runs::add)
+            .onStart(sim -> sim.always("no repeat", () -> sim.timesReached("repeated") == 0));
+
+    check.run(1);
+
+    assertThat(runs).map(it -> it.timesReached("repeated")).containsExactly(1L, 1L);
+  }
+
+  @Test
+  void replayThatTakesAnotherCourseIsNoPass() {
+    var runs = new AtomicInteger();
+    var check =
+        ClusterCheck.of(MemoryLocks.class)
+            .config("locks.turns = 0")
+            .without(ClusterStage.values())
+            .stage("WORK", sim -> sim.runFor(Duration.ofSeconds(20L * runs.incrementAndGet())));
+
+    assertThatThrownBy(() -> check.run(1))
+        .hasMessageContainingAll("not when the seed was replayed", "static fields");
   }
 
   private static ClusterCheck checkWithALaterRestart(String settings) {

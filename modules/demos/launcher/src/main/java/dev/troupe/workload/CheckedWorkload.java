@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -62,34 +63,52 @@ final class CheckedWorkload implements AuditedClients, Transport {
   @Override
   public void audit(Duration timeout, boolean isLast) {
     isSending = false;
-    if (isLast) {
-      driver.finish(expected);
-    } else {
-      driver.settle(expected);
-    }
-    Duration end = sim.time().plus(timeout);
-    Duration left = timeout;
-    while (left.isPositive() && !sim.runUntil(left, this::isSettled)) {
-      left = end.plus(driver.extraTime()).minus(sim.time());
-    }
-    driver.giveUp();
+    driver.settle(expected);
+    await(this::isSettled, timeout);
     // An inconclusive check may be decided in a later stage. A failed recovery must be reported
     // now, because a later restart would repair a stuck entity.
-    boolean isFinal = isLast || driver.isNotRecovered();
-    for (CheckResult result : driver.verdicts(expected)) {
-      boolean isBroken = result.verdict() == Verdict.BROKEN;
-      if (isBroken || (isFinal && result.verdict() == Verdict.UNKNOWN)) {
-        String kind = "'%s' is %s".formatted(result.name(), isBroken ? "broken" : "inconclusive");
-        String details = result.evidence().stream().findFirst().orElse(result.detail());
-        throw ApplicationRun.failure(sim, kind, details);
-      }
-    }
+    requirePass(isLast || driver.isNotRecovered());
     isSending = !isLast;
   }
 
   @Override
-  public boolean hasFailedInAudit() {
-    return driver.hasFurtherTurnFailed();
+  public int failuresInAudit() {
+    return driver.failuresOfFurtherTurns();
+  }
+
+  @Override
+  public void auditUntil(int failures, Duration timeout) {
+    isSending = false;
+    driver.settle(expected);
+    await(() -> isSettled() || failuresInAudit() >= failures, timeout);
+  }
+
+  @Override
+  public void repeatFailedRequests(Duration timeout) {
+    driver.repeatFailedRequests();
+    await(this::isSettled, timeout);
+    requirePass(true);
+  }
+
+  private void await(BooleanSupplier condition, Duration timeout) {
+    Duration end = sim.time().plus(timeout).minus(driver.extraTime());
+    Duration left = timeout;
+    while (left.isPositive() && !sim.runUntil(left, condition)) {
+      left = end.plus(driver.extraTime()).minus(sim.time());
+    }
+    driver.giveUp();
+  }
+
+  private void requirePass(boolean mustBeDecided) {
+    for (CheckResult result : driver.verdicts(expected)) {
+      boolean isBroken = result.verdict() == Verdict.BROKEN;
+      if (isBroken || (mustBeDecided && result.verdict() == Verdict.UNKNOWN)) {
+        String kind = "'%s' is %s".formatted(result.name(), isBroken ? "broken" : "inconclusive");
+        String details = result.evidence().stream().findFirst().orElse(result.detail());
+        throw ApplicationRun.failure(
+            sim, kind, details.replace("the script's settle", "the check's recoveryTimeout"));
+      }
+    }
   }
 
   private boolean isSettled() {

@@ -246,12 +246,19 @@ public final class Driver {
     } else if (mayChange && !isFinallyBroken) {
       transport.after(AUDIT_AGAIN_AFTER, () -> awaitClients(expected));
     } else if (isLastAudit && isPass(results)) {
-      repeats = Optional.of(new Repeats(calls, transport, ownInterval));
-      repeatsProgressed();
-      repeats.orElseThrow().start(this::repeatsProgressed);
+      repeatFailedRequests();
     } else {
       isSettled = true;
     }
+  }
+
+  /** Ends any further turns, and settles by sending the {@link Repeats}. No audit may follow. */
+  void repeatFailedRequests() {
+    isSettled = false;
+    isUnconfirmed = false;
+    repeats = Optional.of(new Repeats(calls, transport, ownInterval));
+    repeatsProgressed();
+    repeats.orElseThrow().start(this::repeatsProgressed);
   }
 
   private void repeatsProgressed() {
@@ -283,7 +290,7 @@ public final class Driver {
 
   /** Takes turns until each operation has succeeded again, and then audits again. */
   private void confirm(Recovery operations, List<String> expected) {
-    if (isSettled) {
+    if (isSettled || repeats.isPresent()) {
       return;
     }
     recovery = Optional.of(operations);
@@ -325,9 +332,9 @@ public final class Driver {
     return recovery.filter(Recovery::needsTurn).isPresent();
   }
 
-  /** Returns whether a request of the latest further turns has stayed without an answer. */
-  boolean hasFurtherTurnFailed() {
-    return recovery.filter(Recovery::hasFailure).isPresent();
+  /** Returns how many requests of the latest further turns have stayed without an answer. */
+  int failuresOfFurtherTurns() {
+    return recovery.map(Recovery::unanswered).orElse(0);
   }
 
   /** Stops waiting. */

@@ -124,8 +124,8 @@ final class Recovery {
     return attempts.values().stream().allMatch(it -> it == 0);
   }
 
-  boolean hasFailure() {
-    return streak.hasFailure();
+  int unanswered() {
+    return streak.failures();
   }
 
   boolean needsTurn() {

@@ -51,8 +51,8 @@ final class Streak {
         && one.argumentAsJson().equals(other.argumentAsJson());
   }
 
-  boolean hasFailure() {
-    return !failures.isEmpty();
+  int failures() {
+    return failures.size();
   }
 
   private int length() {

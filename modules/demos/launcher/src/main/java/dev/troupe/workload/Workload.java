@@ -56,8 +56,8 @@ import org.apiguardian.api.API;
  * an equal one has been answered since. They go one at a time, the latest first, and each is
  * retried until it succeeds or is rejected. No expectation sees these calls or their effects, and
  * an exception in their operation only counts as no answer. A {@code ClusterCheck} sends them after
- * its last stage. If a further turn has failed after an earlier stage, it also replays the seed up
- * to there, and sends them then.
+ * its last audit, without its invariants. For each audit in which further turns have failed, it
+ * also replays the seed up to the last such failure, and sends them at once.
  *
  * <p>The script's {@code settle} time starts again with each turn that makes progress, for the
  * second audit, and for each request that is sent again. A turn of the series makes progress until

@@ -15,14 +15,18 @@ public interface AuditedClients {
   /**
    * Stops the clients for an audit, and fails if that breaks an expectation.
    *
-   * @param isLast whether an inconclusive expectation fails too, and failed requests are sent again
+   * @param isLast whether an inconclusive expectation fails too
    */
   void audit(Duration timeout, boolean isLast);
 
-  /**
-   * Returns whether a client's request has failed in the latest audit, when no fault was active.
-   */
-  boolean hasFailedInAudit();
+  /** Returns how many requests of the clients have failed in the latest audit. */
+  int failuresInAudit();
+
+  /** Begins an audit, and abandons it once this many requests have failed in it. */
+  void auditUntil(int failures, Duration timeout);
+
+  /** Sends each request with an unknown outcome again, and fails if one is not answered. */
+  void repeatFailedRequests(Duration timeout);
 
   /** Says what the clients have done, for the report of a pass. */
   String summary();

@@ -248,7 +248,7 @@ public final class ClusterCheck {
    * Runs the series once. Call it from a {@code @SimulationTest} or a {@link Sweep}, which shrink
    * and explain a failure.
    *
-   * <p>If a request of a workload class fails between two stages, the series is then replayed up to
+   * <p>If a request of a workload class fails during an audit, the series is then replayed up to
    * that point, to send the request again. The test's own actions run in the replay too, so let
    * {@link #onStart} reset any state that they keep.
    *

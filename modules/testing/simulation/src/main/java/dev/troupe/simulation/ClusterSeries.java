@@ -23,13 +23,15 @@ import java.util.random.RandomGenerator;
  * Runs the stages of a {@link ClusterCheck}. Each counts as one fault, which shrinking can leave
  * out, and has its own random stream.
  *
- * <p>Only a run's last audit may send failed requests again, and a restart may have repaired a
- * stuck entity by then. So if a request has failed during an earlier audit, the seed is replayed
- * with that audit as its last.
+ * <p>Failed requests can be sent again only at the end of a run, and a restart or passivation may
+ * have repaired a stuck entity by then. So if requests have failed during an audit, the seed is
+ * replayed, and ends right after the last of them.
  */
 final class ClusterSeries {
   private static final Duration RESTART_DELAY = ofSeconds(2);
-  private static final int ALL_AUDITS = Integer.MAX_VALUE;
+
+  /** An audit, by its number, in which some requests have failed. */
+  private record FailedAudit(int number, int failures) {}
 
   private final ClusterCheck check;
   private final Simulation sim;
@@ -38,18 +40,19 @@ final class ClusterSeries {
   private final List<String> exits;
   private final Optional<AuditedClients> workload;
 
-  /** The number of the audit after which the stages are left out. */
-  private final int lastAudit;
+  /** Where a replay ends. It leaves out the later stages. */
+  private final Optional<FailedAudit> end;
 
-  private final List<Integer> auditsWithFailures = new ArrayList<>();
+  private final List<FailedAudit> failedAudits = new ArrayList<>();
   private int audits;
   private String report = "";
 
   /** Whether the run is in the test's own code, whose failures get no advice. */
   private boolean isInTestCode;
 
-  private ClusterSeries(ClusterCheck check, Simulation sim, List<String> exits, int lastAudit) {
-    this.lastAudit = lastAudit;
+  private ClusterSeries(
+      ClusterCheck check, Simulation sim, List<String> exits, Optional<FailedAudit> end) {
+    this.end = end;
     this.check = check;
     this.sim = sim;
     this.exits = exits;
@@ -66,12 +69,16 @@ final class ClusterSeries {
       throw new IllegalStateException(
           "without the stage UPDATE only the previous release would run: remove previousRelease(...)");
     }
-    ClusterSeries whole = play(check, seed, ALL_AUDITS);
-    for (int audit : whole.auditsWithFailures) {
+    ClusterSeries whole = play(check, seed, Optional.empty());
+    for (FailedAudit audit : whole.failedAudits) {
       whole.print(
           "ClusterCheck replays seed %d up to audit %d of %d, in which a request failed, to send it again.%n"
-              .formatted(seed, audit, whole.audits + 1));
-      play(check, seed, audit);
+              .formatted(seed, audit.number, whole.audits));
+      if (!play(check, seed, Optional.of(audit)).failedAudits.contains(audit)) {
+        throw new IllegalStateException(
+            "a request failed in audit %d, but not when the seed was replayed to send it again. Reset static fields, and any other state that outlives a simulation, in onStart(...)"
+                .formatted(audit.number));
+      }
     }
     whole.print(whole.report);
   }
@@ -83,7 +90,7 @@ final class ClusterSeries {
     }
   }
 
-  private static ClusterSeries play(ClusterCheck check, long seed, int lastAudit) {
+  private static ClusterSeries play(ClusterCheck check, long seed, Optional<FailedAudit> end) {
     List<String> exits = new ArrayList<>();
     var builder =
         Simulation.seeded(seed)
@@ -97,7 +104,7 @@ final class ClusterSeries {
     check.customizations.accept(builder);
     try (var sim = builder.start()) {
       var invariants = new ClusterInvariants(sim);
-      var series = new ClusterSeries(check, sim, exits, lastAudit);
+      var series = new ClusterSeries(check, sim, exits, end);
       try {
         series.runStages();
         return series;
@@ -125,7 +132,7 @@ final class ClusterSeries {
     check.ownStages.forEach(
         (name, action) ->
             stage(name, "the test's stage begins", () -> runTestCode(() -> action.accept(sim))));
-    if (audits < lastAudit) {
+    if (!hasEnded()) {
       finish();
     }
   }
@@ -140,8 +147,9 @@ final class ClusterSeries {
                 check.recoveryTimeout)
             .await();
     health.awaitRecovery();
-    runTestCode(() -> workload.ifPresent(it -> it.audit(check.recoveryTimeout, true)));
+    audit(true);
     report = new CheckReport(check, sim, requests(), unfinished).text();
+    repeatFailedRequests();
   }
 
   private Optional<String> requests() {
@@ -149,14 +157,38 @@ final class ClusterSeries {
   }
 
   private void audit() {
-    boolean isLast = ++audits == lastAudit;
-    runTestCode(() -> workload.ifPresent(it -> it.audit(check.recoveryTimeout, isLast)));
-    if (workload.filter(AuditedClients::hasFailedInAudit).isPresent()) {
-      auditsWithFailures.add(audits);
-    }
-    if (!isLast) {
+    audit(false);
+    if (hasEnded()) {
+      repeatFailedRequests();
+    } else {
       runTestCode(() -> check.afterEachStage.accept(sim));
     }
+  }
+
+  private void audit(boolean isLast) {
+    audits++;
+    workload.ifPresent(clients -> runTestCode(() -> audit(clients, isLast)));
+  }
+
+  private void audit(AuditedClients clients, boolean isLast) {
+    if (hasEnded()) {
+      clients.auditUntil(end.orElseThrow().failures, check.recoveryTimeout);
+    } else {
+      clients.audit(check.recoveryTimeout, isLast);
+    }
+    if (clients.failuresInAudit() > 0) {
+      failedAudits.add(new FailedAudit(audits, clients.failuresInAudit()));
+    }
+  }
+
+  private boolean hasEnded() {
+    return end.filter(it -> audits >= it.number).isPresent();
+  }
+
+  /** A request may take effect twice, which an invariant of the test need not allow. */
+  private void repeatFailedRequests() {
+    sim.dropInvariants();
+    runTestCode(() -> workload.ifPresent(it -> it.repeatFailedRequests(check.recoveryTimeout)));
   }
 
   private void runTestCode(Runnable code) {
@@ -228,7 +260,7 @@ final class ClusterSeries {
 
   /** Records the start of a stage. Returns false if shrinking or a replay leaves it out. */
   private boolean begins(String name, String description) {
-    Optional<String> id = audits < lastAudit ? sim.faultLog().due(name) : Optional.empty();
+    Optional<String> id = hasEnded() ? Optional.empty() : sim.faultLog().due(name);
     if (id.isPresent()) {
       sim.faultLog().injected(id.get(), () -> description, false);
       sim.reached(name);

@@ -195,6 +195,10 @@ public final class Simulation implements AutoCloseable {
     return this;
   }
 
+  void dropInvariants() {
+    stepper.dropInvariants();
+  }
+
   /**
    * Records that a situation of interest occurred, for example that two leaders overlapped. Events
    * of {@code NodeContext.trace()} are recorded under their names as well. A check that never met

@@ -52,6 +52,10 @@ final class Stepper implements AutoCloseable {
   }
 
   /** Adds a condition that must hold after every step. */
+  void dropInvariants() {
+    invariants.clear();
+  }
+
   void addInvariant(String name, BooleanSupplier holds) {
     invariants.add(new Invariant(name, holds));
   }
