@@ -2,8 +2,11 @@ package com.example;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.extension.Troupe;
+import dev.troupe.workload.Client;
+import dev.troupe.workload.Operation;
 import dev.troupe.workload.Plan;
 import dev.troupe.workload.Workload;
 import java.util.concurrent.CompletionStage;
@@ -19,6 +22,9 @@ final class MemoryLocks implements Workload<MemoryLocks.Node> {
   /** In a {@code ClusterCheck}, this is a further turn after a first stage of twenty seconds. */
   private static final int LOCKED_TURN = 70;
 
+  /** This earlier one loses its replies at first, and retries until it succeeds. */
+  private static final int RETRYING_TURN = 55;
+
   /** It is only used in the simulation, which has one thread. */
   static final class Node {
     private final ActorSystem<?> system;
@@ -26,10 +32,17 @@ final class MemoryLocks implements Workload<MemoryLocks.Node> {
     private int latestTurn;
     private boolean isLocked;
     private int repeats;
+    private int pings;
 
     Node(ActorSystem<?> system) {
       this.system = system;
       this.idleTurns = system.settings().config().getInt("locks.turns");
+    }
+
+    CompletionStage<Boolean> ping(int turn) {
+      return turn == RETRYING_TURN && ++pings == 1
+          ? failedStage(new TimeoutException("lost"))
+          : completedStage(true);
     }
 
     CompletionStage<Boolean> use(int turn) {
@@ -60,10 +73,26 @@ final class MemoryLocks implements Workload<MemoryLocks.Node> {
   public void define(Plan<Node> plan) {
     var use = plan.operation("use", Integer.class, Node::use);
     var repeats = plan.query("repeats", Integer.class, node -> completedStage(node.repeats));
-    plan.clients(client -> client.call(use, client.turn()));
+    var ping = plan.operation("ping", Integer.class, Node::ping);
+    plan.clients(
+        client ->
+            client.turn() % 10 == RETRYING_TURN % 10
+                ? client.callUntilSucceeded(ping, client.turn())
+                : client
+                    .call(use, client.turn())
+                    .exceptionallyCompose(_ -> requireNoRepeat(client, repeats)));
     plan.audit(repeats);
     plan.expect(
         "nothing-repeated",
         run -> run.audited(repeats).forEach(it -> run.check(it.result() == 0, "%s", it)));
+  }
+
+  /** Reads twice, so that a repeat that began at the failure would have arrived. */
+  private static CompletionStage<Void> requireNoRepeat(
+      Client client, Operation<Void, Integer> repeats) {
+    return client
+        .call(repeats)
+        .thenCompose(_ -> client.call(repeats))
+        .thenAccept(count -> assertThat(count).as("repeats during a turn").isZero());
   }
 }

@@ -12,6 +12,7 @@ import dev.troupe.simulation.Simulation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -72,15 +73,15 @@ final class CheckedWorkload implements AuditedClients, Transport {
   }
 
   @Override
-  public int failuresInAudit() {
-    return driver.failuresOfFurtherTurns();
+  public Optional<Instant> lastFailureInAudit() {
+    return driver.lastFailureOfFurtherTurns();
   }
 
   @Override
-  public void auditUntil(int failures, Duration timeout) {
+  public void auditUntil(Instant failure, Duration timeout) {
     isSending = false;
     driver.settle(expected);
-    await(() -> isSettled() || failuresInAudit() >= failures, timeout);
+    await(() -> isSettled() || lastFailureInAudit().equals(Optional.of(failure)), timeout);
   }
 
   @Override

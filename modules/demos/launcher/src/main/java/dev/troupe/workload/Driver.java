@@ -70,6 +70,7 @@ public final class Driver {
 
   private boolean isSettled;
   private boolean isLastAudit;
+  private boolean isRepeating;
   private int lastTurn;
   private Instant settlingBegan = Instant.EPOCH;
 
@@ -255,10 +256,21 @@ public final class Driver {
   /** Ends any further turns, and settles by sending the {@link Repeats}. No audit may follow. */
   void repeatFailedRequests() {
     isSettled = false;
-    isUnconfirmed = false;
-    repeats = Optional.of(new Repeats(calls, transport, ownInterval));
-    repeatsProgressed();
-    repeats.orElseThrow().start(this::repeatsProgressed);
+    isRepeating = true;
+    isUnconfirmed = true;
+    repeatAfterTurns();
+  }
+
+  /** A turn in progress must not see a request take effect twice. */
+  private void repeatAfterTurns() {
+    if (busy.isEmpty()) {
+      isUnconfirmed = false;
+      repeats = Optional.of(new Repeats(calls, transport, ownInterval));
+      repeatsProgressed();
+      repeats.orElseThrow().start(this::repeatsProgressed);
+    } else if (!isSettled) {
+      transport.after(POLL, this::repeatAfterTurns);
+    }
   }
 
   private void repeatsProgressed() {
@@ -290,7 +302,7 @@ public final class Driver {
 
   /** Takes turns until each operation has succeeded again, and then audits again. */
   private void confirm(Recovery operations, List<String> expected) {
-    if (isSettled || repeats.isPresent()) {
+    if (isSettled || isRepeating) {
       return;
     }
     recovery = Optional.of(operations);
@@ -332,9 +344,9 @@ public final class Driver {
     return recovery.filter(Recovery::needsTurn).isPresent();
   }
 
-  /** Returns how many requests of the latest further turns have stayed without an answer. */
-  int failuresOfFurtherTurns() {
-    return recovery.map(Recovery::unanswered).orElse(0);
+  /** Returns when one of the latest further turns last failed, without a successful retry. */
+  Optional<Instant> lastFailureOfFurtherTurns() {
+    return recovery.flatMap(Recovery::lastFailure);
   }
 
   /** Stops waiting. */

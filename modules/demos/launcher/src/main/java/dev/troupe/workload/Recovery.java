@@ -8,6 +8,7 @@ import dev.troupe.workload.Subject.OnAnyNode;
 import dev.troupe.workload.Subject.OnEntity;
 import dev.troupe.workload.Subject.OnNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -124,8 +125,8 @@ final class Recovery {
     return attempts.values().stream().allMatch(it -> it == 0);
   }
 
-  int unanswered() {
-    return streak.failures();
+  Optional<Instant> lastFailure() {
+    return streak.lastFailure();
   }
 
   boolean needsTurn() {

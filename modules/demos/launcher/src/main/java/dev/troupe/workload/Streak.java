@@ -3,6 +3,7 @@ package dev.troupe.workload;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,8 +52,8 @@ final class Streak {
         && one.argumentAsJson().equals(other.argumentAsJson());
   }
 
-  int failures() {
-    return failures.size();
+  Optional<Instant> lastFailure() {
+    return failures.isEmpty() ? Optional.empty() : Optional.of(failures.getLast().call.end());
   }
 
   private int length() {

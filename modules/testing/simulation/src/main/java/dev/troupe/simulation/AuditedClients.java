@@ -1,6 +1,8 @@
 package dev.troupe.simulation;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /** The clients of a workload in one run of a {@link ClusterCheck}. */
@@ -19,11 +21,13 @@ public interface AuditedClients {
    */
   void audit(Duration timeout, boolean isLast);
 
-  /** Returns how many requests of the clients have failed in the latest audit. */
-  int failuresInAudit();
+  /**
+   * Returns when a request of the clients last failed in the latest audit, unless it was retried.
+   */
+  Optional<Instant> lastFailureInAudit();
 
-  /** Begins an audit, and abandons it once this many requests have failed in it. */
-  void auditUntil(int failures, Duration timeout);
+  /** Begins an audit, and abandons it when a request fails at this time. */
+  void auditUntil(Instant failure, Duration timeout);
 
   /** Sends each request with an unknown outcome again, and fails if one is not answered. */
   void repeatFailedRequests(Duration timeout);

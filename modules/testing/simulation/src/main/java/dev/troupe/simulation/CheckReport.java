@@ -58,7 +58,7 @@ record CheckReport(
     all.add("failures that your code catches");
     if (check.clients.isPresent()) {
       all.add(
-          "a stuck entity that a later stage restarted, unless its requests failed in an audit");
+          "a stuck entity that passivation or a later stage repaired, unless its requests failed in an audit");
     }
     var parked = sim.events().stream().filter(it -> it.what().equals("saga-parked")).toList();
     if (!parked.isEmpty()) {

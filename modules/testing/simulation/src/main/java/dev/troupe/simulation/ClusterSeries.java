@@ -11,6 +11,7 @@ import dev.troupe.simulation.fault.ProcessFault;
 import dev.troupe.simulation.pekko.Substitutions;
 import dev.troupe.simulation.sweep.FaultLog;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,7 +32,7 @@ final class ClusterSeries {
   private static final Duration RESTART_DELAY = ofSeconds(2);
 
   /** An audit, by its number, in which some requests have failed. */
-  private record FailedAudit(int number, int failures) {}
+  private record FailedAudit(int number, Instant lastFailure) {}
 
   private final ClusterCheck check;
   private final Simulation sim;
@@ -172,13 +173,11 @@ final class ClusterSeries {
 
   private void audit(AuditedClients clients, boolean isLast) {
     if (hasEnded()) {
-      clients.auditUntil(end.orElseThrow().failures, check.recoveryTimeout);
+      clients.auditUntil(end.orElseThrow().lastFailure, check.recoveryTimeout);
     } else {
       clients.audit(check.recoveryTimeout, isLast);
     }
-    if (clients.failuresInAudit() > 0) {
-      failedAudits.add(new FailedAudit(audits, clients.failuresInAudit()));
-    }
+    clients.lastFailureInAudit().ifPresent(it -> failedAudits.add(new FailedAudit(audits, it)));
   }
 
   private boolean hasEnded() {

@@ -51,11 +51,11 @@ final class Stepper implements AutoCloseable {
     return true;
   }
 
-  /** Adds a condition that must hold after every step. */
   void dropInvariants() {
     invariants.clear();
   }
 
+  /** Adds a condition that must hold after every step. */
   void addInvariant(String name, BooleanSupplier holds) {
     invariants.add(new Invariant(name, holds));
   }
