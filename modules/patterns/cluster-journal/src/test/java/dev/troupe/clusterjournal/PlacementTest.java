@@ -60,7 +60,9 @@ class PlacementTest {
       Stream.of("n1", "n2", "n3", "n4", "n5", "n6").map(sim::node).forEach(SimulatedNode::kill);
       restart(sim, three, "app", "n1", "n2", "n3");
       assertThat(read(journal, "n1"))
-          .contains("cluster-journal-3 has its replicas on [node-n4, node-n5, node-n6]");
+          .contains("cluster-journal-3 has its replicas on [node-n4, node-n5, node-n6]")
+          .as("replicas that are only slow cause the same timeout")
+          .containsSubsequence("check their load", "Otherwise, run a majority");
 
       restart(sim, three, "n4", "n5", "n6");
       assertThat(read(journal, "n1")).isEqualTo("state");

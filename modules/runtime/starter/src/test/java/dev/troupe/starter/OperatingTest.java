@@ -206,7 +206,12 @@ class OperatingTest {
 
       assertThat(app.tokens).hasSize(1);
       assertThat(app.awaitStatus(it -> it.toleratedFailures() < 0).problems())
-          .anyMatch(it -> it.contains("job has existed, and is never started again empty"));
+          .filteredOn(it -> it.contains("job has existed, and is never started again empty"))
+          .singleElement()
+          .asString()
+          .as("voters that are only slow look the same, so deleting the group is the last advice")
+          .startsWith("no voter of job has answered")
+          .containsSubsequence("check the load", "Only if those folders are lost", "delete-group");
     }
   }
 }

@@ -140,7 +140,7 @@ public final class Placement implements MovableGroups.Directory {
     Optional<List<String>> voters = now.layout().voters(group);
     if (voters.isPresent()) {
       return Optional.of(
-          "%s has its replicas on %s, and is never started again empty. Run a majority of them with their original troupe.cluster-journal.node and folders, and list them in troupe.cluster-journal.nodes"
+          "%s has its replicas on %s, and is never started again empty. If they are running, check their load, logs and network. Otherwise, run a majority of them with their original troupe.cluster-journal.node and folders, and list them in troupe.cluster-journal.nodes"
               .formatted(
                   name, voters.get().isEmpty() ? "the nodes that held it before" : voters.get()));
     }
@@ -152,7 +152,7 @@ public final class Placement implements MovableGroups.Directory {
     View now = view;
     if (now.layout().hasExtension(extension)) {
       return Optional.of(
-          "%s has existed, and is never started again empty. Run it on its former voters, with their folders, and resize the journal. If those are lost, use another name for it, or stop running it and use 'troupe journal delete-group'"
+          "no voter of %1$s has answered. Start those that are stopped, and check the load and logs of those that are running. %1$s has existed, and is never started again empty. If it stayed on nodes that were removed, run it on those former voters, with their folders, and resize the journal. Only if those folders are lost, use another name for it, or stop running it and use 'troupe journal delete-group'"
               .formatted(extension));
     }
     return unconfirmed(now, extension, settings.nodes());
